@@ -103,7 +103,7 @@ final class KerberosIT {
     }
 
     /**
-     * FIELD-FAILURES C5: a second login of the same process ended the renewal of the first. Here access tokens are
+     * A second login of the same process ended the renewal of the first. Here access tokens are
      * valid for ten seconds, and tickets for twenty.
      */
     @Test
@@ -120,7 +120,7 @@ final class KerberosIT {
         }
     }
 
-    /** FIELD-FAILURES C11: principals of a service differ per host; its short name is one, in whatever is stored. */
+    /** Principals of a service differ per host; its short name is one, in whatever is stored. */
     @Test
     void c11AServiceIsTheSameUserOnEveryHost() {
         try (OzoneClient one = as("job/node1");
@@ -133,7 +133,7 @@ final class KerberosIT {
         }
     }
 
-    /** FIELD-FAILURES C12: the refusal names the user as resolved, and the missing rule. */
+    /** The refusal names the user as resolved, and the missing rule. */
     @Test
     void c12AServiceActsForTheUsersThatItMay() {
         try (OzoneClient hive = as("hive")) {
@@ -149,7 +149,7 @@ final class KerberosIT {
         }
     }
 
-    /** FIELD-FAILURES C4, for a renewer who has a Kerberos login and no settings of the cluster. */
+    /** For a renewer who has a Kerberos login and no settings of the cluster. */
     @Test
     void c4ARenewerNeedsNoSettings() {
         DelegationToken token;

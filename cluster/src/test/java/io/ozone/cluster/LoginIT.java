@@ -63,7 +63,7 @@ final class LoginIT {
         }
     }
 
-    /** FIELD-FAILURES C4: the token carries all that a client or renewer needs. */
+    /** The token carries all that a client or renewer needs. */
     @Test
     void c4TheHolderOfATokenNeedsNoSettings() throws Exception {
         DelegationToken token = token("alice", "");
@@ -98,7 +98,7 @@ final class LoginIT {
         }
     }
 
-    /** FIELD-FAILURES C3: tokens never keep an OM from starting, and stay valid. */
+    /** Tokens never keep an OM from starting, and stay valid. */
     @Test
     void c3ATokenIsValidAfterARestartOfOm() {
         DelegationToken token = token("grace", "");
@@ -164,7 +164,7 @@ final class LoginIT {
         return out.toString(StandardCharsets.UTF_8);
     }
 
-    /** FIELD-FAILURES C13: what can't get better is not tried again. */
+    /** What can't get better is not tried again. */
     private static void assertRefused(Runnable call, String reason) {
         long start = System.nanoTime();
         assertThatThrownBy(call::run)

@@ -100,7 +100,8 @@ final class SwitchToSecureIT {
         try (Cursor<String, S3Secret> rows =
                 cluster.om().node().store().reader().scan(OmTables.S3_SECRETS, null, null)) {
             while (rows.next()) {
-                if (rows.value().getSealed().isEmpty() || !rows.value().getSecret().isEmpty()) {
+                if (rows.value().getSealed().isEmpty()
+                        || !rows.value().getSecret().isEmpty()) {
                     return false;
                 }
             }

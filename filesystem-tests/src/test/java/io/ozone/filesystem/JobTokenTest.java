@@ -74,7 +74,7 @@ class JobTokenTest {
         return own;
     }
 
-    /** FIELD-FAILURES C4: YARN renews the token without knowing the cluster behind it. */
+    /** YARN renews the token without knowing the cluster behind it. */
     @Test
     void c4ATokenServesTheTasksAndIsRenewedWithoutSettings() throws Exception {
         String top = "ofs://" + cluster.address("om.client") + "/";

@@ -434,10 +434,9 @@ public final class OmServer implements AutoCloseable {
                 "Seconds by which the group's time differs from this host's clock; 0 = within tolerance",
                 () -> clock.correctionMillis() / 1000.0);
         metrics.gauge("ozone.om.blocks.pooled", "Blocks allocated by SCM and not yet given to a key", blocks::pooled);
-        HttpConsole started =
-                new HttpConsole("Ozone Manager", settings, OmSettings.ALL, metrics)
-                        .readiness(this::notReady)
-                        .readyRemark(security::remark);
+        HttpConsole started = new HttpConsole("Ozone Manager", settings, OmSettings.ALL, metrics)
+                .readiness(this::notReady)
+                .readyRemark(security::remark);
         new OmConsole(node, peers, identity.version().clusterId()).describe(started);
         return settings.get(OmSettings.HTTP_ENABLED)
                 ? started.start(OmSettings.HTTP_ADDRESS.name(), peers.self().console())

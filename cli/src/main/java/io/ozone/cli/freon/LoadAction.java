@@ -1,7 +1,7 @@
 package io.ozone.cli.freon;
 
-import io.ozone.cli.DurationText;
 import io.ozone.cli.Action;
+import io.ozone.cli.DurationText;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;

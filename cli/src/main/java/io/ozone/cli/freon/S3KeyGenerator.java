@@ -1,7 +1,7 @@
 package io.ozone.cli.freon;
 
-import io.ozone.cli.DurationText;
 import io.ozone.cli.Connection;
+import io.ozone.cli.DurationText;
 import io.ozone.cli.S3Secrets;
 import io.ozone.client.OzoneClient;
 import io.ozone.client.S3Secret;

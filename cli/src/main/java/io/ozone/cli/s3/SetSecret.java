@@ -12,9 +12,7 @@ import picocli.CommandLine.Option;
 @Command(
         description = "Set the secret of an access id, or create and show a new one.",
         footerHeading = "%nExamples:%n",
-        footer = {
-            "  ozone s3 setsecret --user alice --secret s3cr3t-of-alice",
-            "  ozone s3 setsecret --keep-former 1d"
+        footer = {"  ozone s3 setsecret --user alice --secret s3cr3t-of-alice", "  ozone s3 setsecret --keep-former 1d"
         })
 final class SetSecret extends SecretAction {
     private static final int SHORTEST = 8;

@@ -140,9 +140,13 @@ final class DocumentedDeploymentIT {
             String alice = kerberos + "export KRB5CCNAME=FILE:/opt/dlw/tmp/alice; ";
             assertThat(machine("ozdn-3").tryRun(alice + "ozone sh volume list").output())
                     .contains("Get one with `kinit`");
-            machine("ozdn-3").run(alice + "kinit -k -t /opt/dlw/tmp/alice.keytab alice && ozone sh bucket create /home/b"
-                    + " && ozone sh key put /home/b/hosts /etc/hosts && ozone sh key cat /home/b/hosts | cmp - /etc/hosts");
-            assertThat(machine("ozdn-3").tryRun(alice + "ozone sh volume create /mine").output())
+            machine("ozdn-3")
+                    .run(
+                            alice + "kinit -k -t /opt/dlw/tmp/alice.keytab alice && ozone sh bucket create /home/b"
+                                    + " && ozone sh key put /home/b/hosts /etc/hosts && ozone sh key cat /home/b/hosts | cmp - /etc/hosts");
+            assertThat(machine("ozdn-3")
+                            .tryRun(alice + "ozone sh volume create /mine")
+                            .output())
                     .contains("PERMISSION_DENIED")
                     .contains("alice");
         }

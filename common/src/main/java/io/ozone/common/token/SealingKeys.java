@@ -63,9 +63,7 @@ public final class SealingKeys {
     public synchronized byte[] with(byte[] key) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         Key last = Key.of(key);
-        keys.stream()
-                .filter(other -> !other.equals(last))
-                .forEach(other -> all.writeBytes(other.spec.getEncoded()));
+        keys.stream().filter(other -> !other.equals(last)).forEach(other -> all.writeBytes(other.spec.getEncoded()));
         all.writeBytes(key);
         return all.toByteArray();
     }

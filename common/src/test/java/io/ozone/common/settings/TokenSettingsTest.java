@@ -7,7 +7,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class TokenSettingsTest {
-    /** FIELD-FAILURES C3: valid tokens could not be verified any more, since their key had expired. */
+    /** Valid tokens could not be verified any more, since their key had expired. */
     @Test
     void c3AKeyOutlivesTheTokensThatItSigns() {
         assertThatCode(() -> TokenSettings.check(Settings.defaults())).doesNotThrowAnyException();

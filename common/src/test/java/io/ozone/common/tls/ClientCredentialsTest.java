@@ -16,7 +16,7 @@ class ClientCredentialsTest {
     @TempDir
     Path directory;
 
-    /** FIELD-FAILURES C13: an error names what is missing, at once. */
+    /** An error names what is missing, at once. */
     @Test
     void c13WhoHasNothingLearnsWhatWasLookedForAndWhatToDo() {
         Map<String, String> noTicket =

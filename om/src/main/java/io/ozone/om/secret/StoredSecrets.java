@@ -43,9 +43,8 @@ public final class StoredSecrets {
             case SET_S3_SECRET -> {
                 SetS3SecretCommand set = command.getSetS3Secret();
                 yield command.toBuilder()
-                        .setSetS3Secret(set.toBuilder()
-                                .clearSecret()
-                                .setSealed(sealSecret(set.getAccessId(), set.getSecret())))
+                        .setSetS3Secret(
+                                set.toBuilder().clearSecret().setSealed(sealSecret(set.getAccessId(), set.getSecret())))
                         .build();
             }
             case CREATE_ENCRYPTION_KEY -> {

@@ -109,7 +109,11 @@ class StoredSecretsTest {
         om.must(secrets.seal(set("s3cr3t-of-alice", 0)));
         om.must(secrets.seal(createKey()));
         assertThat(stored().getSecret()).isEmpty();
-        assertThat(om.reader().get(OmTables.ENCRYPTION_KEYS, "k").orElseThrow().toByteString().toStringUtf8())
+        assertThat(om.reader()
+                        .get(OmTables.ENCRYPTION_KEYS, "k")
+                        .orElseThrow()
+                        .toByteString()
+                        .toStringUtf8())
                 .doesNotContain(MATERIAL.toStringUtf8());
 
         assertThat(secretFor(GATEWAY).getSecret()).isEqualTo("s3cr3t-of-alice");

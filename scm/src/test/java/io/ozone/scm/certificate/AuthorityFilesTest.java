@@ -42,8 +42,7 @@ class AuthorityFilesTest {
 
     private void check(List<X509Certificate> roots, Pem member) throws Exception {
         Trust trust = new Trust(CLUSTER, roots, Set.of());
-        assertThat(trust.check(
-                                member.certificates().toArray(X509Certificate[]::new), new Date(clock.millis()))
+        assertThat(trust.check(member.certificates().toArray(X509Certificate[]::new), new Date(clock.millis()))
                         .name())
                 .isEqualTo("host3");
     }
@@ -102,7 +101,8 @@ class AuthorityFilesTest {
 
         Authority other = Authority.newRoot("company", now(), Duration.ofDays(1000));
         Files.writeString(file, other.key().format());
-        assertThatThrownBy(() -> files.renewIfDue(null)).hasMessageContaining("for another key than the cluster's root");
+        assertThatThrownBy(() -> files.renewIfDue(null))
+                .hasMessageContaining("for another key than the cluster's root");
 
         Authority renewed = root.renewedRoot(now(), Duration.ofDays(1000));
         Files.writeString(file, renewed.key().format());

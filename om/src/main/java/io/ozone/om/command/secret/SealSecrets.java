@@ -29,37 +29,37 @@ public final class SealSecrets {
     }
 
     public static OmReply apply(Tx tx, Stamp stamp, SealSecretsCommand command) {
-        command.getSecretsList().forEach(sealed -> seal(tx, sealed));
-        command.getMaterialsList().forEach(sealed -> seal(tx, sealed));
+        command.getSecretsList().forEach(encrypted -> seal(tx, encrypted));
+        command.getMaterialsList().forEach(encrypted -> seal(tx, encrypted));
         return OmReply.getDefaultInstance();
     }
 
-    private static void seal(Tx tx, SealedSecret sealed) {
-        tx.get(OmTables.S3_SECRETS, sealed.getAccessId())
-                .filter(row -> !row.getSecret().isEmpty() && check(row.getSecret()) == sealed.getCheck())
+    private static void seal(Tx tx, SealedSecret encrypted) {
+        tx.get(OmTables.S3_SECRETS, encrypted.getAccessId())
+                .filter(row -> !row.getSecret().isEmpty() && check(row.getSecret()) == encrypted.getCheck())
                 .ifPresent(row -> {
-                    S3Secret.Builder changed = row.toBuilder().clearSecret().setSealed(sealed.getSealed());
+                    S3Secret.Builder changed = row.toBuilder().clearSecret().setSealed(encrypted.getSealed());
                     if (row.hasFormer()) {
-                        changed.getFormerBuilder().clearSecret().setSealed(sealed.getFormer());
+                        changed.getFormerBuilder().clearSecret().setSealed(encrypted.getFormer());
                     }
-                    tx.put(OmTables.S3_SECRETS, sealed.getAccessId(), changed.build());
+                    tx.put(OmTables.S3_SECRETS, encrypted.getAccessId(), changed.build());
                 });
     }
 
-    private static void seal(Tx tx, SealedMaterial sealed) {
-        int version = sealed.getVersion();
-        tx.get(OmTables.ENCRYPTION_KEYS, sealed.getKey())
+    private static void seal(Tx tx, SealedMaterial encrypted) {
+        int version = encrypted.getVersion();
+        tx.get(OmTables.ENCRYPTION_KEYS, encrypted.getKey())
                 .filter(row -> version < row.getVersionsCount()
                         && !row.getVersions(version).getMaterial().isEmpty())
                 .ifPresent(row -> tx.put(
                         OmTables.ENCRYPTION_KEYS,
-                        sealed.getKey(),
+                        encrypted.getKey(),
                         row.toBuilder()
                                 .setVersions(
                                         version,
                                         row.getVersions(version).toBuilder()
                                                 .setMaterial(ByteString.EMPTY)
-                                                .setSealed(sealed.getSealed()))
+                                                .setSealed(encrypted.getSealed()))
                                 .build()));
     }
 }
