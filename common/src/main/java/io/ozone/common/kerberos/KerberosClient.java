@@ -3,6 +3,7 @@ package io.ozone.common.kerberos;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import javax.security.auth.Subject;
+import org.ietf.jgss.ChannelBinding;
 import org.ietf.jgss.GSSContext;
 import org.ietf.jgss.GSSException;
 import org.ietf.jgss.GSSManager;
@@ -24,7 +25,7 @@ public final class KerberosClient {
         this.token = token;
     }
 
-    static KerberosClient start(Subject subject, String service) throws Exception {
+    static KerberosClient start(Subject subject, String service, ChannelBinding binding) throws Exception {
         return Subjects.callAs(subject, () -> {
             GSSManager manager = GSSManager.getInstance();
             GSSName name = manager.createName(service, Mechanisms.PRINCIPAL_NAME);
@@ -32,6 +33,7 @@ public final class KerberosClient {
             context.requestMutualAuth(true);
             context.requestConf(true);
             context.requestInteg(true);
+context.setChannelBinding(binding);
             return new KerberosClient(service, context, context.initSecContext(new byte[0], 0, 0));
         });
     }

@@ -1,5 +1,6 @@
 package io.ozone.common.kerberos;
 
+import org.ietf.jgss.GSSException;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import java.net.SocketException;
@@ -80,7 +81,10 @@ final class Refusals {
         if (text.contains("Checksum failed") || text.contains("Cannot find key")) {
             return wrongKey;
         }
-        if (text.contains("Failed to find any Kerberos tgt")) {
+        if (cause instanceof GSSException refusal && refusal.getMajor() == GSSException.BAD_BINDINGS) {
+return "it was made for another request: something between client and service has changed the request";
+}
+if (text.contains("Failed to find any Kerberos tgt")) {
             return "its own ticket has expired. Log in again, as with `kinit`";
         }
         return switch (errorNumber(cause)) {

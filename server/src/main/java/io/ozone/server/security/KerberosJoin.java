@@ -32,7 +32,7 @@ final class KerberosJoin {
     SignReply sign(SignRequest request) {
         return calls.call((stub, authority) -> {
             String host = Units.parseAddress(authority, "", 0).getHostString();
-            KerberosClient client = login.connect(ServicePrincipal.at(host, scmPrincipal));
+            KerberosClient client = login.connect(ServicePrincipal.at(host, scmPrincipal), request.toByteArray());
             SignReply reply = stub.sign(request.toBuilder()
                     .setKerberos(ByteString.copyFrom(client.token()))
                     .build());
