@@ -1,5 +1,7 @@
 package io.ozone.om.tree;
 
+import io.ozone.common.error.ErrorCode;
+import io.ozone.om.state.Refusal;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Tx;
@@ -19,7 +21,10 @@ import java.util.Map;
  * background, and counts for the quotas until then. All rows are as they are stored.
  */
 public final class DeletedDirectories {
-    private DeletedDirectories() {}
+    /** Most rows that the creation of a bucket deletes itself. */
+private static final int ROWS_OF_SUCCESSOR = 500;
+
+private DeletedDirectories() {}
 
     public static void add(Tx stored, Stamp stamp, Bucket bucket, long directory) {
         add(
@@ -67,7 +72,29 @@ public final class DeletedDirectories {
         }
     }
 
-    /** @return number of deleted rows */
+    /**
+     * Deletes what is left of a deleted bucket, before a bucket without directories takes its name: there the rows
+     * would be keys.
+     *
+     * @throws Refusal when it is too much for one command
+     */
+public static void purgeBucket(Tx stored, Stamp stamp, String bucketRow) {
+for (int left = ROWS_OF_SUCCESSOR; left > 0; ) {
+String row;
+DeletedDirectory directory;
+try (Cursor<String, DeletedDirectory> rows = stored.scan(OmTables.DELETED_DIRECTORIES, bucketRow + "/", null)) {
+if (!rows.next()) {
+return;
+}
+row = rows.key();
+directory = rows.value();
+}
+left -= purge(stored, stamp, row, directory, left);
+}
+throw new Refusal(ErrorCode.INVALID_BUCKET_STATE, "The files of an earlier bucket " + bucketRow + " are still being deleted; try again in a minute");
+}
+
+/** @return number of deleted rows */
     private static int purge(Tx stored, Stamp stamp, String row, DeletedDirectory directory, int limit) {
         String bucketRow = Rows.bucketOf(row);
         String inside = Directories.rowsIn(bucketRow, directory.getDirectoryId());

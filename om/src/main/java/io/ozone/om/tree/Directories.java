@@ -31,7 +31,7 @@ public final class Directories {
 
     /** Id of the bucket's own directory. All others are higher. */
     public static long root(Bucket bucket) {
-        return bucket.getObjectId();
+        return bucket.getRootDirectory() != 0 ? bucket.getRootDirectory() : bucket.getObjectId();
     }
 
     /** Common prefix of what lies in a directory. */

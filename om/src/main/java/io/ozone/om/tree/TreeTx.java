@@ -186,7 +186,7 @@ public final class TreeTx extends TreeReader implements Tx {
     }
 
     /** An id that is higher than those of all buckets and directories so far. */
-    private long newId() {
+    public long newId() {
         return stamp.index() * DIRECTORIES_OF_COMMAND + created++;
     }
 

@@ -1,5 +1,7 @@
 package io.ozone.om.command.bucket;
 
+import io.ozone.om.tree.DeletedDirectories;
+import io.ozone.om.tree.TreeTx;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Tx;
 import io.ozone.om.state.Namespace;
@@ -40,7 +42,12 @@ public final class CreateBucket {
                 .setSpaceQuota(command.getSpaceQuota())
                 .setNamespaceQuota(command.getNamespaceQuota())
                 .addAllMetadata(command.getMetadataList());
-        if (command.hasSource()) {
+        if (command.getLayout() == BucketLayout.FILE_SYSTEM_OPTIMIZED) {
+bucket.setRootDirectory(TreeTx.of(tx).newId());
+} else {
+DeletedDirectories.purgeBucket(TreeTx.of(tx).stored(), stamp, row);
+}
+if (command.hasSource()) {
             bucket.setSource(command.getSource());
         }
         if (command.hasReplication()) {
