@@ -15,7 +15,7 @@ final class RandomTokens {
     }
 
     OmCommand next() {
-        String id = "token" + random.nextInt(5);
+        String id = "token" + random.nextInt(2);
         OmCommand.Builder command = OmCommand.newBuilder();
         return switch (random.nextInt(3)) {
             case 0 ->
@@ -23,13 +23,13 @@ final class RandomTokens {
                                 .setId(id)
                                 .setOwner("alice")
                                 .setRenewer("yarn")
-                                .setRenewalMillis(random.nextInt(100))
-                                .setLifetimeMillis(random.nextInt(1000)))
+                                .setRenewalMillis(random.nextInt(200_000))
+                                .setLifetimeMillis(random.nextInt(500_000)))
                         .build();
             case 1 ->
                 command.setRenewDelegationToken(RenewDelegationTokenCommand.newBuilder()
                                 .setId(id)
-                                .setRenewalMillis(random.nextInt(100)))
+                                .setRenewalMillis(random.nextInt(200_000)))
                         .build();
             default ->
                 command.setDeleteDelegationTokens(DeleteDelegationTokensCommand.newBuilder()
