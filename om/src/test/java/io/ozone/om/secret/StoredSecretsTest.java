@@ -1,5 +1,6 @@
 package io.ozone.om.secret;
 
+import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -113,7 +114,7 @@ class StoredSecretsTest {
                         .get(OmTables.ENCRYPTION_KEYS, "k")
                         .orElseThrow()
                         .toByteString()
-                        .toStringUtf8())
+                        .toString(StandardCharsets.ISO_8859_1))
                 .doesNotContain(MATERIAL.toStringUtf8());
 
         assertThat(secretFor(GATEWAY).getSecret()).isEqualTo("s3cr3t-of-alice");
