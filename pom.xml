@@ -28,6 +28,7 @@
     <module>om</module>
     <module>datanode</module>
     <module>s3gateway</module>
+    <module>recon</module>
     <module>cli</module>
     <module>cluster</module>
     <module>filesystem-tests</module>
@@ -65,6 +66,8 @@
     <commons.codec.version>1.19.0</commons.codec.version>
     <commons.cli.version>1.9.0</commons.cli.version>
     <progressbar.version>0.10.2</progressbar.version>
+    <d3.version>7.9.0</d3.version>
+    <selenium.version>4.53.0</selenium.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
@@ -103,6 +106,8 @@
       <dependency><groupId>io.ozone</groupId><artifactId>ozone-filesystem-hadoop3</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.ozone</groupId><artifactId>ozone-scm</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.ozone</groupId><artifactId>ozone-om</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.ozone</groupId><artifactId>ozone-om</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.ozone</groupId><artifactId>ozone-recon</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.ozone</groupId><artifactId>ozone-datanode</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.ozone</groupId><artifactId>ozone-s3gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.ozone</groupId><artifactId>ozone-cli</artifactId><version>${project.version}</version></dependency>

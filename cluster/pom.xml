@@ -16,12 +16,14 @@
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-scm</artifactId></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-datanode</artifactId></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-s3gateway</artifactId></dependency>
+    <dependency><groupId>io.ozone</groupId><artifactId>ozone-recon</artifactId></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-cli</artifactId></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-common</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version><scope>test</scope></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId><scope>test</scope></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>sts</artifactId><scope>test</scope></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>url-connection-client</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><version>${selenium.version}</version><scope>test</scope></dependency>
   </dependencies>
 
   <build>

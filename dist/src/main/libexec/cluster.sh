@@ -24,6 +24,9 @@ on_cluster() {
         # The settings do not list gateways. They run on the hosts in this file, if it exists.
         [ -f "$OZONE_CONF_DIR/gateways" ] || continue
         where=(--hosts gateways) ;;
+      recon)
+        [ -f "$OZONE_CONF_DIR/recon" ] || continue
+        where=(--hosts recon) ;;
     esac
     ozone "${where[@]}" --daemon "$action" "$name" || status=1
   done

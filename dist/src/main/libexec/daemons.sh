@@ -9,8 +9,9 @@ main_class() {
     datanode) printf io.ozone.cluster.HddsDatanodeService ;;
     s3g) printf io.ozone.cluster.Gateway ;;
     local) printf io.ozone.cluster.Main ;;
-    recon | httpfs | csi) absent "'$1'" ;;
-    *) die "'$1' is not a daemon; there are om, scm, datanode, s3g and local" ;;
+    recon) printf io.ozone.cluster.ReconServer ;;
+    httpfs | csi) absent "'$1'" ;;
+    *) die "'$1' is not a daemon; there are om, scm, datanode, s3g, recon and local" ;;
   esac
 }
 

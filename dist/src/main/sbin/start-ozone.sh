@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Starts every daemon of the cluster: SCMs and OMs on their hosts in ozone-site.xml, datanodes on the hosts in the file
-# workers, S3 gateways on those in the file gateways, if it exists. SCMs and OMs must be initialised.
+# workers, S3 gateways and Recon on those in the files gateways and recon, if they exist. SCMs and OMs must be
+# initialised.
 #
 #   start-ozone.sh [--config DIR]
 set -euo pipefail
@@ -12,4 +13,4 @@ export OZONE_HOME
 OZONE_HOME=$(cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/.." && pwd)
 # shellcheck source=../libexec/cluster.sh
 . "$OZONE_HOME/libexec/cluster.sh"
-on_cluster start "scm om datanode s3g" "$@"
+on_cluster start "scm om datanode s3g recon" "$@"

@@ -11,4 +11,4 @@ export OZONE_HOME
 OZONE_HOME=$(cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/.." && pwd)
 # shellcheck source=../libexec/cluster.sh
 . "$OZONE_HOME/libexec/cluster.sh"
-on_cluster stop "s3g datanode om scm" "$@"
+on_cluster stop "recon s3g datanode om scm" "$@"

@@ -74,8 +74,9 @@ public final class OzoneCommand {
                 .add(word("scm", "Run a Storage Container Manager", OzoneCommand::launched))
                 .add(word("datanode", "Run a datanode", OzoneCommand::launched))
                 .add(word("s3g", "Run an S3 gateway", OzoneCommand::launched))
+                .add(word("recon", "Run Recon: what is wrong, and where the space is", OzoneCommand::launched))
                 .add(new Word(List.of("warm-up"), "", WarmUp::new))
-                .add(absent("recon httpfs csi tenant vapor repair insight ratis classpath envvars daemonlog dtutil"
+                .add(absent("httpfs csi tenant vapor repair insight ratis classpath envvars daemonlog dtutil"
                         + " checknative auditparser"))
                 .example("ozone local                                   a cluster to try things on")
                 .example("ozone sh volume create vol1")

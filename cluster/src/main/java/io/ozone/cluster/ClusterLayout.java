@@ -25,6 +25,8 @@ final class ClusterLayout {
             Map.entry("scm.ratis", "ozone.scm.ratis.port"),
             Map.entry("s3g.http", "ozone.s3g.http-address"),
             Map.entry("s3g.admin", "ozone.s3g.webadmin.http-address"),
+            Map.entry("recon.client", "ozone.recon.address"),
+            Map.entry("recon.http", "ozone.recon.http-address"),
             Map.entry("datanode.data", "hdds.container.ipc.port"),
             Map.entry("datanode.ratis", "hdds.container.ratis.ipc.port"),
             Map.entry("datanode.http", "hdds.datanode.http-address"));
@@ -111,6 +113,13 @@ final class ClusterLayout {
         return withSecurePorts(values);
     }
 
+    Settings recon() {
+        Map<String, String> values = daemon();
+        values.put("ozone.metadata.dirs", directory.resolve("recon").toString());
+        values.put("ozone.recon.refresh.interval", "1s");
+        return withSecurePorts(values);
+    }
+
     /** HTTPS has the port of HTTP where it replaces it, since the next higher port belongs to another daemon. */
     private Settings withSecurePorts(Map<String, String> values) {
         values.putAll(overrides);
@@ -152,6 +161,10 @@ final class ClusterLayout {
         values.put("ozone.scm.datanode.address", address("scm.datanode"));
         values.put("ozone.scm.block.client.address", address("scm.block"));
         values.put("hdds.heartbeat.interval", "1s");
+        if (ports.has("recon.client")) {
+            values.put("ozone.recon.address", address("recon.client"));
+            values.put("ozone.recon.http-address", address("recon.http"));
+        }
         if (ports.has(Ports.SECURITY)) {
             values.put("ozone.scm.security.service.address", address(Ports.SECURITY));
             values.put(SecuritySettings.JOIN_SECRET_FILE.name(), joinSecret().toString());

@@ -79,9 +79,12 @@ final class DaemonLog {
     /**
      * Writes the audit log of a daemon to {@code ozone-DAEMON-audit.log}, whatever the level of the daemon's own log.
      *
-     * @param daemon om, scm, datanode or s3g
+     * @param daemon om, scm, datanode or s3g; Recon changes nothing and has none
      */
     static void auditToFile(Path directory, String daemon) {
+        if (!AUDITED.containsKey(daemon)) {
+            return;
+        }
         Limits limits = limits();
         AuditFile file = new AuditFile(
                 AUDITED.get(daemon).lineName(),

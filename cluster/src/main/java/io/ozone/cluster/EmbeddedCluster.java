@@ -10,6 +10,7 @@ import io.ozone.common.settings.Settings;
 import io.ozone.common.tls.ClientCredentials;
 import io.ozone.datanode.DatanodeServer;
 import io.ozone.om.OmServer;
+import io.ozone.recon.Recon;
 import io.ozone.s3.S3Gateway;
 import io.ozone.scm.ScmServer;
 import io.ozone.server.DurableFiles;
@@ -65,6 +66,7 @@ public final class EmbeddedCluster implements AutoCloseable {
     private ScmServer scm;
     private OmServer om;
     private S3Gateway s3;
+    private Recon recon;
 
     private EmbeddedCluster(Builder builder) {
         this.directory = builder.directory;
@@ -90,6 +92,9 @@ public final class EmbeddedCluster implements AutoCloseable {
     private static Ports ports(Builder builder) {
         boolean secure = Settings.of(builder.settings).get(SecuritySettings.ENABLED);
         Map<String, Integer> wanted = secure ? Ports.secure(builder.datanodes) : Ports.standard(builder.datanodes);
+        if (builder.withRecon) {
+            wanted.putAll(Ports.RECON);
+        }
         if (builder.ephemeral) {
             wanted.replaceAll((name, port) -> 0);
         }
@@ -118,6 +123,7 @@ public final class EmbeddedCluster implements AutoCloseable {
         private int datanodes = 3;
         private boolean ephemeral;
         private boolean withS3 = true;
+        private boolean withRecon;
 
         private Builder(Path directory) {
             this.directory = directory.toAbsolutePath().normalize();
@@ -146,6 +152,11 @@ public final class EmbeddedCluster implements AutoCloseable {
             return this;
         }
 
+        public Builder withRecon() {
+            withRecon = true;
+            return this;
+        }
+
         public Builder withoutS3() {
             withS3 = false;
             return this;
@@ -162,6 +173,9 @@ public final class EmbeddedCluster implements AutoCloseable {
             EmbeddedCluster cluster = new EmbeddedCluster(this);
             try {
                 cluster.startAll();
+                if (withRecon) {
+                    cluster.startRecon();
+                }
                 return cluster;
             } catch (RuntimeException e) {
                 cluster.close();
@@ -326,6 +340,18 @@ public final class EmbeddedCluster implements AutoCloseable {
         om = OmServer.start(layout.om());
     }
 
+    /** Only in a cluster that was built {@link Builder#withRecon with it}. */
+    public void startRecon() {
+        recon = Recon.start(layout.recon());
+    }
+
+    public void stopRecon() {
+        if (recon != null) {
+            recon.close();
+            recon = null;
+        }
+    }
+
     public void killScm() {
         scm.kill();
         scm = null;
@@ -337,6 +363,7 @@ public final class EmbeddedCluster implements AutoCloseable {
 
     /** Stops every daemon without a shutdown, like a power failure. A new cluster can use the directory. */
     public void kill() {
+        stopRecon();
         if (s3 != null) {
             s3.kill();
             s3 = null;
@@ -358,6 +385,7 @@ public final class EmbeddedCluster implements AutoCloseable {
     /** Stops all daemons, each before those that it depends on. */
     @Override
     public void close() {
+        stopRecon();
         if (s3 != null) {
             s3.close();
             s3 = null;

@@ -102,6 +102,9 @@ final class LocalCommand implements Callable<Integer> {
             description = "Run an S3 gateway. Default: yes")
     private boolean s3;
 
+    @Option(names = "--recon", description = "Run Recon as well: pages that show what is wrong and where the space is.")
+    private boolean recon;
+
     @Option(
             names = "--secure",
             description =
@@ -255,6 +258,9 @@ final class LocalCommand implements Callable<Integer> {
         if (ephemeral) {
             builder.ephemeralPorts();
         }
+        if (recon) {
+            builder.withRecon();
+        }
         if (!s3) {
             builder.withoutS3();
         }
@@ -325,6 +331,7 @@ final class LocalCommand implements Callable<Integer> {
         out.printf("  OM          %s   console http://%s%n", cluster.address("om.client"), cluster.address("om.http"));
         out.printf(
                 "  SCM         %s   console http://%s%n", cluster.address("scm.client"), cluster.address("scm.http"));
+        out.printf("  Recon       %s%n", recon ? "http://" + cluster.address("recon.http") : "off; --recon starts it");
         out.printf("  data, logs  %s%n%n", cluster.directory());
         out.printf("Try, in another shell:%n");
         steps.forEach(step -> out.printf("  %s%n", step));

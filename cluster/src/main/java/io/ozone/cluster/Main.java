@@ -19,6 +19,7 @@ import picocli.CommandLine.Command;
             RunOm.class,
             RunDatanode.class,
             RunS3Gateway.class,
+            RunRecon.class,
             CommandLine.HelpCommand.class
         },
         synopsisSubcommandLabel = "COMMAND")

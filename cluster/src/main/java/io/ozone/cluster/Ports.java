@@ -25,9 +25,12 @@ final class Ports {
     /** Opened in a secure cluster only. */
     static final String SECURITY = "scm.security";
 
+    static final Map<String, Integer> RECON = Map.of("recon.client", 9891, "recon.http", 9888);
+
     private static final int SECURITY_PORT = 9961;
 
-    private static final Map<String, String> DAEMONS = Map.of("om", "OM", "scm", "SCM", "s3g", "the S3 gateway");
+    private static final Map<String, String> DAEMONS =
+            Map.of("om", "OM", "scm", "SCM", "s3g", "the S3 gateway", "recon", "Recon");
     private static final Map<String, String> PURPOSES = Map.of(
             "client", "clients",
             "data", "clients",

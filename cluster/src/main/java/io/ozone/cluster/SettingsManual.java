@@ -5,6 +5,7 @@ import io.ozone.client.ClientSettings;
 import io.ozone.common.settings.Setting;
 import io.ozone.datanode.DatanodeSettings;
 import io.ozone.om.OmSettings;
+import io.ozone.recon.ReconSettings;
 import io.ozone.s3.S3Settings;
 import io.ozone.scm.ScmSettings;
 import io.ozone.server.ServerSettings;
@@ -41,6 +42,7 @@ public final class SettingsManual {
         declared.put("Storage Container Manager", ScmSettings.ALL);
         declared.put("Datanode", DatanodeSettings.ALL);
         declared.put("S3 gateway", S3Settings.ALL);
+        declared.put("Recon", ReconSettings.ALL);
         declared.put("Client", ClientSettings.ALL);
         declared.put("Command line", CliSettings.ALL);
         Set<String> seen = new HashSet<>();

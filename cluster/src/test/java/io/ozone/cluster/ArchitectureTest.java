@@ -27,17 +27,18 @@ class ArchitectureTest {
             .importPackages("io.ozone");
 
     /** Each module and the modules it may use; {@code common} and {@code wire} are open to all. */
-    private static final Map<String, List<String>> ARROWS = new TreeMap<>(Map.of(
-            "common", List.of(),
-            "kv", List.of(),
-            "raft", List.of("kv"),
-            "server", List.of(),
-            "client", List.of(),
-            "scm", List.of("raft", "kv", "server"),
-            "om", List.of("raft", "kv", "server"),
-            "datanode", List.of("raft", "kv", "server"),
-            "s3", List.of("client", "server"),
-            "cli", List.of("client", "kv")));
+    private static final Map<String, List<String>> ARROWS = new TreeMap<>(Map.ofEntries(
+            Map.entry("common", List.of()),
+            Map.entry("kv", List.of()),
+            Map.entry("raft", List.of("kv")),
+            Map.entry("server", List.of()),
+            Map.entry("client", List.of()),
+            Map.entry("scm", List.of("raft", "kv", "server")),
+            Map.entry("om", List.of("raft", "kv", "server")),
+            Map.entry("datanode", List.of("raft", "kv", "server")),
+            Map.entry("recon", List.of("om", "raft", "kv", "server")),
+            Map.entry("s3", List.of("client", "server")),
+            Map.entry("cli", List.of("client", "kv"))));
 
     static Stream<String> modules() {
         return ARROWS.keySet().stream();

@@ -396,8 +396,8 @@ final class LauncherIT {
 
     @Test
     void whatIsNotThereIsSaid() throws Exception {
-        assertThat(home.run("ozone --daemon start recon"))
-                .isEqualTo(new Result(9, "ozone: NOT_IMPLEMENTED: 'recon' is not in this release\n"));
+        assertThat(home.run("ozone --daemon start httpfs"))
+                .isEqualTo(new Result(9, "ozone: NOT_IMPLEMENTED: 'httpfs' is not in this release\n"));
         assertThat(home.run("ozone --daemon start omm").out()).contains("'omm' is not a daemon");
         assertThat(home.run("ozone --daemon restart om").out()).contains("start, stop or status, not 'restart'");
         assertThat(home.run("ozone --hosts nowhere --daemon start om").out())

@@ -7,6 +7,7 @@ import io.ozone.client.ClientSettings;
 import io.ozone.common.settings.Setting;
 import io.ozone.datanode.DatanodeSettings;
 import io.ozone.om.OmSettings;
+import io.ozone.recon.ReconSettings;
 import io.ozone.s3.S3Settings;
 import io.ozone.scm.ScmSettings;
 import io.ozone.server.ServerSettings;
@@ -26,6 +27,7 @@ class SettingsTest {
                 ClientSettings.class,
                 DatanodeSettings.class,
                 OmSettings.class,
+                ReconSettings.class,
                 S3Settings.class,
                 ScmSettings.class,
                 ServerSettings.class

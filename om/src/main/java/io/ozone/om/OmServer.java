@@ -33,6 +33,7 @@ import io.ozone.raft.FirstMembers;
 import io.ozone.raft.GroupCalls;
 import io.ozone.raft.GroupClock;
 import io.ozone.raft.Joining;
+import io.ozone.raft.LogFeedService;
 import io.ozone.raft.Peer;
 import io.ozone.raft.RaftAdminService;
 import io.ozone.raft.RaftNode;
@@ -41,6 +42,7 @@ import io.ozone.server.DaemonThreads;
 import io.ozone.server.GrpcServer;
 import io.ozone.server.HttpConsole;
 import io.ozone.server.Metrics;
+import io.ozone.server.OpenParts;
 import io.ozone.server.PeriodicTasks;
 import io.ozone.server.VersionFile.Entry;
 import io.ozone.server.audit.AuditLog;
@@ -49,8 +51,6 @@ import io.ozone.server.security.ServerSecurity;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,11 +69,13 @@ public final class OmServer implements AutoCloseable {
     /** Synchronised clocks differ by far less, and no user notices this much in a modification time. */
     private static final Duration STAMP_TOLERANCE = Duration.ofMinutes(1);
 
-    private final Deque<AutoCloseable> parts = new ArrayDeque<>();
+    private static final Duration SEALING_INTERVAL = Duration.ofSeconds(5);
+    /** Other OMs and Recon make these calls all the time. */
+    private static final Set<String> OF_DAEMONS = Set.of("GET_GROUP", "DBUPDATES", "READ_CHECKPOINT");
+
+    private final OpenParts parts = new OpenParts();
     private final OmPeers peers;
     private final OmIdentity identity;
-    private static final Duration SEALING_INTERVAL = Duration.ofSeconds(5);
-
     private final ServerSecurity security;
     private final Metrics metrics;
     private final AuditedCalls audit;
@@ -139,27 +141,27 @@ public final class OmServer implements AutoCloseable {
         List<String> scmAddresses = ScmEndpoints.BLOCK.of(settings);
         identity = OmIdentity.load(settings);
         identity.requireNode(configured.self().nodeId());
-        security = opened(OmIdentity.openSecurity(settings, configured));
+        security = parts.add(OmIdentity.openSecurity(settings, configured));
         try {
-            Authorizer authorizer = opened(new Authorization(settings)).authorizer();
-            metrics = opened(new Metrics());
+            Authorizer authorizer = parts.add(new Authorization(settings)).authorizer();
+            metrics = parts.add(new Metrics());
             audit = new AuditedCalls(
-                    new AuditLog(AuditLog.OM, settings.get(OmSettings.QUIET_AUDITS), metrics), AuditedCalls.GROUP);
+                    new AuditLog(AuditLog.OM, settings.get(OmSettings.QUIET_AUDITS), metrics), OF_DAEMONS);
 
             // The namespace and its Raft log.
-            admin = opened(new RaftAdminService(
+            admin = parts.add(new RaftAdminService(
                     identity.version().clusterId(), configured.self().raftPeer(), configured::addressOf));
-            group = opened(new GroupCalls(
+            group = parts.add(new GroupCalls(
                     identity.version().clusterId(),
                     configured.self().raftPeer(),
                     configured.otherAddresses(),
                     security.credentials()));
-            node = opened(startNode(
+            node = parts.add(startNode(
                     settings, configured, firstMembers(settings, configured, group, onWait), group, onFailure));
             admin.serve(node);
 
             // Blocks and their locations, from SCM.
-            scm = opened(new ScmCalls(
+            scm = parts.add(new ScmCalls(
                     identity.version().clusterId(),
                     scmAddresses,
                     settings.get(OmSettings.SCM_DEADLINE),
@@ -175,8 +177,8 @@ public final class OmServer implements AutoCloseable {
                     node, identity.version().clusterId(), replications.serverDefault(), blocks.blockSize());
             Map<String, String> addresses = new ConcurrentHashMap<>(configured.addresses());
             listThreads = DaemonThreads.pool("om-lists", settings.get(OmSettings.LIST_THREADS));
-            opened(listThreads::shutdownNow);
-            joining = opened(Joining.begin(
+            parts.add(listThreads::shutdownNow);
+            joining = parts.add(Joining.begin(
                     node,
                     identity.raftDirectory(settings),
                     group,
@@ -195,10 +197,14 @@ public final class OmServer implements AutoCloseable {
                     addresses,
                     listThreads,
                     metrics);
-            server = opened(openServer(
+            server = parts.add(openServer(
                     configured,
                     OmLogins.addTo(
-                            List.of(admin, service),
+                            List.of(
+                                    admin,
+                                    service,
+                                    new LogFeedService(
+                                            identity.version().clusterId(), node, admin::leaderAddress, listThreads)),
                             settings,
                             security,
                             node,
@@ -211,7 +217,7 @@ public final class OmServer implements AutoCloseable {
 
             // Background work, which the leader does.
             Proposals proposals = new Proposals(node);
-            tasks = opened(new PeriodicTasks("om", TASK_THREADS, Clock.SYSTEM, metrics));
+            tasks = parts.add(new PeriodicTasks("om", TASK_THREADS, Clock.SYSTEM, metrics));
             new OmTasks(tasks, node, group, clock, scm, proposals, targets).schedule(settings, metrics);
             security.schedule(tasks, metrics);
             if (security.isOn()) {
@@ -220,11 +226,11 @@ public final class OmServer implements AutoCloseable {
                         SEALING_INTERVAL,
                         new SecretSealing(proposals, security.sealingKeys(), secrets));
             }
-            opened(newNotifier(settings, proposals, webhooks));
-            console = opened(newConsole(security.http(settings)));
+            parts.add(newNotifier(settings, proposals, webhooks));
+            console = parts.add(newConsole(security.http(settings)));
             services.know(peers, console.address());
         } catch (RuntimeException e) {
-            closeAll();
+            parts.close();
             throw e;
         }
         LOG.info(
@@ -266,7 +272,7 @@ public final class OmServer implements AutoCloseable {
     @Override
     public void close() {
         node.handOver();
-        closeAll();
+        parts.close();
     }
 
     /** Stops like a killed process: no call gets an answer any more, and nothing more reaches the disk. */
@@ -275,29 +281,12 @@ public final class OmServer implements AutoCloseable {
         node.kill();
         parts.remove(server);
         parts.remove(node);
-        closeAll();
+        parts.close();
     }
 
     @Override
     public String toString() {
         return "OM " + peers.self().nodeId() + " of " + peers.serviceId();
-    }
-
-    private <T extends AutoCloseable> T opened(T part) {
-        parts.push(part);
-        return part;
-    }
-
-    /** Closes in reverse order of opening. */
-    private void closeAll() {
-        while (!parts.isEmpty()) {
-            AutoCloseable part = parts.pop();
-            try {
-                part.close();
-            } catch (Exception e) {
-                LOG.warn("{} did not close cleanly", part, e);
-            }
-        }
     }
 
     private BlockTokens blockTokens(Settings settings) {

@@ -58,7 +58,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Draws commands from a seed. There are few names, so that commands conflict; most commands are valid. */
-final class RandomCommands {
+public final class RandomCommands {
     private static final int MAX_SESSIONS = 12;
     private static final int MAX_UPLOADS = 5;
     private static final long LEAST_PART = 5 << 20;
@@ -88,7 +88,7 @@ final class RandomCommands {
     private long localId;
     private long nowMillis;
 
-    RandomCommands(Random random) {
+    public RandomCommands(Random random) {
         this.random = random;
         this.conditions = new RandomConditions(random);
         this.paths = new RandomPaths(random, this::newBlock);
@@ -104,7 +104,7 @@ final class RandomCommands {
     }
 
     /** @param timeMillis stamp with which the command will be applied */
-    OmCommand next(Reader rows, long timeMillis) {
+    public OmCommand next(Reader rows, long timeMillis) {
         nowMillis = timeMillis;
         if (!rows.contains(OmTables.BUCKETS, "/vol0/bucket0") && random.nextBoolean()) {
             return rows.contains(OmTables.VOLUMES, "/vol0")
@@ -183,7 +183,7 @@ final class RandomCommands {
     }
 
     /** Records the outcome of a command. */
-    void applied(OmCommand command, OmReply reply) {
+    public void applied(OmCommand command, OmReply reply) {
         if (isOver(reply) && random.nextInt(4) > 0) {
             forget(command);
         }

@@ -394,6 +394,10 @@ public final class RaftNode<C extends MessageLite, R extends MessageLite> implem
         return StateDigest.of(store().reader(), replica.schema());
     }
 
+    RaftServer.Division division() {
+        return division;
+    }
+
     Membership membership() {
         return membership;
     }

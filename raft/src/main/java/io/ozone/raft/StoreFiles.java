@@ -13,18 +13,18 @@ import java.util.stream.Stream;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.util.MD5FileUtil;
 
-/** Operations on whole directories for {@link StoreSnapshots}. */
-final class StoreFiles {
+/** Operations on whole directories of stores. */
+public final class StoreFiles {
     private static final String DIGEST_SUFFIX = MD5FileUtil.MD5_SUFFIX;
 
     private StoreFiles() {}
 
-    static void rename(Path from, Path to) throws IOException {
+    public static void rename(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
         sync(to.getParent());
     }
 
-    static void delete(Path root) throws IOException {
+    public static void delete(Path root) throws IOException {
         if (!Files.exists(root)) {
             return;
         }

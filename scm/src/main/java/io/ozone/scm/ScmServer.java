@@ -22,6 +22,7 @@ import io.ozone.server.DaemonThreads;
 import io.ozone.server.GrpcServer;
 import io.ozone.server.HttpConsole;
 import io.ozone.server.Metrics;
+import io.ozone.server.OpenParts;
 import io.ozone.server.PeriodicTasks;
 import io.ozone.server.VersionFile;
 import io.ozone.server.audit.AuditLog;
@@ -31,8 +32,6 @@ import io.ozone.wire.scm.ScmReply;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -51,8 +50,14 @@ public final class ScmServer implements AutoCloseable {
     private static final String DAEMON = "scm";
     private static final Logger LOG = LoggerFactory.getLogger(ScmServer.class);
     /** Calls of OM and of other SCMs. */
-    private static final Set<String> OF_DAEMONS =
-            Set.of("ALLOCATE_BLOCKS", "DELETE_BLOCKS", "LOCATE_CONTAINERS", "GET_SCM_INFO", "GET_GROUP", "GET_KEYS");
+    private static final Set<String> OF_DAEMONS = Set.of(
+            "ALLOCATE_BLOCKS",
+            "DELETE_BLOCKS",
+            "LOCATE_CONTAINERS",
+            "GET_SCM_INFO",
+            "GET_GROUP",
+            "GET_KEYS",
+            "GET_OVERVIEW");
 
     private final VersionFile version;
     private final ScmSecurity security;
@@ -69,7 +74,7 @@ public final class ScmServer implements AutoCloseable {
     private final GrpcServer blockServer;
     private final HttpConsole console;
     /** Open resources, the latest first. */
-    private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+    private final OpenParts parts = new OpenParts();
 
     /** What {@link #init} or {@link #bootstrap} has done. */
     public enum Outcome {
@@ -142,31 +147,31 @@ public final class ScmServer implements AutoCloseable {
             Settings settings, Clock clock, ScmIdentity identity, ScmPeers peers, Consumer<Throwable> onFailure) {
         version = identity.version();
         security = identity.openSecurity(settings, peers, clock);
-        opened.push(security.own());
+        parts.add(security.own());
         try {
-            metrics = open(new Metrics());
+            metrics = parts.add(new Metrics());
             audit = new AuditedCalls(
                     new AuditLog(AuditLog.SCM, settings.get(ScmSettings.QUIET_AUDITS), metrics), OF_DAEMONS);
             calls = DaemonThreads.pool("scm-calls", settings.get(ScmSettings.HANDLER_COUNT));
-            opened.push(calls::shutdownNow);
-            tasks = open(new PeriodicTasks(DAEMON, 1, clock, metrics));
+            parts.add(calls::shutdownNow);
+            tasks = parts.add(new PeriodicTasks(DAEMON, 1, clock, metrics));
             RaftLog log = new RaftLog();
-            lookups = open(new PeriodicTasks("scm-lookups", 1, clock, metrics));
+            lookups = parts.add(new PeriodicTasks("scm-lookups", 1, clock, metrics));
             components = new ScmComponents(settings, clock, version, log, tasks, lookups, new SecureRandom());
             Peer self = peers.raftPeer(version.nodeUuid());
-            RaftAdminService admin = open(new RaftAdminService(
+            RaftAdminService admin = parts.add(new RaftAdminService(
                     version.clusterId(), self, peer -> peers.addressOf(peer, ScmEndpoints.CLIENT)));
-            GroupCalls others = open(new GroupCalls(
+            GroupCalls others = parts.add(new GroupCalls(
                     version.clusterId(),
                     self,
                     peers.otherAddresses(),
                     security.own().credentials()));
-            node = open(startRaft(settings, identity, self, peers.size(), others, onFailure));
+            node = parts.add(startRaft(settings, identity, self, peers.size(), others, onFailure));
             admin.serve(node);
             components.gate.knowLeader(endpoint -> node.leader().flatMap(leader -> peers.addressOf(leader, endpoint)));
             log.attach(node);
-            opened.push(components.commands::close);
-            joining = open(Joining.begin(node, identity.raftDirectory(), others, false));
+            parts.add(components.commands::close);
+            joining = parts.add(Joining.begin(node, identity.raftDirectory(), others, false));
             clientServer = openServer(
                     "SCM client service (" + ScmSettings.CLIENT_ADDRESS.name() + ")",
                     peers.endpoint(ScmSettings.CLIENT_ADDRESS, ScmSettings.CLIENT_PORT),
@@ -189,7 +194,7 @@ public final class ScmServer implements AutoCloseable {
                             peers.endpoint(ScmSettings.SECURITY_ADDRESS, ScmSettings.SECURITY_PORT),
                             List.of(metrics.calls(), audit),
                             service));
-            console = open(console(security.own().http(settings), peers));
+            console = parts.add(console(security.own().http(settings), peers));
         } catch (RuntimeException e) {
             closeOpened();
             throw e;
@@ -256,7 +261,7 @@ public final class ScmServer implements AutoCloseable {
         lookups.close();
         calls.shutdownNow();
         metrics.close();
-        opened.clear();
+        parts.clear();
     }
 
     /** Why this SCM allocates no blocks now; empty = it does. */
@@ -315,7 +320,7 @@ public final class ScmServer implements AutoCloseable {
 
     private GrpcServer openServer(
             String name, InetSocketAddress where, List<ServerInterceptor> interceptors, BindableService... services) {
-        return open(GrpcServer.open(
+        return parts.add(GrpcServer.open(
                 name, where.getHostString(), where.getPort(), calls, List.of(services), interceptors, security.own()));
     }
 
@@ -353,22 +358,11 @@ public final class ScmServer implements AutoCloseable {
         return table;
     }
 
-    private <T extends AutoCloseable> T open(T part) {
-        opened.push(part);
-        return part;
-    }
-
     private void closeOpened() {
         if (components != null) {
             components.gate.close();
             components.commands.close();
         }
-        while (!opened.isEmpty()) {
-            try {
-                opened.pop().close();
-            } catch (Exception e) {
-                LOG.warn("A part of SCM did not close cleanly", e);
-            }
-        }
+        parts.close();
     }
 }

@@ -3,10 +3,12 @@ package io.ozone.server;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.TreeMap;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The response of a console page. */
-public record ConsoleResponse(int status, String contentType, Body body) {
+public record ConsoleResponse(int status, String contentType, Map<String, String> headers, Body body) {
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     /** Writes the content; may stream. */
@@ -33,6 +35,12 @@ public record ConsoleResponse(int status, String contentType, Body body) {
 
     public static ConsoleResponse of(int status, String contentType, String content) {
         byte[] bytes = content.getBytes(StandardCharsets.UTF_8);
-        return new ConsoleResponse(status, contentType, out -> out.write(bytes));
+        return new ConsoleResponse(status, contentType, Map.of(), out -> out.write(bytes));
+    }
+
+    public ConsoleResponse withHeader(String name, String value) {
+        Map<String, String> more = new TreeMap<>(headers);
+        more.put(name, value);
+        return new ConsoleResponse(status, contentType, more, body);
     }
 }

@@ -47,8 +47,17 @@ public final class HttpConsole implements AutoCloseable {
         ConsoleResponse answer(Query query) throws Exception;
     }
 
-    /** One request: method, path, the first value of each query parameter, and the Authorization header. */
-    public record Query(String method, String path, Map<String, String> parameters, Optional<String> authorization) {
+    /**
+     * One request: method, path, the first value of each query parameter, and the Authorization header.
+     *
+     * @param principal of the user, where the console asks for a Kerberos login
+     */
+    public record Query(
+            String method,
+            String path,
+            Map<String, String> parameters,
+            Optional<String> authorization,
+            Optional<String> principal) {
         public Optional<String> parameter(String name) {
             return Optional.ofNullable(parameters.get(name)).filter(value -> !value.isEmpty());
         }
@@ -71,6 +80,8 @@ public final class HttpConsole implements AutoCloseable {
     private final long startNanos = System.nanoTime();
     private volatile Supplier<Optional<String>> notReady = Optional::empty;
     private volatile Supplier<Optional<String>> remark = Optional::empty;
+    private volatile Page otherPaths =
+            query -> ConsoleResponse.text(404, "There is no page " + query.path() + "; / lists all pages\n");
     private Server server;
     private String address = "";
 
@@ -113,6 +124,12 @@ public final class HttpConsole implements AutoCloseable {
     /** Serves a page at exactly this path; replaces an earlier one. */
     public HttpConsole route(String path, Page page) {
         pages.put(path, page);
+        return this;
+    }
+
+    /** Serves all paths that have no page of their own. */
+    public HttpConsole routeOthers(Page page) {
+        otherPaths = page;
         return this;
     }
 
@@ -227,6 +244,7 @@ public final class HttpConsole implements AutoCloseable {
             response.setStatus(answer.status());
             response.getHeaders().put(HttpHeader.CONTENT_TYPE, answer.contentType());
             response.getHeaders().put(HttpHeader.CACHE_CONTROL, "no-store");
+            answer.headers().forEach(response.getHeaders()::put);
             try (OutputStream out = Content.Sink.asOutputStream(response)) {
                 answer.body().writeTo(out);
             } catch (Exception e) {
@@ -239,10 +257,7 @@ public final class HttpConsole implements AutoCloseable {
         }
 
         private ConsoleResponse answer(String path, Request request) {
-            Page page = pages.get(path);
-            if (page == null) {
-                return ConsoleResponse.text(404, "There is no page " + path + "; / lists all pages\n");
-            }
+            Page page = pages.getOrDefault(path, otherPaths);
             try {
                 Map<String, String> parameters = new TreeMap<>();
                 for (Fields.Field field : Request.extractQueryParameters(request)) {
@@ -250,7 +265,8 @@ public final class HttpConsole implements AutoCloseable {
                 }
                 Optional<String> authorization =
                         Optional.ofNullable(request.getHeaders().get(HttpHeader.AUTHORIZATION));
-                return page.answer(new Query(request.getMethod(), path, parameters, authorization));
+                return page.answer(new Query(
+                        request.getMethod(), path, parameters, authorization, ConsoleLogins.principalOf(request)));
             } catch (io.ozone.common.error.OzoneException e) {
                 return ConsoleResponse.text(e.code().httpStatus(), e.getMessage() + "\n");
             } catch (Exception e) {

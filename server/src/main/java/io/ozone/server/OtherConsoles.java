@@ -14,13 +14,14 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Finds the addresses of the consoles of OM, SCM and the S3 gateway in this daemon's settings. Consoles of datanodes
- * and of further gateways are not registered anywhere.
+ * Finds the addresses of the consoles of OM, SCM, Recon and the S3 gateway in this daemon's settings. Consoles of
+ * datanodes and of further gateways are not registered anywhere.
  */
 final class OtherConsoles {
     private static final int OM_PORT = 9874;
     private static final int SCM_PORT = 9876;
     private static final int S3_PORT = 19878;
+    private static final int RECON_PORT = 9888;
 
     private OtherConsoles() {}
 
@@ -44,6 +45,13 @@ final class OtherConsoles {
                 SCM_PORT,
                 () -> ScmEndpoints.CLIENT.of(settings).get(0));
         settings.text("ozone.s3g.webadmin.http-address").ifPresent(own -> put(found, "S3 gateway", own, "", S3_PORT));
+        settings.text("ozone.recon.address")
+                .ifPresent(service -> put(
+                        found,
+                        "Recon",
+                        settings.text("ozone.recon.http-address").orElse(""),
+                        service,
+                        RECON_PORT));
         return found;
     }
 

@@ -21,7 +21,8 @@ public final class AdminCommands {
                 .add(word("replicationmanager", "Repair of containers: status, stop, start", AdminCommands::repair))
                 .add(word("printTopology", "The datanodes of each rack", PrintTopology::new))
                 .add(word("cert", "The certificates of a secure cluster", AdminCommands::certificates))
-                .add(absent("containerbalancer namespace reconfig"))
+                .add(word("namespace", "Where the space is, from Recon", AdminCommands::namespace))
+                .add(absent("containerbalancer reconfig"))
                 .example("ozone admin safemode wait --timeout 60s")
                 .example("ozone admin datanode list --json");
     }
@@ -33,6 +34,15 @@ public final class AdminCommands {
                 .add(word("revoke", "Keep the holders of certificates out", CertificateCommand.Revoke::new))
                 .add(word("clean", "Forget expired certificates now", CertificateCommand.Clean::new))
                 .example("ozone admin cert list --role datanode");
+    }
+
+    private static Group namespace() {
+        return new Group("Where the space is. Recon answers, at once for a path of any size.")
+                .add(word("summary", "Numbers of directories and keys", NamespaceCommand.Summary::new))
+                .add(word("du", "The largest entries of a path", NamespaceCommand.DiskUsage::new))
+                .add(word("quota", "Space quota and its use", NamespaceCommand.Quota::new))
+                .add(word("dist", "Numbers of keys by size", NamespaceCommand.Distribution::new))
+                .example("ozone admin namespace du /vol1/bucket1");
     }
 
     private static Group safeMode() {

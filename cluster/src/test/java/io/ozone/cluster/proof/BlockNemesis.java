@@ -161,7 +161,7 @@ final class BlockNemesis {
     }
 
     /** Takes the disk away at once: the datanode writes to it while its files are deleted. */
-    private static void breakDisk(Path disk) {
+    static void breakDisk(Path disk) {
         Path gone = disk.resolveSibling(disk.getFileName() + ".gone");
         try {
             Files.move(disk, gone);

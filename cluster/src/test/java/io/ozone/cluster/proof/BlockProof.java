@@ -95,6 +95,8 @@ final class BlockProof implements AutoCloseable {
             log.note("%d calls were answered", churn.answers());
             space.awaitHealthy();
             awaitFreed(readBack(churn));
+            BlockCommands.runAll(cluster, space);
+            log.note("each command has worked");
             // Nothing that is still needed was freed.
             readBack(churn);
         }

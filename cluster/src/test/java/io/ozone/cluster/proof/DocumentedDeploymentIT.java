@@ -77,10 +77,13 @@ final class DocumentedDeploymentIT {
         machines.onEach(MASTERS.subList(1, 3), "ozone om --init && ozone --daemon start om");
         assertThat(machine("ozom-1").run("ozone --daemon start s3g")).startsWith("s3g is up at ");
 
+        startRecon("");
+
         allBelongToOneCluster();
         eachGroupHasOneLeader();
         jpsShowsTheKnownNames();
         everyScmKnowsTheContainersOfALoad();
+        reconCounts(40);
         everythingStops();
     }
 
@@ -104,6 +107,8 @@ final class DocumentedDeploymentIT {
 
         everyMemberHasACertificate();
         everyScmKnowsTheContainersOfALoad();
+        startRecon(join);
+        reconCounts(40);
     }
 
     /** As the guides do: daemons and users prove by Kerberos who they are. */
@@ -230,7 +235,8 @@ final class DocumentedDeploymentIT {
     private void jpsShowsTheKnownNames() {
         String jps = "$JAVA_HOME/bin/jps | cut -d ' ' -f 2 | sort";
         assertThat(machine("ozom-1").run(jps).lines())
-                .containsExactly("Gateway", "Jps", "OzoneManagerStarter", "StorageContainerManagerStarter");
+                .containsExactly(
+                        "Gateway", "Jps", "OzoneManagerStarter", "ReconServer", "StorageContainerManagerStarter");
         assertThat(machine("ozdn-3").run(jps).lines()).containsExactly("HddsDatanodeService", "Jps");
     }
 
@@ -258,7 +264,22 @@ final class DocumentedDeploymentIT {
                 });
     }
 
+    private void startRecon(String environment) {
+        assertThat(machine("ozom-1").run(environment + "ozone --daemon start recon"))
+                .startsWith("recon is up at ozom-1:9888");
+    }
+
+    private void reconCounts(int keys) {
+        Awaitility.await("Recon has the keys")
+                .atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> assertThat(machine("ozom-2")
+                                .tryRun("ozone admin namespace summary")
+                                .output())
+                        .containsPattern("keys +: " + keys + "\\b"));
+    }
+
     private void everythingStops() {
+        machine("ozom-1").run("ozone --daemon stop recon");
         assertThat(machine("ozom-1").run("ozone --daemon stop s3g")).isEqualTo("s3g stopped");
         machines.onEach(MASTERS, "ozone --daemon stop om");
         machines.onEach(WORKERS, "ozone --daemon stop datanode");

@@ -161,6 +161,7 @@ public final class ProcessCluster implements AutoCloseable {
         all(Role.OM).parallelStream().forEach(om -> om.prepare("--init"));
         all(Role.OM).forEach(Daemon::start);
         all(Role.GATEWAY).forEach(Daemon::start);
+        all(Role.RECON).forEach(Daemon::start);
         daemons.values().forEach(Daemon::awaitUp);
     }
 

@@ -5,7 +5,8 @@ public enum Role {
     OM("om", "om"),
     SCM("scm", "scm"),
     DATANODE("datanode", "dn"),
-    GATEWAY("s3g", "s3g");
+    GATEWAY("s3g", "s3g"),
+    RECON("recon", "recon");
 
     private final String command;
     private final String prefix;

@@ -71,6 +71,7 @@ final class SiteFiles {
                 values.put("hdds.datanode.dir", host.data().resolve("disk1").toString());
                 values.put("hdds.datanode.http-address", host.address() + ":9882");
             }
+            case RECON -> values.put("ozone.recon.address", host.address());
             case GATEWAY -> {
                 values.put("ozone.s3g.http-address", host.address() + ":9878");
                 values.put("ozone.s3g.webadmin.http-address", host.address() + ":19878");

@@ -5,8 +5,8 @@ import io.ozone.common.error.OzoneException;
 import java.nio.file.Path;
 import java.util.Set;
 import javax.security.auth.Subject;
-import org.ietf.jgss.ChannelBinding;
 import javax.security.auth.kerberos.KeyTab;
+import org.ietf.jgss.ChannelBinding;
 import org.ietf.jgss.GSSContext;
 import org.ietf.jgss.GSSCredential;
 import org.ietf.jgss.GSSException;
@@ -75,15 +75,15 @@ public final class KerberosAcceptor {
      * @throws OzoneException PERMISSION_DENIED with the reason
      */
     public Accepted accept(byte[] token) {
-return accept(token, (ChannelBinding) null);
-}
+        return accept(token, (ChannelBinding) null);
+    }
 
-/** As the other method, and refuses a token that was made for another request, or for none. */
-public Accepted accept(byte[] token, byte[] request) {
-return accept(token, new ChannelBinding(request));
-}
+    /** As the other method, and refuses a token that was made for another request, or for none. */
+    public Accepted accept(byte[] token, byte[] request) {
+        return accept(token, new ChannelBinding(request));
+    }
 
-private Accepted accept(byte[] token, ChannelBinding binding) {
+    private Accepted accept(byte[] token, ChannelBinding binding) {
         if (token.length > MOST_BYTES) {
             throw ErrorCode.PERMISSION_DENIED.failure(
                     "A login of %d bytes is longer than any ticket; at most %d are read", token.length, MOST_BYTES);
@@ -92,7 +92,7 @@ private Accepted accept(byte[] token, ChannelBinding binding) {
         String service;
         try {
             GSSContext context = Subjects.callAs(subject, KerberosAcceptor::newContext);
-context.setChannelBinding(binding);
+            context.setChannelBinding(binding);
             byte[] reply = Subjects.callAs(subject, () -> context.acceptSecContext(token, 0, token.length));
             if (!context.isEstablished()) {
                 throw new GSSException(GSSException.DEFECTIVE_TOKEN);

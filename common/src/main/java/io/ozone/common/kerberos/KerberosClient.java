@@ -33,7 +33,7 @@ public final class KerberosClient {
             context.requestMutualAuth(true);
             context.requestConf(true);
             context.requestInteg(true);
-context.setChannelBinding(binding);
+            context.setChannelBinding(binding);
             return new KerberosClient(service, context, context.initSecContext(new byte[0], 0, 0));
         });
     }

@@ -9,9 +9,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import javax.security.auth.Subject;
-import org.ietf.jgss.ChannelBinding;
 import javax.security.auth.kerberos.KerberosTicket;
 import javax.security.auth.login.LoginException;
+import org.ietf.jgss.ChannelBinding;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -103,21 +103,22 @@ public final class KerberosLogin {
      *     else PERMISSION_DENIED
      */
     public KerberosClient connect(String service) {
-return connect(service, (ChannelBinding) null);
-}
+        return connect(service, (ChannelBinding) null);
+    }
 
     /**
      * As the other method, with a token that is valid beside this request only. A server in between can't pass it on
      * with a request of its own.
      */
-public KerberosClient connect(String service, byte[] request) {
-return connect(service, new ChannelBinding(request));
-}
+    public KerberosClient connect(String service, byte[] request) {
+        return connect(service, new ChannelBinding(request));
+    }
 
-private KerberosClient connect(String service, ChannelBinding binding) {
+    private KerberosClient connect(String service, ChannelBinding binding) {
         Subject current = subject();
         try {
-            return KdcCalls.await(KdcCalls.start(() -> KerberosClient.start(current, service, binding)), KdcCalls.LIMIT_MILLIS);
+            return KdcCalls.await(
+                    KdcCalls.start(() -> KerberosClient.start(current, service, binding)), KdcCalls.LIMIT_MILLIS);
         } catch (Exception e) {
             throw Refusals.ofConnect(principal, service, e);
         }

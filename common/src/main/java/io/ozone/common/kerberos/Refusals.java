@@ -1,6 +1,5 @@
 package io.ozone.common.kerberos;
 
-import org.ietf.jgss.GSSException;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import java.net.SocketException;
@@ -14,6 +13,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.ietf.jgss.GSSException;
 
 /**
  * Says in plain words why Kerberos refused something, and what to do. The JDK's exceptions have the protocol's error
@@ -82,9 +82,9 @@ final class Refusals {
             return wrongKey;
         }
         if (cause instanceof GSSException refusal && refusal.getMajor() == GSSException.BAD_BINDINGS) {
-return "it was made for another request: something between client and service has changed the request";
-}
-if (text.contains("Failed to find any Kerberos tgt")) {
+            return "it was made for another request: something between client and service has changed the request";
+        }
+        if (text.contains("Failed to find any Kerberos tgt")) {
             return "its own ticket has expired. Log in again, as with `kinit`";
         }
         return switch (errorNumber(cause)) {

@@ -59,8 +59,8 @@ public final class CallIdentity extends CallCredentials implements ClientInterce
                 return;
             }
             Optional<UserLogin> login = credentials.login();
-            // Datanodes go by block tokens, and could use the user's token themselves.
-            if (login.isEmpty() || servers.contains(Role.DATANODE)) {
+            // Only OM and SCM can check the user's token; others could use it themselves.
+            if (login.isEmpty() || (server.role() != Role.OM && server.role() != Role.SCM)) {
                 applier.apply(new Metadata());
                 return;
             }

@@ -36,7 +36,7 @@ public final class ClientCredentials {
             List.of("ozone.metadata.dirs", "ozone.om.db.dirs", "ozone.scm.db.dirs");
 
     /** The first one that is found; administrators can do the most with OM's and SCM's. */
-    private static final List<Role> ROLES = List.of(Role.OM, Role.SCM, Role.S3_GATEWAY, Role.RECON);
+    private static final List<Role> ROLES = List.of(Role.OM, Role.SCM, Role.S3_GATEWAY);
 
     private ClientCredentials() {}
 

@@ -17,11 +17,18 @@ public enum Role {
 
     /** By the package of a service. */
     private static final Map<String, Set<Role>> SERVERS = Map.of(
-            "ozone.om", Set.of(OM),
-            "ozone.scm", Set.of(SCM),
-            "ozone.security", Set.of(SCM, OM),
-            "ozone.raft", Set.of(SCM, OM),
-            "ozone.datanode", Set.of(DATANODE));
+            "ozone.om",
+            Set.of(OM),
+            "ozone.scm",
+            Set.of(SCM),
+            "ozone.security",
+            Set.of(SCM, OM),
+            "ozone.raft",
+            Set.of(SCM, OM),
+            "ozone.recon",
+            Set.of(RECON),
+            "ozone.datanode",
+            Set.of(DATANODE));
 
     private final String label;
 

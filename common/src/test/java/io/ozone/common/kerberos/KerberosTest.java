@@ -138,14 +138,16 @@ class KerberosTest {
         assertThat(acceptor.accept(alice.connect(service).token()).principal()).isEqualTo(ALICE);
     }
 
-/** A new daemon can't tell SCM from a server in between, which would ask for a certificate of its own key. */
-@Test
-void aTokenForOneRequestServesNoOther() {
-byte[] own = "own key".getBytes(UTF_8);
-byte[] other = "other key".getBytes(UTF_8);
+    /** A new daemon can't tell SCM from a server in between, which would ask for a certificate of its own key. */
+    @Test
+    void aTokenForOneRequestServesNoOther() {
+        byte[] own = "own key".getBytes(UTF_8);
+        byte[] other = "other key".getBytes(UTF_8);
 
-assertThat(om.accept(alice.connect(OM, own).token(), own).principal()).isEqualTo(ALICE);
-assertThatThrownBy(() -> om.accept(alice.connect(OM, own).token(), other)).hasMessageContaining("made for another request");
-assertThatThrownBy(() -> om.accept(alice.connect(OM).token(), other)).hasMessageContaining("made for another request");
-}
+        assertThat(om.accept(alice.connect(OM, own).token(), own).principal()).isEqualTo(ALICE);
+        assertThatThrownBy(() -> om.accept(alice.connect(OM, own).token(), other))
+                .hasMessageContaining("made for another request");
+        assertThatThrownBy(() -> om.accept(alice.connect(OM).token(), other))
+                .hasMessageContaining("made for another request");
+    }
 }

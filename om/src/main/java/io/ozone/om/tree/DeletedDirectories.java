@@ -1,13 +1,13 @@
 package io.ozone.om.tree;
 
 import io.ozone.common.error.ErrorCode;
-import io.ozone.om.state.Refusal;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Tx;
 import io.ozone.om.state.FreedBlocks;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Quotas;
+import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
 import io.ozone.raft.Stamp;
 import io.ozone.wire.om.Bucket;
@@ -22,9 +22,9 @@ import java.util.Map;
  */
 public final class DeletedDirectories {
     /** Most rows that the creation of a bucket deletes itself. */
-private static final int ROWS_OF_SUCCESSOR = 500;
+    private static final int ROWS_OF_SUCCESSOR = 500;
 
-private DeletedDirectories() {}
+    private DeletedDirectories() {}
 
     public static void add(Tx stored, Stamp stamp, Bucket bucket, long directory) {
         add(
@@ -78,23 +78,26 @@ private DeletedDirectories() {}
      *
      * @throws Refusal when it is too much for one command
      */
-public static void purgeBucket(Tx stored, Stamp stamp, String bucketRow) {
-for (int left = ROWS_OF_SUCCESSOR; left > 0; ) {
-String row;
-DeletedDirectory directory;
-try (Cursor<String, DeletedDirectory> rows = stored.scan(OmTables.DELETED_DIRECTORIES, bucketRow + "/", null)) {
-if (!rows.next()) {
-return;
-}
-row = rows.key();
-directory = rows.value();
-}
-left -= purge(stored, stamp, row, directory, left);
-}
-throw new Refusal(ErrorCode.INVALID_BUCKET_STATE, "The files of an earlier bucket " + bucketRow + " are still being deleted; try again in a minute");
-}
+    public static void purgeBucket(Tx stored, Stamp stamp, String bucketRow) {
+        for (int left = ROWS_OF_SUCCESSOR; left > 0; ) {
+            String row;
+            DeletedDirectory directory;
+            try (Cursor<String, DeletedDirectory> rows =
+                    stored.scan(OmTables.DELETED_DIRECTORIES, bucketRow + "/", null)) {
+                if (!rows.next()) {
+                    return;
+                }
+                row = rows.key();
+                directory = rows.value();
+            }
+            left -= purge(stored, stamp, row, directory, left);
+        }
+        throw new Refusal(
+                ErrorCode.INVALID_BUCKET_STATE,
+                "The files of an earlier bucket " + bucketRow + " are still being deleted; try again in a minute");
+    }
 
-/** @return number of deleted rows */
+    /** @return number of deleted rows */
     private static int purge(Tx stored, Stamp stamp, String row, DeletedDirectory directory, int limit) {
         String bucketRow = Rows.bucketOf(row);
         String inside = Directories.rowsIn(bucketRow, directory.getDirectoryId());

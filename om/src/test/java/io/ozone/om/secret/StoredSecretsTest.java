@@ -1,6 +1,5 @@
 package io.ozone.om.secret;
 
-import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,6 +22,7 @@ import io.ozone.wire.om.SealedMaterial;
 import io.ozone.wire.om.SealedSecret;
 import io.ozone.wire.om.Services;
 import io.ozone.wire.om.SetS3SecretCommand;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -333,57 +333,68 @@ class PathsTest {
         return path.append(random.nextInt(4) == 0 ? "-" : "").toString();
     }
 
-@Test
-void aFlatBucketHasNothingOfADeletedTreeOfItsName() {
-om.put(V, B, "a/b/private", 10);
-deleteTree("a");
+    @Test
+    void aFlatBucketHasNothingOfADeletedTreeOfItsName() {
+        om.put(V, B, "a/b/private", 10);
+        deleteTree("a");
 
-om.must(Commands.of(Commands.bucket(V, B)));
+        om.must(Commands.of(Commands.bucket(V, B)));
 
-assertThat(om.rows(OmTables.KEYS)).isEmpty();
-assertThat(om.rows(OmTables.DELETED_DIRECTORIES)).isEmpty();
-assertThat(om.freed()).hasSize(1);
-assertThat(om.violations()).isEmpty();
-}
+        assertThat(om.rows(OmTables.KEYS)).isEmpty();
+        assertThat(om.rows(OmTables.DELETED_DIRECTORIES)).isEmpty();
+        assertThat(om.freed()).hasSize(1);
+        assertThat(om.violations()).isEmpty();
+    }
 
-@Test
-void aFlatBucketWaitsForTheDeletionOfALargeTreeOfItsName() {
-for (int i = 0; i < 600; i++) {
-om.must(createDirectory("a/" + i));
-}
-deleteTree("a");
+    @Test
+    void aFlatBucketWaitsForTheDeletionOfALargeTreeOfItsName() {
+        for (int i = 0; i < 600; i++) {
+            om.must(createDirectory("a/" + i));
+        }
+        deleteTree("a");
 
-assertThat(om.refused(Commands.of(Commands.bucket(V, B)))).isEqualTo(ErrorCode.INVALID_BUCKET_STATE);
-purgeAll();
-om.must(Commands.of(Commands.bucket(V, B)));
-}
+        assertThat(om.refused(Commands.of(Commands.bucket(V, B)))).isEqualTo(ErrorCode.INVALID_BUCKET_STATE);
+        purgeAll();
+        om.must(Commands.of(Commands.bucket(V, B)));
+    }
 
-/** Ids of directories lie far ahead of the log, so a later bucket can be created at such an index. */
-@Test
-void aNewTreeIsNotTakenForADeletedDirectoryOfItsPredecessor() {
-om.put(V, B, "a/old", 10);
-long deleted = om.reader().get(OmTables.KEYS, om.rows(OmTables.KEYS).get(0)).orElseThrow().getDirectoryId();
-deleteTree("a");
-while (om.index() + 1 < deleted) {
-om.apply(Commands.deleteBucket(V, B));
-}
-om.must(Commands.of(Commands.bucket(V, B).setLayout(BucketLayout.FILE_SYSTEM_OPTIMIZED)));
-assertThat(om.bucket(V, B).getObjectId()).isEqualTo(deleted);
-om.put(V, B, "new", 20);
+    /** Ids of directories lie far ahead of the log, so a later bucket can be created at such an index. */
+    @Test
+    void aNewTreeIsNotTakenForADeletedDirectoryOfItsPredecessor() {
+        om.put(V, B, "a/old", 10);
+        long deleted = om.reader()
+                .get(OmTables.KEYS, om.rows(OmTables.KEYS).get(0))
+                .orElseThrow()
+                .getDirectoryId();
+        deleteTree("a");
+        while (om.index() + 1 < deleted) {
+            om.apply(Commands.deleteBucket(V, B));
+        }
+        om.must(Commands.of(Commands.bucket(V, B).setLayout(BucketLayout.FILE_SYSTEM_OPTIMIZED)));
+        assertThat(om.bucket(V, B).getObjectId()).isEqualTo(deleted);
+        om.put(V, B, "new", 20);
 
-purgeAll();
+        purgeAll();
 
-assertThat(tree("")).isEqualTo(Map.of("new", 20L));
-}
+        assertThat(tree("")).isEqualTo(Map.of("new", 20L));
+    }
 
-private void deleteTree(String top) {
-om.must(OmCommand.newBuilder().setDeletePath(DeletePathCommand.newBuilder().setVolume(V).setBucket(B).setPath(top).setRecursive(true)).build());
-om.must(Commands.deleteBucket(V, B));
-}
+    private void deleteTree(String top) {
+        om.must(OmCommand.newBuilder()
+                .setDeletePath(DeletePathCommand.newBuilder()
+                        .setVolume(V)
+                        .setBucket(B)
+                        .setPath(top)
+                        .setRecursive(true))
+                .build());
+        om.must(Commands.deleteBucket(V, B));
+    }
 
-private void purgeAll() {
-while (!om.rows(OmTables.DELETED_DIRECTORIES).isEmpty()) {
-om.must(OmCommand.newBuilder().setPurgeDirectories(PurgeDirectoriesCommand.newBuilder().setLimit(500)).build());
-}
-}
+    private void purgeAll() {
+        while (!om.rows(OmTables.DELETED_DIRECTORIES).isEmpty()) {
+            om.must(OmCommand.newBuilder()
+                    .setPurgeDirectories(PurgeDirectoriesCommand.newBuilder().setLimit(500))
+                    .build());
+        }
+    }
 }

@@ -94,7 +94,9 @@ public final class SecurityService extends ScmSecurityImplBase {
         KerberosAcceptor.Accepted client = kerberos.orElseThrow(() -> ErrorCode.PERMISSION_DENIED.failure(
                         "This SCM has no keytab: set %s, or use a join secret",
                         KerberosSettings.keytabOf(Role.SCM).name()))
-                .accept(request.getKerberos().toByteArray(), request.toBuilder().clearKerberos().build().toByteArray());
+                .accept(
+                        request.getKerberos().toByteArray(),
+                        request.toBuilder().clearKerberos().build().toByteArray());
         String expected = Role.of(request.getRole())
                 .map(role -> service(settings.get(KerberosSettings.principalOf(role))))
                 .orElse("");

@@ -308,7 +308,7 @@ public final class ContainerRepair {
     }
 
     /** @param only this class; unspecified = all */
-    public ContainerReportReply report(int sample, ContainerHealth only) {
+    public ContainerReportReply report(int sample, ContainerHealth only, long startAfter) {
         int total = space.containers().size();
         ContainerReportReply.Builder reply =
                 ContainerReportReply.newBuilder().setContainers(total).setCheckedMillis(fullCheckMillis);
@@ -323,7 +323,7 @@ public final class ContainerRepair {
                                 one == ContainerHealth.CONTAINER_HEALTHY
                                         ? total - findings.count()
                                         : findings.count(one));
-                findings.sample(one, sample).forEach(id -> count.addSample(inspect(id)));
+                findings.sample(one, startAfter, sample).forEach(id -> count.addSample(inspect(id)));
                 reply.addClasses(count);
             }
         }

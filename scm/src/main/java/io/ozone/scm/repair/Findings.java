@@ -119,9 +119,9 @@ final class Findings {
         return byHealth.getOrDefault(health, new Roaring64Bitmap()).getIntCardinality();
     }
 
-    synchronized List<Long> sample(ContainerHealth health, int limit) {
+    synchronized List<Long> sample(ContainerHealth health, long startAfter, int limit) {
         List<Long> sample = new ArrayList<>();
-        LongIterator ids = byHealth.getOrDefault(health, new Roaring64Bitmap()).getLongIterator();
+        LongIterator ids = byHealth.getOrDefault(health, new Roaring64Bitmap()).getLongIteratorFrom(startAfter + 1);
         while (sample.size() < limit && ids.hasNext()) {
             sample.add(ids.next());
         }

@@ -18,6 +18,7 @@ import io.ozone.wire.scm.ChangePipelinesReply;
 import io.ozone.wire.scm.ChangePipelinesRequest;
 import io.ozone.wire.scm.CloseContainerReply;
 import io.ozone.wire.scm.CloseContainerRequest;
+import io.ozone.wire.scm.ContainerHealth;
 import io.ozone.wire.scm.ContainerInfo;
 import io.ozone.wire.scm.ContainerReport;
 import io.ozone.wire.scm.ContainerReportReply;
@@ -38,6 +39,7 @@ import io.ozone.wire.scm.ListDatanodesReply;
 import io.ozone.wire.scm.ListDatanodesRequest;
 import io.ozone.wire.scm.ListPipelinesReply;
 import io.ozone.wire.scm.ListPipelinesRequest;
+import io.ozone.wire.scm.OverviewRequest;
 import io.ozone.wire.scm.PipelineRow;
 import io.ozone.wire.scm.ReconcileContainersReply;
 import io.ozone.wire.scm.ReconcileContainersRequest;
@@ -49,6 +51,7 @@ import io.ozone.wire.scm.SafeModeStatus;
 import io.ozone.wire.scm.ScmAdminGrpc;
 import io.ozone.wire.scm.ScmInfo;
 import io.ozone.wire.scm.ScmInfoRequest;
+import io.ozone.wire.scm.ScmOverview;
 import io.ozone.wire.scm.SetOperationalStateReply;
 import io.ozone.wire.scm.SetOperationalStateRequest;
 import io.ozone.wire.scm.SuppressContainersReply;
@@ -109,6 +112,22 @@ public final class AdminService extends ScmAdminGrpc.ScmAdminImplBase {
     @Override
     public void getScmInfo(ScmInfoRequest request, StreamObserver<ScmInfo> observer) {
         UnaryCalls.answer(observer, info);
+    }
+
+    @Override
+    public void getOverview(OverviewRequest request, StreamObserver<ScmOverview> observer) {
+        UnaryCalls.answer(observer, () -> {
+            gate.require(ScmEndpoints.CLIENT);
+            return ScmOverview.newBuilder()
+                    .addAllDatanodes(nodes.describe())
+                    .addAllPipelines(pipelines())
+                    .setContainers(
+                            repairs.containers.report(DEFAULT_SAMPLE, ContainerHealth.CONTAINER_HEALTH_UNSPECIFIED, 0))
+                    .setSafeMode(safeMode.status())
+                    .addAllDeletions(deletion.stages())
+                    .setRepair(repairs.containers.status())
+                    .build();
+        });
     }
 
     @Override
@@ -215,7 +234,7 @@ public final class AdminService extends ScmAdminGrpc.ScmAdminImplBase {
         UnaryCalls.answer(observer, () -> {
             gate.require(ScmEndpoints.CLIENT);
             int sample = request.getSample() <= 0 ? DEFAULT_SAMPLE : Math.min(request.getSample(), MAX_CONTAINERS);
-            return repairs.containers.report(sample, request.getHealth());
+            return repairs.containers.report(sample, request.getHealth(), request.getStartAfter());
         });
     }
 
@@ -224,7 +243,10 @@ public final class AdminService extends ScmAdminGrpc.ScmAdminImplBase {
         UnaryCalls.answer(observer, () -> {
             gate.require(ScmEndpoints.CLIENT);
             InspectContainersReply.Builder reply = InspectContainersReply.newBuilder();
-            request.getIdsList().forEach(id -> reply.addFindings(repairs.containers.inspect(id)));
+            for (long id : request.getIdsList()) {
+                reply.addFindings(repairs.containers.inspect(id))
+                        .addContainers(describe(space.container(id).orElseThrow()));
+            }
             return reply.build();
         });
     }

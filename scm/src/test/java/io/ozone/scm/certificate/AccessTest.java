@@ -3,6 +3,7 @@ package io.ozone.scm.certificate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.grpc.BindableService;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
@@ -24,7 +25,9 @@ import io.ozone.server.security.ServerSecurity;
 import io.ozone.wire.datanode.DatanodeCopiesGrpc;
 import io.ozone.wire.datanode.DatanodeDataGrpc;
 import io.ozone.wire.om.OzoneManagerGrpc;
+import io.ozone.wire.raft.LogFeedGrpc;
 import io.ozone.wire.raft.RaftAdminGrpc;
+import io.ozone.wire.recon.ReconGrpc;
 import io.ozone.wire.scm.ScmAdminGrpc;
 import io.ozone.wire.scm.ScmBlocksGrpc;
 import io.ozone.wire.scm.ScmDatanodesGrpc;
@@ -50,6 +53,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,13 +65,38 @@ class AccessTest {
 
     /** What the page says, and which of the callers below that means. */
     private static final Map<String, Set<String>> PARTIES = Map.of(
-            "anyone", Set.of("nobody", "alice", "admin", "om", "scm", "datanode", "s3g"),
-            "holders of a block token", Set.of("nobody", "alice", "admin", "om", "scm", "datanode", "s3g"),
-            "users", Set.of("alice", "admin", "om", "scm", "s3g"),
-            "administrators", Set.of("admin", "om", "scm"),
-            "the cluster's daemons", Set.of("om", "scm", "datanode", "s3g"),
-            "datanodes", Set.of("datanode"),
-            "OM", Set.of("om"));
+            "anyone",
+            Set.of("nobody", "alice", "admin", "om", "scm", "datanode", "s3g", "recon"),
+            "holders of a block token",
+            Set.of("nobody", "alice", "admin", "om", "scm", "datanode", "s3g", "recon"),
+            "users",
+            Set.of("alice", "admin", "om", "scm", "s3g"),
+            "administrators",
+            Set.of("admin", "om", "scm"),
+            "the cluster's daemons",
+            Set.of("om", "scm", "datanode", "s3g", "recon"),
+            "datanodes",
+            Set.of("datanode"),
+            "OM",
+            Set.of("om"),
+            "SCM",
+            Set.of("scm"),
+            "Recon",
+            Set.of("recon"));
+
+    /** They have no methods of their own: who passes is told that the call is not implemented. */
+    private static final List<BindableService> SERVICES = List.of(
+            new OzoneManagerGrpc.OzoneManagerImplBase() {},
+            new RaftAdminGrpc.RaftAdminImplBase() {},
+            new ScmAdminGrpc.ScmAdminImplBase() {},
+            new ScmBlocksGrpc.ScmBlocksImplBase() {},
+            new ScmDatanodesGrpc.ScmDatanodesImplBase() {},
+            new ScmSecurityGrpc.ScmSecurityImplBase() {},
+            new LoginGrpc.LoginImplBase() {},
+            new DatanodeDataGrpc.DatanodeDataImplBase() {},
+            new DatanodeCopiesGrpc.DatanodeCopiesImplBase() {},
+            new LogFeedGrpc.LogFeedImplBase() {},
+            new ReconGrpc.ReconImplBase() {});
 
     @TempDir
     Path directory;
@@ -79,7 +108,7 @@ class AccessTest {
         AuthorityFiles authority = AuthorityFiles.create(settings, directory, CLUSTER, "localhost", Clock.SYSTEM);
         Map<String, Map<String, Boolean>> expected = new TreeMap<>();
         Map<String, Map<String, Boolean>> found = new TreeMap<>();
-        for (Role role : List.of(Role.SCM, Role.OM, Role.DATANODE)) {
+        for (Role role : List.of(Role.SCM, Role.OM, Role.DATANODE, Role.RECON)) {
             OwnCertificate own = OwnCertificate.of(directory, role, "localhost");
             try (ServerSecurity security = ServerSecurity.open(settings, own, authority::sign, Clock.SYSTEM);
                     GrpcServer server = server(security)) {
@@ -96,7 +125,11 @@ class AccessTest {
                                 Status status = status(channels, server, method);
                                 String name = caller.getKey();
                                 expected.computeIfAbsent(call, key -> new TreeMap<>())
-                                        .put(name, PARTIES.get(who).contains(name));
+                                        .put(
+                                                name,
+                                                Stream.of(who.split(" and "))
+                                                        .anyMatch(party -> PARTIES.get(party)
+                                                                .contains(name)));
                                 found.computeIfAbsent(call, key -> new TreeMap<>())
                                         .put(name, status.getCode() == Status.Code.UNIMPLEMENTED);
                             }
@@ -121,25 +154,8 @@ class AccessTest {
         return rows;
     }
 
-    /** Services that have no methods of their own: who passes is told that the call is not implemented. */
     private static GrpcServer server(ServerSecurity security) {
-        return GrpcServer.open(
-                "test",
-                "127.0.0.1",
-                0,
-                Runnable::run,
-                List.of(
-                        new OzoneManagerGrpc.OzoneManagerImplBase() {},
-                        new RaftAdminGrpc.RaftAdminImplBase() {},
-                        new ScmAdminGrpc.ScmAdminImplBase() {},
-                        new ScmBlocksGrpc.ScmBlocksImplBase() {},
-                        new ScmDatanodesGrpc.ScmDatanodesImplBase() {},
-                        new ScmSecurityGrpc.ScmSecurityImplBase() {},
-                        new LoginGrpc.LoginImplBase() {},
-                        new DatanodeDataGrpc.DatanodeDataImplBase() {},
-                        new DatanodeCopiesGrpc.DatanodeCopiesImplBase() {}),
-                List.of(),
-                security);
+        return GrpcServer.open("test", "127.0.0.1", 0, Runnable::run, SERVICES, List.of(), security);
     }
 
     private Map<String, Credentials> callers(ServerSecurity security) throws Exception {
@@ -167,7 +183,7 @@ class AccessTest {
                 new Authority(new OwnCertificate(directory.resolve("ca/root.pem"), Role.AUTHORITY, "", List.of())
                         .read()
                         .orElseThrow());
-        for (Role role : List.of(Role.OM, Role.SCM, Role.DATANODE, Role.S3_GATEWAY)) {
+        for (Role role : List.of(Role.OM, Role.SCM, Role.DATANODE, Role.S3_GATEWAY, Role.RECON)) {
             KeyPair keys = Pem.newKeys();
             Member member = new Member(CLUSTER, role, "host1");
             callers.put(
@@ -182,17 +198,15 @@ class AccessTest {
     }
 
     private static MethodDescriptor<byte[], byte[]> method(String call) {
-        String service = call.substring(0, call.indexOf('/'));
-        String prefix = service.startsWith("Scm") && !service.equals("ScmSecurity")
-                ? "ozone.scm."
-                : service.startsWith("Datanode")
-                        ? "ozone.datanode."
-                        : service.equals("RaftAdmin")
-                                ? "ozone.raft."
-                                : service.equals("OzoneManager") ? "ozone.om." : "ozone.security.";
+        String name = SERVICES.stream()
+                .flatMap(service -> service.bindService().getMethods().stream())
+                .map(method -> method.getMethodDescriptor().getFullMethodName())
+                .filter(full -> full.endsWith("." + call))
+                .findFirst()
+                .orElseThrow();
         return MethodDescriptor.<byte[], byte[]>newBuilder()
                 .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
-                .setFullMethodName(prefix + call)
+                .setFullMethodName(name)
                 .setRequestMarshaller(new Bytes())
                 .setResponseMarshaller(new Bytes())
                 .build();

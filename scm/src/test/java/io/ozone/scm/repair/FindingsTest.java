@@ -29,7 +29,7 @@ class FindingsTest {
         findings.put(1, verdict(ContainerHealth.CONTAINER_MISSING, 0));
         findings.put(1, verdict(ContainerHealth.CONTAINER_UNDER_REPLICATED, 1));
         assertThat(findings.count(ContainerHealth.CONTAINER_MISSING)).isZero();
-        assertThat(findings.sample(ContainerHealth.CONTAINER_UNDER_REPLICATED, 10))
+        assertThat(findings.sample(ContainerHealth.CONTAINER_UNDER_REPLICATED, 0, 10))
                 .containsExactly(1L);
         findings.setHindrance(1, "waits");
         assertThat(findings.hindrance(1)).isEqualTo("waits");

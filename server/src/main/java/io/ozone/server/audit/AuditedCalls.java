@@ -31,9 +31,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * <p>A message with a {@code oneof}, such as OmCommand, is named by what it contains, and any other by its method.
  */
 public final class AuditedCalls implements ServerInterceptor {
-    /** Members of a Raft group ask each other every few seconds. */
-    public static final Set<String> GROUP = Set.of("GET_GROUP");
-
     private final AuditLog log;
     private final Set<String> internal;
     private final ShownFields shownFields = new ShownFields();

@@ -6,9 +6,11 @@ import io.ozone.common.settings.Setting;
 import io.ozone.common.settings.Settings;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
 
 /** Which consoles ask for a Kerberos login. Each kind of daemon has settings of its own. */
 public final class ConsoleLogins {
@@ -26,7 +28,7 @@ public final class ConsoleLogins {
 
     public static final List<Setting<?>> ALL = Stream.concat(
                     Stream.<Setting<?>>of(EVERYWHERE),
-                    Stream.of("ozone.om", "hdds.scm", "hdds.datanode", "ozone.s3g")
+                    Stream.of("ozone.om", "hdds.scm", "hdds.datanode", "ozone.s3g", "ozone.recon")
                             .flatMap(daemon -> Stream.of(type(daemon), principal(daemon), keytab(daemon))))
             .toList();
 
@@ -50,6 +52,11 @@ public final class ConsoleLogins {
         KerberosLogin login =
                 KerberosLogin.fromKeytab(settings.get(principal(daemon)), Path.of(settings.get(keytab(daemon))));
         return new KerberosHandler(console, new KerberosAcceptor(login), isOpen);
+    }
+
+    /** Who has logged in for this request; empty where no login is asked for. */
+    public static Optional<String> principalOf(Request request) {
+        return Optional.ofNullable((String) request.getAttribute(KerberosHandler.PRINCIPAL));
     }
 
     private static Setting<Type> type(String daemon) {

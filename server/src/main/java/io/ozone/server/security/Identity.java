@@ -65,7 +65,7 @@ public record Identity(MemberCertificate certificate, AccessGrant grant, Proxies
 
     /** Members that serve users: the caller's name is the one that they give. */
     boolean actsForUsers() {
-        return member() != null && member().role() != Role.DATANODE;
+        return isMember(Role.OM) || isMember(Role.SCM) || isMember(Role.S3_GATEWAY);
     }
 
     /**

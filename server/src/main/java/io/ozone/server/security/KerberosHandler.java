@@ -16,6 +16,9 @@ import org.eclipse.jetty.util.Callback;
  * request brings a login of its own. So there is no cookie that could be stolen, and no key to sign it.
  */
 final class KerberosHandler extends Handler.Wrapper {
+    /** Attribute of a request that has passed. */
+    static final String PRINCIPAL = "ozone.principal";
+
     private static final String SCHEME = "Negotiate";
 
     private final KerberosAcceptor acceptor;
@@ -46,7 +49,9 @@ final class KerberosHandler extends Handler.Wrapper {
         try {
             byte[] token = Base64.getDecoder()
                     .decode(authorization.substring(SCHEME.length()).strip());
-            reply = acceptor.accept(token).reply();
+            KerberosAcceptor.Accepted user = acceptor.accept(token);
+            request.setAttribute(PRINCIPAL, user.principal());
+            reply = user.reply();
         } catch (IllegalArgumentException e) {
             return refuse(response, callback, 400, "The login is not in Base64: " + e.getMessage());
         } catch (OzoneException e) {

@@ -12,6 +12,7 @@ enum Party {
     ADMINISTRATORS("administrators", identity -> identity.isMember(Role.OM) || identity.isMember(Role.SCM)),
     SCM("SCM", identity -> identity.isMember(Role.SCM)),
     OM("OM", identity -> identity.isMember(Role.OM)),
+    RECON("Recon", identity -> identity.isMember(Role.RECON)),
     DATANODES("datanodes", identity -> identity.isMember(Role.DATANODE)),
     MEMBERS("the cluster's daemons", identity -> identity.member() != null),
     /** The service checks the token in the request. */

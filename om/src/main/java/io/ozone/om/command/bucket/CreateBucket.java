@@ -1,7 +1,5 @@
 package io.ozone.om.command.bucket;
 
-import io.ozone.om.tree.DeletedDirectories;
-import io.ozone.om.tree.TreeTx;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Tx;
 import io.ozone.om.state.Namespace;
@@ -9,6 +7,8 @@ import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Quotas;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
+import io.ozone.om.tree.DeletedDirectories;
+import io.ozone.om.tree.TreeTx;
 import io.ozone.raft.Stamp;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.BucketConfigurationKind;
@@ -43,11 +43,11 @@ public final class CreateBucket {
                 .setNamespaceQuota(command.getNamespaceQuota())
                 .addAllMetadata(command.getMetadataList());
         if (command.getLayout() == BucketLayout.FILE_SYSTEM_OPTIMIZED) {
-bucket.setRootDirectory(TreeTx.of(tx).newId());
-} else {
-DeletedDirectories.purgeBucket(TreeTx.of(tx).stored(), stamp, row);
-}
-if (command.hasSource()) {
+            bucket.setRootDirectory(TreeTx.of(tx).newId());
+        } else {
+            DeletedDirectories.purgeBucket(TreeTx.of(tx).stored(), stamp, row);
+        }
+        if (command.hasSource()) {
             bucket.setSource(command.getSource());
         }
         if (command.hasReplication()) {

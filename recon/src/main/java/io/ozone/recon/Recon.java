@@ -1,0 +1,189 @@
+package io.ozone.recon;
+
+import io.ozone.common.rpc.Channels;
+import io.ozone.common.settings.OmEndpoints;
+import io.ozone.common.settings.ReconEndpoint;
+import io.ozone.common.settings.ScmEndpoints;
+import io.ozone.common.settings.ServiceNodes;
+import io.ozone.common.settings.Settings;
+import io.ozone.common.settings.Units;
+import io.ozone.common.time.Clock;
+import io.ozone.common.tls.Role;
+import io.ozone.recon.api.Api;
+import io.ozone.recon.copy.NamespaceCopy;
+import io.ozone.recon.copy.OmFeed;
+import io.ozone.recon.copy.WriteLoad;
+import io.ozone.recon.problem.Problem;
+import io.ozone.recon.problem.Problems;
+import io.ozone.recon.watch.CapacityHistory;
+import io.ozone.recon.watch.GroupWatch;
+import io.ozone.recon.watch.ScmWatch;
+import io.ozone.recon.watch.Space;
+import io.ozone.server.DaemonThreads;
+import io.ozone.server.GrpcServer;
+import io.ozone.server.HttpConsole;
+import io.ozone.server.Metrics;
+import io.ozone.server.OpenParts;
+import io.ozone.server.PeriodicTasks;
+import io.ozone.server.ServerSettings;
+import io.ozone.server.security.OwnCertificate;
+import io.ozone.server.security.ServerSecurity;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The daemon. The constructor wires its components in reading order. */
+public final class Recon implements AutoCloseable {
+    private static final Clock CLOCK = Clock.SYSTEM;
+    /** Entries collect for so long, which keeps the cost of each low for OM and for Recon. */
+    private static final Duration LOG_INTERVAL = Duration.ofMillis(500);
+    /** One for each task that waits for another daemon, and one for the rest. */
+    private static final int TASK_THREADS = 5;
+
+    private final OpenParts parts = new OpenParts();
+    private final CapacityHistory history;
+    private final NamespaceCopy namespace;
+    private final ScmWatch scm;
+    private final List<GroupWatch> groups;
+    private final Problems problems;
+    private final HttpConsole console;
+
+    /**
+     * Returns without waiting for OM and SCM: that they are away is something to show.
+     *
+     * @throws io.ozone.common.error.OzoneException CONFIGURATION when it can't start; the message says what to do
+     */
+    public static Recon start(Settings settings) {
+        settings.check(ReconSettings.ALL);
+        return new Recon(settings);
+    }
+
+    private Recon(Settings settings) {
+        Path directory = ServerSettings.metadataDirectory(settings, ReconSettings.DIRECTORY);
+        InetSocketAddress address = settings.get(ReconEndpoint.ADDRESS);
+        String host = address.getHostString();
+        List<String> named = OmEndpoints.named(settings);
+        List<String> oms = named.isEmpty() ? List.of(OmEndpoints.LOCAL) : named;
+        List<String> scms = ScmEndpoints.CLIENT.of(settings);
+        try {
+            // First, since its lock keeps a second Recon out of the directory.
+            history = parts.add(new CapacityHistory(directory.resolve("recon.db"), CLOCK));
+            ServerSecurity security =
+                    parts.add(ServerSecurity.open(settings, OwnCertificate.of(directory, Role.RECON, host), CLOCK));
+            Metrics metrics = parts.add(new Metrics());
+            Channels channels = parts.add(security.newChannels());
+
+            // What it knows.
+            WriteLoad load = new WriteLoad(CLOCK);
+            namespace = parts.add(new NamespaceCopy(directory, new OmFeed(channels, oms), load, CLOCK));
+            scm = new ScmWatch(channels, scms, CLOCK);
+            groups = List.of(group(ServiceNodes.Kind.OM, settings, oms), group(ServiceNodes.Kind.SCM, settings, scms));
+            problems = new Problems(namespace, scm, groups, history, CLOCK);
+            PeriodicTasks tasks = parts.add(new PeriodicTasks("recon", TASK_THREADS, CLOCK, metrics));
+            security.schedule(tasks, metrics);
+            schedule(tasks, settings.get(ReconSettings.INTERVAL), channels);
+            measure(metrics);
+
+            // Whom it tells.
+            Api api = new Api(namespace, load, scm, groups, history, problems, CLOCK);
+            ExecutorService calls = DaemonThreads.pool("recon-calls", 4);
+            parts.add(calls::shutdownNow);
+            parts.add(GrpcServer.open(
+                    "Recon service (" + ReconEndpoint.ADDRESS.name() + ")",
+                    host,
+                    address.getPort(),
+                    calls,
+                    List.of(new ReconService(api)),
+                    List.of(metrics.calls()),
+                    security));
+            Pages pages = new Pages(api, new PageAccess(settings, directory));
+            console = parts.add(new HttpConsole("Recon", security.http(settings), ReconSettings.ALL, metrics))
+                    .readyRemark(security::remark)
+                    .route("/", pages)
+                    .routeOthers(pages);
+            String http = ReconSettings.HTTP_ADDRESS.name();
+            console.start(
+                    http, Units.parseAddress(settings.text(http).orElse("").strip(), host, ReconSettings.HTTP_PORT));
+        } catch (RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    /** host:port of the pages. */
+    public String httpAddress() {
+        return console.address();
+    }
+
+    private static GroupWatch group(ServiceNodes.Kind kind, Settings settings, List<String> addresses) {
+        List<String> ids = ServiceNodes.of(kind, settings)
+                .map(group -> group.nodes().stream().map(ServiceNodes.Node::id).toList())
+                .orElse(addresses);
+        return new GroupWatch(
+                kind.name(),
+                IntStream.range(0, ids.size()).boxed().collect(Collectors.toMap(ids::get, addresses::get)),
+                CLOCK);
+    }
+
+    private void schedule(PeriodicTasks tasks, Duration interval, Channels channels) {
+        tasks.add("problems", interval, problems::refresh);
+        tasks.add("namespace", LOG_INTERVAL, () -> {
+            if (namespace.step()) {
+                tasks.trigger("namespace");
+            }
+        });
+        tasks.add("blocks", interval, () -> {
+            scm.refresh();
+            tasks.trigger("problems");
+            // In safe mode datanodes are still missing.
+            if (scm.status().obstacle().isEmpty()
+                    && !scm.overview().getSafeMode().getOn()) {
+                history.record(Space.of(scm.overview()));
+            }
+        });
+        groups.forEach(group -> tasks.add(group.name(), interval, () -> group.refresh(channels)));
+        Stream.concat(Stream.of("namespace", "blocks"), groups.stream().map(GroupWatch::name))
+                .forEach(tasks::trigger);
+    }
+
+    private void measure(Metrics metrics) {
+        for (Problem.Kind kind : Problem.Kind.values()) {
+            metrics.gauge(
+                    "ozone.recon.problems",
+                    "Problems that the overview shows",
+                    () -> problems.current().stream()
+                            .filter(noticed -> noticed.problem().kind() == kind)
+                            .count(),
+                    "kind",
+                    kind.name(),
+                    "severity",
+                    kind.severity().name());
+        }
+        metrics.gauge(
+                "ozone.recon.namespace.age.seconds",
+                "Age of Recon's copy of the namespace",
+                () -> namespace.status().asOfMillis() == 0
+                        ? Double.NaN
+                        : (CLOCK.millis() - namespace.status().asOfMillis()) / 1000.0);
+        Map.<String, Function<Space, Number>>of(
+                        "capacity", Space::capacity, "used", Space::used, "remaining", Space::remaining)
+                .forEach((kind, figure) -> metrics.gauge(
+                        "ozone.recon.space.bytes",
+                        "Space of the working disks of all datanodes",
+                        () -> scm.status().overview().map(Space::of).map(figure).orElse(Double.NaN),
+                        "kind",
+                        kind));
+    }
+
+    @Override
+    public void close() {
+        parts.close();
+    }
+}

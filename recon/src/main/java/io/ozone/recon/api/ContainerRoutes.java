@@ -1,0 +1,277 @@
+package io.ozone.recon.api;
+
+import io.ozone.wire.om.Bucket;
+import io.ozone.wire.om.Volume;
+import io.grpc.StatusRuntimeException;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
+import io.ozone.common.rpc.Rpc;
+import io.ozone.kv.Reader;
+import io.ozone.om.state.OmTables;
+import io.ozone.om.tree.Directories;
+import io.ozone.recon.copy.NamespaceCopy;
+import io.ozone.recon.sums.NamespaceView;
+import io.ozone.recon.sums.Source;
+import io.ozone.recon.watch.ScmWatch;
+import io.ozone.wire.Datanode;
+import io.ozone.wire.om.Key;
+import io.ozone.wire.om.Part;
+import io.ozone.wire.scm.ContainerFinding;
+import io.ozone.wire.scm.ContainerHealth;
+import io.ozone.wire.scm.ContainerHealthCount;
+import io.ozone.wire.scm.ContainerInfo;
+import io.ozone.wire.scm.ContainerReportReply;
+import io.ozone.wire.scm.ContainerReportRequest;
+import io.ozone.wire.scm.InspectContainersReply;
+import io.ozone.wire.scm.InspectContainersRequest;
+import io.ozone.wire.scm.ListContainersRequest;
+import io.ozone.wire.scm.ReplicaInfo;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Containers: SCM's verdicts, beside the keys that have blocks in them. */
+final class ContainerRoutes {
+    private static final Parameter<Long> ID = Parameter.number("id", 0, "Of the container");
+    private static final Parameter<Long> AFTER_ID = Parameter.number("prevKey", 0, "Only containers with a higher id");
+    private static final Parameter<Long> MIN_ID = Parameter.number("minContainerId", 0, AFTER_ID.doc());
+    private static final Parameter<String> STATE =
+            Parameter.text("state", "", "A class of 'ozone admin container report', such as MISSING");
+
+    private final NamespaceCopy namespace;
+    private final ScmWatch scm;
+
+    ContainerRoutes(NamespaceCopy namespace, ScmWatch scm) {
+        this.namespace = namespace;
+        this.scm = scm;
+    }
+
+    List<Route<?>> all() {
+        return List.of(
+                Route.of("/containers", "All containers", Listing.class, this::list, AFTER_ID, Parameter.LIMIT),
+                Route.of(
+                        "/containers/missing",
+                        "Containers without any copy",
+                        Unhealthy.class,
+                        request -> unhealthy("MISSING", request),
+                        MIN_ID,
+                        Parameter.LIMIT),
+                Route.of(
+                        "/containers/unhealthy",
+                        "Containers that are not healthy",
+                        Unhealthy.class,
+                        request -> unhealthy("", request),
+                        MIN_ID,
+                        Parameter.LIMIT),
+                Route.of(
+                        "/containers/unhealthy/{state}",
+                        "Containers of one class",
+                        Unhealthy.class,
+                        request -> unhealthy(STATE.in(request), request),
+                        STATE,
+                        MIN_ID,
+                        Parameter.LIMIT),
+                Route.of(
+                        "/containers/{id}/health",
+                        "SCM's verdict on a container",
+                        Verdict.class,
+                        request -> inspect(List.of(ID.in(request))).get(0),
+                        ID),
+                Route.of(
+                        "/containers/{id}/keys",
+                        "Keys, versions and parts with blocks in a container",
+                        Keys.class,
+                        request -> namespace.read(view -> keys(view, request)),
+                        ID,
+                        Parameter.AFTER,
+                        Parameter.LIMIT));
+    }
+
+    static long count(ContainerReportReply report, ContainerHealth health) {
+        return report.getClassesList().stream()
+                .filter(some -> some.getHealth() == health)
+                .mapToLong(ContainerHealthCount::getCount)
+                .sum();
+    }
+
+    record Listing(Page data) {}
+
+    record Page(long totalCount, long prevKey, List<Entry> containers) {}
+
+    record Entry(long ContainerID, Optional<Long> NumberOfKeys, String state, long usedBytes, long replicas) {}
+
+    private Listing list(Map<String, String> request) {
+        ListContainersRequest question = ListContainersRequest.newBuilder()
+                .setStartAfter(AFTER_ID.in(request))
+                .setLimit(Parameter.LIMIT.in(request))
+                .build();
+        List<Entry> entries = scm.ask(stub -> stub.listContainers(question)).getContainersList().stream()
+                .map(info -> new Entry(
+                        info.getRow().getId(),
+                        keysIn(info.getRow().getId()),
+                        name(info.getRow().getState()),
+                        info.getRow().getUsedBytes(),
+                        info.getReplicasCount()))
+                .toList();
+        long last = entries.isEmpty() ? question.getStartAfter() : entries.get(entries.size() - 1).ContainerID;
+        return new Listing(new Page(scm.overview().getContainers().getContainers(), last, entries));
+    }
+
+    /** @param totalCount of the classes that were asked for */
+    record Unhealthy(
+            long totalCount,
+            long missingCount,
+            long underReplicatedCount,
+            long overReplicatedCount,
+            long misReplicatedCount,
+            long lastKey,
+            List<Verdict> containers) {}
+
+    /** @param replicas all that SCM knows, also on dead datanodes */
+    record Verdict(
+            long containerID,
+            String containerState,
+            long expectedReplicaCount,
+            String reason,
+            String nextStep,
+            Optional<Long> keys,
+            String pipelineID,
+            List<Copy> replicas) {}
+
+    record Copy(String datanodeUuid, String datanodeHost, long port, String state, long lastBcsId, long lastSeenTime) {}
+
+    private Unhealthy unhealthy(String state, Map<String, String> request) {
+        int limit = Parameter.LIMIT.in(request);
+        ContainerReportRequest question = ContainerReportRequest.newBuilder()
+                .setSample(limit)
+                .setStartAfter(MIN_ID.in(request))
+                .build();
+        ContainerReportReply report = scm.ask(stub -> stub.getContainerReport(question));
+        List<ContainerHealthCount> classes = report.getClassesList().stream()
+                .filter(some -> some.getHealth() != ContainerHealth.CONTAINER_HEALTHY)
+                .filter(some -> state.isEmpty() || name(some.getHealth()).equalsIgnoreCase(state))
+                .toList();
+        if (classes.isEmpty()) {
+            throw ErrorCode.INVALID_ARGUMENT.failure(
+                    "'%s' is no class of unhealthy containers; 'ozone admin container report --json' lists them",
+                    state);
+        }
+        List<Long> ids = classes.stream()
+                .flatMap(some -> some.getSampleList().stream())
+                .map(ContainerFinding::getContainerId)
+                .sorted()
+                .limit(limit)
+                .toList();
+        return new Unhealthy(
+                classes.stream().mapToLong(ContainerHealthCount::getCount).sum(),
+                count(report, ContainerHealth.CONTAINER_MISSING),
+                count(report, ContainerHealth.CONTAINER_UNDER_REPLICATED),
+                count(report, ContainerHealth.CONTAINER_OVER_REPLICATED),
+                count(report, ContainerHealth.CONTAINER_MIS_REPLICATED),
+                ids.isEmpty() ? question.getStartAfter() : ids.get(ids.size() - 1),
+                inspect(ids));
+    }
+
+    private List<Verdict> inspect(List<Long> ids) {
+        InspectContainersReply reply = scm.ask(stub -> {
+            try {
+                return stub.inspectContainers(
+                        InspectContainersRequest.newBuilder().addAllIds(ids).build());
+            } catch (StatusRuntimeException e) {
+                // That code would have the call repeated at other servers, as for a datanode that lacks a replica.
+                OzoneException failure = Rpc.fromStatus(e);
+                throw failure.code() == ErrorCode.CONTAINER_NOT_FOUND
+                        ? ErrorCode.INVALID_ARGUMENT.failure("%s", failure.getMessage())
+                        : e;
+            }
+        });
+        return IntStream.range(0, ids.size())
+                .mapToObj(i -> verdict(reply.getFindings(i), reply.getContainers(i)))
+                .toList();
+    }
+
+    private Verdict verdict(ContainerFinding finding, ContainerInfo info) {
+        return new Verdict(
+                finding.getContainerId(),
+                name(finding.getHealth()),
+                info.getRow().getReplication().getFactor(),
+                finding.getReason(),
+                finding.getNextStep(),
+                keysIn(finding.getContainerId()),
+                info.getRow().getPipelineId(),
+                info.getReplicasList().stream().map(ContainerRoutes::copy).toList());
+    }
+
+    private static Copy copy(ReplicaInfo replica) {
+        Datanode node = replica.getDatanode();
+        return new Copy(
+                node.getUuid(),
+                node.getHost(),
+                node.getDataPort(),
+                name(replica.getReport().getState()),
+                replica.getReport().getBcsid(),
+                replica.getReportedMillis());
+    }
+
+    record Keys(long totalCount, String lastKey, List<HeldKey> keys) {}
+
+    /** DELETED = it lies in a deleted directory, and has only its last name. */
+    enum Holding {
+        KEY,
+        VERSION,
+        PART,
+        DELETED
+    }
+
+    record HeldKey(
+            String Volume,
+            String Bucket,
+            String Key,
+            String CompletePath,
+            long DataSize,
+            String ModificationTime,
+            Holding kind) {}
+
+    private static Keys keys(NamespaceView view, Map<String, String> request) {
+        List<NamespaceView.Holder> holders =
+                view.holders(ID.in(request), Parameter.AFTER.in(request), Parameter.LIMIT.in(request));
+        return new Keys(
+                view.inContainer(ID.in(request)).getCount(),
+                Api.lastKey(holders.stream().map(NamespaceView.Holder::position).toList()),
+                holders.stream().map(holder -> held(view.rows(), holder)).toList());
+    }
+
+    private static HeldKey held(Reader rows, NamespaceView.Holder holder) {
+        if (holder.source() == Source.PARTS) {
+            Part part = rows.get(OmTables.PARTS, holder.row()).orElseThrow();
+            return held(holder, part.getLength(), part.getModifiedMillis(), Holding.PART);
+        }
+        boolean current = holder.source() == Source.KEYS;
+        Key key = rows.get(current ? OmTables.KEYS : OmTables.VERSIONS, holder.row())
+                .orElseThrow();
+        return held(holder, key.getLength(), key.getModifiedMillis(), current ? Holding.KEY : Holding.VERSION);
+    }
+
+    private static HeldKey held(NamespaceView.Holder holder, long length, long modifiedMillis, Holding kind) {
+        String[] parts = holder.path().orElse(holder.row()).split("/", 4);
+        boolean deleted = holder.path().isEmpty();
+        return new HeldKey(
+                parts[1],
+                parts[2],
+                deleted ? Directories.nameOf(holder.row()) : parts[3],
+                holder.path().orElse(""),
+                length,
+                Instant.ofEpochMilli(modifiedMillis).toString(),
+                deleted ? Holding.DELETED : kind);
+    }
+
+    private Optional<Long> keysIn(long container) {
+        return namespace.tryRead(view -> view.inContainer(container).getCount());
+    }
+
+    private static String name(Enum<?> value) {
+        return value.name().replace("CONTAINER_", "");
+    }
+}

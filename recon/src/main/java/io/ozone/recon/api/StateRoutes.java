@@ -1,0 +1,180 @@
+package io.ozone.recon.api;
+
+import io.ozone.common.time.Clock;
+import io.ozone.recon.copy.NamespaceCopy;
+import io.ozone.recon.problem.Problem;
+import io.ozone.recon.problem.Problems;
+import io.ozone.recon.sums.Source;
+import io.ozone.recon.watch.CapacityHistory;
+import io.ozone.recon.watch.GroupWatch;
+import io.ozone.recon.watch.ScmWatch;
+import io.ozone.recon.watch.Space;
+import io.ozone.wire.scm.ContainerHealth;
+import io.ozone.wire.scm.NodeHealth;
+import io.ozone.wire.scm.ScmOverview;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The cluster as a whole. */
+final class StateRoutes {
+    private static final Parameter<Long> DAYS = Parameter.number("days", 90, "How far back; at most 3650");
+
+    private final NamespaceCopy namespace;
+    private final ScmWatch scm;
+    private final List<GroupWatch> groups;
+    private final CapacityHistory history;
+    private final Problems problems;
+    private final Clock clock;
+
+    StateRoutes(
+            NamespaceCopy namespace,
+            ScmWatch scm,
+            List<GroupWatch> groups,
+            CapacityHistory history,
+            Problems problems,
+            Clock clock) {
+        this.namespace = namespace;
+        this.scm = scm;
+        this.groups = groups;
+        this.history = history;
+        this.problems = problems;
+        this.clock = clock;
+    }
+
+    List<Route<?>> all() {
+        return List.of(
+                Route.of(
+                        "/problems",
+                        "What is wrong, in the order of damage",
+                        ProblemList.class,
+                        this::problems,
+                        Parameter.LIMIT),
+                Route.of(
+                        "/clusterState",
+                        "Sizes of the cluster; those of the namespace are null until it is counted",
+                        ClusterState.class,
+                        request -> state()),
+                Route.of(
+                        "/groups",
+                        "The members of OM and SCM, and how far each is",
+                        GroupInfo[].class,
+                        request -> groups()),
+                Route.of(
+                        "/capacity",
+                        "Space over time, and when it will be used up",
+                        Capacity.class,
+                        this::capacity,
+                        DAYS),
+                Route.of("/task/status", "How old Recon's data is", Freshness[].class, request -> freshness()));
+    }
+
+    record ProblemList(long totalCount, List<ProblemInfo> problems) {}
+
+    record ProblemInfo(
+            Problem.Severity severity,
+            Problem.Kind kind,
+            String title,
+            String detail,
+            String nextStep,
+            long since,
+            String page) {}
+
+    private ProblemList problems(Map<String, String> request) {
+        List<Problems.Noticed> all = problems.current();
+        return new ProblemList(
+                all.size(),
+                all.stream()
+                        .limit(Parameter.LIMIT.in(request))
+                        .map(noticed -> describe(noticed.problem(), noticed.sinceMillis()))
+                        .toList());
+    }
+
+    private static ProblemInfo describe(Problem problem, long since) {
+        return new ProblemInfo(
+                problem.kind().severity(),
+                problem.kind(),
+                problem.title(),
+                problem.detail(),
+                problem.nextStep(),
+                since,
+                problem.page());
+    }
+
+    record ClusterState(
+            long pipelines,
+            long totalDatanodes,
+            long healthyDatanodes,
+            Space storageReport,
+            long containers,
+            long missingContainers,
+            Optional<Long> volumes,
+            Optional<Long> buckets,
+            Optional<Long> keys,
+            Optional<Long> keysPendingDeletion,
+            Optional<Long> deletedDirs) {}
+
+    private ClusterState state() {
+        ScmOverview overview = scm.overview();
+        return new ClusterState(
+                overview.getPipelinesCount(),
+                overview.getDatanodesCount(),
+                overview.getDatanodesList().stream()
+                        .filter(node -> node.getHealth() == NodeHealth.HEALTHY)
+                        .count(),
+                Space.of(overview),
+                overview.getContainers().getContainers(),
+                ContainerRoutes.count(overview.getContainers(), ContainerHealth.CONTAINER_MISSING),
+                count(Source.VOLUMES),
+                count(Source.BUCKETS),
+                count(Source.KEYS),
+                count(Source.DELETED_KEYS),
+                count(Source.DELETED_DIRECTORIES));
+    }
+
+    private Optional<Long> count(Source source) {
+        return namespace.tryRead(view -> view.total(source).getCount());
+    }
+
+    record GroupInfo(String name, List<GroupWatch.Member> members) {}
+
+    private GroupInfo[] groups() {
+        return groups.stream()
+                .map(group -> new GroupInfo(group.name(), group.members()))
+                .toArray(GroupInfo[]::new);
+    }
+
+    record Capacity(Space now, Optional<CapacityHistory.Forecast> forecast, List<Sample> samples) {}
+
+    record Sample(long time, long capacity, long used, long remaining) {}
+
+    private Capacity capacity(Map<String, String> request) {
+        Space now = Space.of(scm.overview());
+        return new Capacity(
+                now,
+                history.forecast(now),
+                history.last(Duration.ofDays(Math.min(DAYS.in(request), 3650))).stream()
+                        .map(row ->
+                                new Sample(row.getTimeMillis(), row.getCapacity(), row.getUsed(), row.getRemaining()))
+                        .toList());
+    }
+
+    /** @param now by Recon's clock, since a browser's may be wrong */
+    record Freshness(
+            String taskName,
+            long lastUpdatedTimestamp,
+            Optional<Long> lastUpdatedSeqNumber,
+            String obstacle,
+            long now) {}
+
+    private Freshness[] freshness() {
+        NamespaceCopy.Status om = namespace.status();
+        ScmWatch.Status blocks = scm.status();
+        return new Freshness[] {
+            new Freshness("OmDeltaRequest", om.asOfMillis(), Optional.of(om.index()), om.obstacle(), clock.millis()),
+            new Freshness(
+                    "ContainerHealthTask", blocks.asOfMillis(), Optional.empty(), blocks.obstacle(), clock.millis())
+        };
+    }
+}

@@ -1,0 +1,203 @@
+package io.ozone.recon.problem;
+
+import io.ozone.common.settings.Units;
+import io.ozone.recon.problem.Problem.Kind;
+import io.ozone.server.Ages;
+import io.ozone.wire.recon.Amount;
+import io.ozone.wire.scm.ContainerFinding;
+import io.ozone.wire.scm.ContainerHealthCount;
+import io.ozone.wire.scm.DatanodeInfo;
+import io.ozone.wire.scm.DeletionStage;
+import io.ozone.wire.scm.OperationalState;
+import io.ozone.wire.scm.SafeModeRule;
+import io.ozone.wire.scm.ScmOverview;
+import io.ozone.wire.scm.VolumeReport;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+
+/** Words SCM's verdicts as problems. What SCM settles by itself without risk, such as a surplus copy, is none. */
+final class BlockProblems {
+    private final List<Problem> found = new ArrayList<>();
+    private final LongFunction<Optional<Amount>> keysIn;
+    private final long nowMillis;
+
+    private BlockProblems(LongFunction<Optional<Amount>> keysIn, long nowMillis) {
+        this.keysIn = keysIn;
+        this.nowMillis = nowMillis;
+    }
+
+    /** @param keysIn a container; empty = not known */
+    static List<Problem> of(ScmOverview scm, LongFunction<Optional<Amount>> keysIn, long nowMillis) {
+        BlockProblems problems = new BlockProblems(keysIn, nowMillis);
+        problems.switches(scm);
+        // In safe mode, containers seem lost whose datanodes are only starting.
+        if (!scm.getSafeMode().getOn()) {
+            scm.getContainers().getClassesList().stream()
+                    .filter(some -> some.getSampleCount() > 0)
+                    .forEach(problems::containers);
+        }
+        scm.getDatanodesList().forEach(problems::datanode);
+        scm.getDeletionsList().forEach(problems::deletion);
+        return problems.found;
+    }
+
+    private void switches(ScmOverview scm) {
+        if (scm.getSafeMode().getOn()) {
+            found.add(new Problem(
+                    Kind.SAFE_MODE,
+                    "",
+                    "SCM is in safe mode: writes wait",
+                    scm.getSafeMode().getRulesList().stream()
+                            .filter(rule -> !rule.getPassed())
+                            .map(SafeModeRule::getDetail)
+                            .collect(Collectors.joining("; ")),
+                    "Start the missing datanodes. If they are lost, run 'ozone admin safemode exit'",
+                    "datanodes"));
+        } else if (!scm.getRepair().getRunning()) {
+            found.add(new Problem(
+                    Kind.REPAIR_STOPPED,
+                    "",
+                    "Repair does not run",
+                    "An administrator has stopped it, so lost copies are not replaced",
+                    "When the reason is gone, run 'ozone admin replicationmanager start'",
+                    "containers"));
+        }
+    }
+
+    private void containers(ContainerHealthCount some) {
+        switch (some.getHealth()) {
+            case CONTAINER_MISSING, CONTAINER_MISSING_UNDER_REPLICATED -> lost(some, "without any copy");
+            case CONTAINER_UNHEALTHY, CONTAINER_UNHEALTHY_UNDER_REPLICATED, CONTAINER_UNHEALTHY_OVER_REPLICATED ->
+                lost(some, "without a whole copy");
+            case CONTAINER_UNDER_REPLICATED, CONTAINER_QUASI_CLOSED_STUCK_UNDER_REPLICATED ->
+                add(Kind.COPIES_MISSING, some, "with too few copies");
+            case CONTAINER_QUASI_CLOSED_STUCK, CONTAINER_QUASI_CLOSED_STUCK_OVER_REPLICATED ->
+                add(Kind.COPIES_MISSING, some, "whose last writes may be missing");
+            case CONTAINER_MIS_REPLICATED -> add(Kind.CONTAINERS_UNSETTLED, some, "on too few racks");
+            default -> {
+                // SCM closes or deletes them.
+            }
+        }
+    }
+
+    private void lost(ContainerHealthCount some, String how) {
+        List<Amount> keys = some.getSampleList().stream()
+                .flatMap(finding -> keysIn.apply(finding.getContainerId()).stream())
+                .toList();
+        long count = keys.stream().mapToLong(Amount::getCount).sum();
+        boolean all = keys.size() == some.getCount();
+        if (all && count == 0) {
+            String ids = some.getSampleList().stream()
+                    .map(finding -> Long.toString(finding.getContainerId()))
+                    .collect(Collectors.joining(","));
+            add(
+                    Kind.CONTAINERS_UNSETTLED,
+                    some,
+                    how + "; no key has data there",
+                    "Take them off the list with 'ozone admin container report --suppress " + ids + "'");
+        } else {
+            // A key with blocks in two of them counts twice.
+            String about = !all ? "over " : some.getCount() > 1 ? "up to " : "";
+            add(
+                    Kind.CONTAINERS_LOST,
+                    some,
+                    count == 0 ? how : how + ": " + about + Problem.count(count, "key") + " affected");
+        }
+    }
+
+    private void add(Kind kind, ContainerHealthCount some, String how) {
+        add(kind, some, how, some.getSample(0).getNextStep());
+    }
+
+    private void add(Kind kind, ContainerHealthCount some, String how, String nextStep) {
+        ContainerFinding first = some.getSample(0);
+        String state = some.getHealth().name().substring("CONTAINER_".length());
+        found.add(new Problem(
+                kind,
+                state,
+                Problem.count(some.getCount(), "container") + " " + how,
+                "Container %d%s: %s"
+                        .formatted(first.getContainerId(), some.getCount() > 1 ? ", for one" : "", first.getReason()),
+                nextStep,
+                some.getCount() == 1 ? "container?id=" + first.getContainerId() : "containers?state=" + state));
+    }
+
+    private void datanode(DatanodeInfo node) {
+        if (node.getOperationalState() == OperationalState.DECOMMISSIONED
+                || node.getOperationalState() == OperationalState.IN_MAINTENANCE) {
+            return;
+        }
+        String name =
+                Units.format(node.getDatanode().getHost(), node.getDatanode().getDataPort());
+        String uuid = node.getDatanode().getUuid();
+        String start = "On its host, read the end of its log and run 'ozone --daemon start datanode'";
+        switch (node.getHealth()) {
+            case DEAD ->
+                found.add(new Problem(
+                        Kind.DATANODE_DEAD,
+                        uuid,
+                        "Datanode " + name + " is dead",
+                        silence(node),
+                        start + ". If it is lost, run 'ozone admin datanode decommission " + uuid + "'",
+                        "datanodes"));
+            case STALE ->
+                found.add(new Problem(
+                        Kind.DATANODE_STALE,
+                        uuid,
+                        "Datanode " + name + " is silent",
+                        silence(node),
+                        start,
+                        "datanodes"));
+            default -> node.getReport().getVolumesList().forEach(disk -> disk(name, disk));
+        }
+    }
+
+    private String silence(DatanodeInfo node) {
+        return node.getLastHeartbeatMillis() == 0
+                ? "SCM has not heard of it since its own start"
+                : "SCM has not heard of it for "
+                        + Ages.of(Duration.ofMillis(nowMillis - node.getLastHeartbeatMillis()));
+    }
+
+    private void disk(String datanode, VolumeReport disk) {
+        String subject = datanode + disk.getPath();
+        String title = "A disk of datanode " + datanode;
+        String detail = disk.getPath() + ": " + disk.getReason();
+        if (disk.getFailed()) {
+            found.add(new Problem(
+                    Kind.DISK_FAILED,
+                    subject,
+                    title + " has failed",
+                    detail,
+                    "Mount the disk again, or a new one at the same place, and restart the datanode. Meanwhile SCM replaces its containers from their other copies",
+                    "datanodes"));
+        } else if (disk.getReadOnly()) {
+            found.add(new Problem(
+                    Kind.DISK_IMPAIRED, subject, title + " is full", detail, SpaceProblems.MAKE_SPACE, "datanodes"));
+        } else if (disk.getSlow()) {
+            found.add(new Problem(
+                    Kind.DISK_IMPAIRED, subject, title + " is slow", detail, "Replace it if that lasts", "datanodes"));
+        }
+    }
+
+    private void deletion(DeletionStage stage) {
+        if (stage.getOldestMillis() > 0
+                && nowMillis - stage.getOldestMillis() > SpaceProblems.SLOW_DELETION.toMillis()) {
+            found.add(new Problem(
+                    Kind.DELETION_SLOW,
+                    stage.getName(),
+                    Units.formatSize(stage.getBytes()) + " of deleted data are not freed",
+                    "The oldest has been %s for %s. %s"
+                            .formatted(
+                                    stage.getName(),
+                                    Ages.of(Duration.ofMillis(nowMillis - stage.getOldestMillis())),
+                                    stage.getWaitsFor()),
+                    "Start the datanodes that it waits for; 'ozone admin scm deletedBlocksTxn summary' names them",
+                    "deletions"));
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package io.ozone.recon.problem;
+
+import io.ozone.recon.problem.Problem.Kind;
+import io.ozone.recon.watch.GroupWatch;
+import io.ozone.recon.watch.GroupWatch.Member;
+import io.ozone.recon.watch.GroupWatch.State;
+import io.ozone.server.Ages;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Problems of the Raft groups of OM and SCM. */
+final class GroupProblems {
+    private static final Duration LAG = Duration.ofSeconds(10);
+
+    private GroupProblems() {}
+
+    static List<Problem> of(GroupWatch group) {
+        List<Member> members = group.members();
+        if (members.isEmpty() || members.stream().anyMatch(member -> member.state() == State.LEADER)) {
+            return members.stream()
+                    .flatMap(member -> of(group, member).stream())
+                    .toList();
+        }
+        String silent = members.stream()
+                .filter(member -> member.state() == State.UNREACHABLE)
+                .map(member -> member.id() + ": " + member.failure())
+                .collect(Collectors.joining("; "));
+        return List.of(new Problem(
+                Kind.NO_LEADER,
+                group.name(),
+                "Recon finds no leading " + group.name(),
+                silent.isEmpty() ? "All members answer, and none is elected" : silent,
+                silent.isEmpty()
+                        ? "If it lasts, check the network between the members"
+                        : "Nothing is lost, and clients go on when a majority is back. On these hosts, " + start(group),
+                "groups"));
+    }
+
+    private static Optional<Problem> of(GroupWatch group, Member member) {
+        String name = group.name() + " " + member.id();
+        Optional<String> lag = member.entriesBehind()
+                .filter(entries -> entries > 0)
+                .map(entries -> "lags by %,d %s".formatted(entries, entries == 1 ? "entry" : "entries"));
+        return switch (member.state()) {
+            case LEADER -> Optional.empty();
+            case UNREACHABLE ->
+                Optional.of(behind(
+                        name,
+                        lag.map(text -> text + " and ").orElse("") + "does not answer",
+                        member.failure(),
+                        "Stop no other " + group.name() + " now. On its host, " + start(group)
+                                + ". If it runs, check its network, or stop it first. It catches up by itself"));
+            case OUTSIDE ->
+                Optional.of(behind(
+                        name,
+                        "is no member of its group",
+                        "It waits to be added, or was removed",
+                        "Read /ready at its console. If it was removed, stop it and take it out of the settings"));
+            case FOLLOWER ->
+                lag.filter(text -> member.millisBehind() >= LAG.toMillis())
+                        .map(
+                                text -> behind(
+                                        name,
+                                        text,
+                                        "%s has not caught up for %s"
+                                                .formatted(
+                                                        member.address(),
+                                                        Ages.of(Duration.ofMillis(member.millisBehind()))),
+                                        "Stop no other " + group.name()
+                                                + " now. Check its disk, and its network to the leader. It catches up by itself"));
+        };
+    }
+
+    private static Problem behind(String name, String how, String detail, String nextStep) {
+        return new Problem(Kind.MEMBER_BEHIND, name, name + " " + how, detail, nextStep, "groups");
+    }
+
+    private static String start(GroupWatch group) {
+        return "read the end of the log and run 'ozone --daemon start "
+                + group.name().toLowerCase(Locale.ROOT) + "'";
+    }
+}

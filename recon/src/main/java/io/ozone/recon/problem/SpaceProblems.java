@@ -1,0 +1,125 @@
+package io.ozone.recon.problem;
+
+import io.ozone.common.settings.Units;
+import io.ozone.om.state.OmTables;
+import io.ozone.recon.problem.Problem.Kind;
+import io.ozone.recon.sums.NamespaceView;
+import io.ozone.recon.sums.Source;
+import io.ozone.recon.watch.Space;
+import io.ozone.server.Ages;
+import io.ozone.wire.om.Bucket;
+import io.ozone.wire.om.Volume;
+import io.ozone.wire.scm.NodeHealth;
+import io.ozone.wire.scm.ScmOverview;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Problems of capacity, quotas and the namespace. */
+final class SpaceProblems {
+    static final String MAKE_SPACE = "Add disks or datanodes, or delete keys; the page Usage shows where the space is";
+    static final Duration SLOW_DELETION = Duration.ofHours(1);
+
+    private static final double LOW_SHARE = 0.1;
+    private static final Duration SOON = Duration.ofDays(30);
+    private static final int MOST_QUOTAS = 1000;
+
+    private SpaceProblems() {}
+
+    static Optional<Problem> of(ScmOverview scm, Optional<Long> fullAtMillis, long nowMillis) {
+        Space space = Space.of(scm);
+        if (space.capacity() == 0) {
+            return Optional.empty();
+        }
+        String detail =
+                "%s of %s are free".formatted(Units.formatSize(space.remaining()), Units.formatSize(space.capacity()));
+        if (scm.getDatanodesList().stream()
+                .filter(node -> node.getHealth() != NodeHealth.DEAD)
+                .flatMap(node -> node.getReport().getVolumesList().stream())
+                .allMatch(disk -> disk.getReadOnly() || disk.getFailed())) {
+            return Optional.of(
+                    new Problem(Kind.NO_SPACE, "", "All disks are full: writes fail", detail, MAKE_SPACE, "capacity"));
+        }
+        return fullAtMillis
+                .map(full -> Duration.ofMillis(full - nowMillis))
+                .filter(left -> left.compareTo(SOON) < 0)
+                .map(left -> "The cluster will be full in " + Ages.of(left))
+                .or(() -> space.remaining() < LOW_SHARE * space.capacity()
+                        ? Optional.of("The cluster is nearly full")
+                        : Optional.empty())
+                .map(title -> new Problem(Kind.SPACE_LOW, "", title, detail, MAKE_SPACE, "capacity"));
+    }
+
+    static List<Problem> of(NamespaceView view, long nowMillis) {
+        List<Problem> found = new ArrayList<>();
+        if (view.rows().contains(OmTables.META, OmTables.READ_ONLY)) {
+            found.add(new Problem(
+                    Kind.READ_ONLY,
+                    "",
+                    "Writes are switched off",
+                    "An administrator has made the namespace read-only",
+                    "When the reason is gone, run 'ozone admin om readonly off'",
+                    "groups"));
+        }
+        for (String path : view.nearlyFull(MOST_QUOTAS)) {
+            view.rows().get(OmTables.BUCKETS, path).ifPresent(bucket -> found.add(quota(path, bucket)));
+            view.rows().get(OmTables.VOLUMES, path).ifPresent(volume -> found.add(quota(path, volume)));
+        }
+        Stream.of(Source.DELETED_DIRECTORIES, Source.DELETED_KEYS)
+                .flatMap(source -> view.oldestMillis(source).stream())
+                .min(Long::compare)
+                .map(oldest -> Duration.ofMillis(nowMillis - oldest))
+                .filter(age -> age.compareTo(SLOW_DELETION) > 0)
+                .ifPresent(age -> found.add(new Problem(
+                        Kind.DELETION_SLOW,
+                        "OM",
+                        "OM does not keep up with deletions",
+                        "The oldest has waited for " + Ages.of(age),
+                        "Read in the leading OM's log why SCM does not take the blocks",
+                        "deletions")));
+        return found;
+    }
+
+    private static Problem quota(String path, Bucket bucket) {
+        long ofSpace = percent(bucket.getUsedBytes(), bucket.getSpaceQuota());
+        long ofKeys = percent(bucket.getUsedNamespace(), bucket.getNamespaceQuota());
+        String used = ofSpace >= ofKeys
+                ? "%s of %s with all copies"
+                        .formatted(Units.formatSize(bucket.getUsedBytes()), Units.formatSize(bucket.getSpaceQuota()))
+                : "%,d of %,d keys".formatted(bucket.getUsedNamespace(), bucket.getNamespaceQuota());
+        return new Problem(
+                Kind.QUOTA,
+                path,
+                "Bucket %s has used %d %% of its quota".formatted(path, Math.max(ofSpace, ofKeys)),
+                used + "; writes beyond it fail",
+                "Have its owner %s delete keys, or run 'ozone sh bucket setquota %s %s'"
+                        .formatted(
+                                bucket.getOwner(),
+                                path,
+                                ofSpace >= ofKeys ? "--space-quota SIZE" : "--namespace-quota KEYS"),
+                usage(path));
+    }
+
+    private static Problem quota(String path, Volume volume) {
+        return new Problem(
+                Kind.QUOTA,
+                path,
+                "Volume %s has used %d %% of its quota"
+                        .formatted(path, percent(volume.getUsedNamespace(), volume.getNamespaceQuota())),
+                "%,d of %,d buckets".formatted(volume.getUsedNamespace(), volume.getNamespaceQuota()),
+                "Delete buckets, or run 'ozone sh volume setquota " + path + " --namespace-quota BUCKETS'",
+                usage(path));
+    }
+
+    private static String usage(String path) {
+        return "usage?path=" + URLEncoder.encode(path, StandardCharsets.UTF_8);
+    }
+
+    private static long percent(long used, long quota) {
+        return quota == 0 ? 0 : (long) (100.0 * used / quota);
+    }
+}

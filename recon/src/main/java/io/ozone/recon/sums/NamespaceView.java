@@ -1,0 +1,216 @@
+package io.ozone.recon.sums;
+
+import io.ozone.common.error.ErrorCode;
+import io.ozone.kv.Cursor;
+import io.ozone.kv.Reader;
+import io.ozone.kv.Table;
+import io.ozone.om.state.OmTables;
+import io.ozone.om.state.Rows;
+import io.ozone.om.tree.Directories;
+import io.ozone.om.tree.TreeReader;
+import io.ozone.wire.om.Key;
+import io.ozone.wire.recon.Amount;
+import io.ozone.wire.recon.CopyProgress;
+import io.ozone.wire.recon.DirectoryRow;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/** Reads OM's rows and their sums as of one log entry. No method costs more in a larger namespace. */
+public final class NamespaceView {
+    private final Reader rows;
+
+    /** A directory, prefix, bucket, volume or the root, with all that is below it. */
+    public record Directory(String id, String path, Amount amount) {
+        /** 0 = the root, 1 = a volume, 2 = a bucket. */
+        public int depth() {
+            return path.equals("/")
+                    ? 0
+                    : (int) path.chars().filter(c -> c == '/').count();
+        }
+
+        String pathOf(String name) {
+            return (path.equals("/") ? path : path + "/") + name;
+        }
+    }
+
+    /**
+     * A row with blocks in a container.
+     *
+     * @param position by which a list goes on after it
+     * @param path empty when it lies in a deleted directory
+     */
+    public record Holder(String position, Source source, String row, Optional<String> path) {}
+
+    /** @throws io.ozone.common.error.OzoneException NOT_READY during the first count, when sums would be too low */
+    public NamespaceView(Reader rows) {
+        this.rows = rows;
+        CopyProgress progress =
+                rows.get(SumTables.PROGRESS, SumTables.PROGRESS_ROW).orElse(CopyProgress.getDefaultInstance());
+        if (!SummingStore.isComplete(progress)) {
+            throw ErrorCode.NOT_READY.failure(
+                    "Recon is counting the namespace: %,d rows so far", progress.getCountedRows());
+        }
+    }
+
+    /** OM's rows as they are stored. */
+    public Reader rows() {
+        return rows;
+    }
+
+    /** @param after empty = from the first row */
+    public <V> Map<String, V> page(Table<String, V> table, String prefix, String after, int limit) {
+        Map<String, V> page = new LinkedHashMap<>();
+        try (Cursor<String, V> cursor =
+                rows.scan(table, prefix.isEmpty() ? null : prefix, after.isEmpty() ? null : after)) {
+            while (page.size() < limit && cursor.next()) {
+                page.put(cursor.key(), cursor.value());
+            }
+        }
+        return page;
+    }
+
+    public Amount total(Source source) {
+        return total(source.name());
+    }
+
+    /** The minute of the oldest open key, upload or deletion. */
+    public Optional<Long> oldestMillis(Source source) {
+        String prefix = SumTables.minutesOf(source);
+        return page(SumTables.TOTALS, prefix, "", 1).keySet().stream()
+                .map(row -> HexFormat.fromHexDigitsToLong(row.substring(prefix.length())))
+                .findFirst();
+    }
+
+    /** The keys to which no path leads any more. */
+    public Amount inDeletedDirectories() {
+        Tally rest = new Tally(total(Source.KEYS));
+        rest.add(total(Source.VERSIONS), 1);
+        rest.add(root().amount, -1);
+        return rest.amount().toBuilder().clearDirectories().build();
+    }
+
+    /** Paths of volumes and buckets that have used 90 % of a quota. */
+    public List<String> nearlyFull(int limit) {
+        return page(SumTables.TOTALS, SumTables.NEARLY_FULL, "", limit).keySet().stream()
+                .map(row -> row.substring(SumTables.NEARLY_FULL.length()))
+                .toList();
+    }
+
+    public Amount inContainer(long id) {
+        return total(SumTables.container(id));
+    }
+
+    /** @param after a holder's position; empty = from the first */
+    public List<Holder> holders(long container, String after, int limit) {
+        String prefix = SumTables.container(container);
+        List<Holder> holders = new ArrayList<>();
+        for (String entry :
+                page(SumTables.CONTAINER_KEYS, prefix, prefix + after, limit).keySet()) {
+            String position = entry.substring(prefix.length());
+            String row = position.substring(1);
+            Source source = Source.ALL.get(position.charAt(0) - '0');
+            holders.add(new Holder(position, source, row, pathOf(source, row)));
+        }
+        return holders;
+    }
+
+    private Optional<String> pathOf(Source source, String row) {
+        String bucketRow = Rows.bucketOf(row);
+        if (source != Source.KEYS) {
+            return Optional.of(bucketRow + "/" + Rows.keyName(row));
+        }
+        if (!RowSums.isTree(rows, bucketRow)) {
+            return Optional.of(row);
+        }
+        Deque<String> names = new ArrayDeque<>(List.of(Directories.nameOf(row)));
+        for (String id = DirectorySums.idInTree(bucketRow, Directories.directoryOf(row));
+                !id.equals(DirectorySums.ROOT); ) {
+            DirectoryRow directory = stored(id);
+            if (directory.getParent().isEmpty()) {
+                return Optional.empty();
+            }
+            names.addFirst(directory.getName());
+            id = directory.getParent();
+        }
+        return Optional.of("/" + String.join("/", names));
+    }
+
+    public Directory root() {
+        return directory(DirectorySums.ROOT, "/");
+    }
+
+    /** @param path with or without slashes at its ends */
+    public Optional<Directory> directory(String path) {
+        Optional<Directory> found = Optional.of(root());
+        for (String name : path.split("/", -1)) {
+            if (!name.isEmpty()) {
+                found = found.flatMap(parent -> rows.get(SumTables.CHILDREN, SumTables.child(parent.id, name))
+                        .map(id -> directory(id, parent.pathOf(name))));
+            }
+        }
+        return found;
+    }
+
+    /** The first by name. */
+    public List<Directory> children(Directory parent, int limit) {
+        String prefix = SumTables.child(parent.id, "");
+        return page(SumTables.CHILDREN, prefix, "", limit).entrySet().stream()
+                .map(child ->
+                        directory(child.getValue(), parent.pathOf(child.getKey().substring(prefix.length()))))
+                .toList();
+    }
+
+    /**
+     * Gives the paths and current values of the keys that are in none of the directory's children.
+     *
+     * @return false when the directory has more entries than {@code limit}
+     */
+    public boolean keysIn(Directory parent, int limit, BiConsumer<String, Key> visitor) {
+        int level = parent.depth() - 2;
+        if (level < 0) {
+            return true;
+        }
+        boolean flat = parent.id.endsWith("/");
+        String prefix = flat ? parent.id : parent.id + "/";
+        try (Cursor<String, Key> cursor = rows.scan(OmTables.KEYS, prefix, null)) {
+            for (int seen = 0; cursor.next(); seen++) {
+                if (seen == limit) {
+                    return false;
+                }
+                String row = cursor.key();
+                int slash = DirectorySums.prefixEnd(row, prefix.length(), flat ? level : 0);
+                if (slash < 0) {
+                    visitor.accept(parent.pathOf(row.substring(prefix.length())), cursor.value());
+                } else if (flat) {
+                    cursor.seek(row.substring(0, slash) + (char) ('/' + 1));
+                }
+            }
+        }
+        return true;
+    }
+
+    /** The current value of the key with this path. */
+    public Optional<Key> key(String path) {
+        String row = path.startsWith("/") ? path : "/" + path;
+        return row.split("/", 4).length < 4 ? Optional.empty() : new TreeReader(rows).get(OmTables.KEYS, row);
+    }
+
+    private Directory directory(String id, String path) {
+        return new Directory(id, path, stored(id).getAmount());
+    }
+
+    private DirectoryRow stored(String id) {
+        return rows.get(SumTables.DIRECTORIES, id).orElse(DirectoryRow.getDefaultInstance());
+    }
+
+    private Amount total(String name) {
+        return rows.get(SumTables.TOTALS, name).orElse(Amount.getDefaultInstance());
+    }
+}

@@ -1,0 +1,149 @@
+package io.ozone.recon.watch;
+
+import io.ozone.common.rpc.Channels;
+import io.ozone.common.rpc.Rpc;
+import io.ozone.common.time.Clock;
+import io.ozone.wire.raft.GroupRequest;
+import io.ozone.wire.raft.GroupStatus;
+import io.ozone.wire.raft.RaftAdminGrpc;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+
+/** Asks each member of a Raft group how far it is. One thread refreshes; any may read. */
+public final class GroupWatch {
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    private final String name;
+    private final Clock clock;
+    private final List<Seen> seen;
+    private volatile List<Member> members = List.of();
+
+    /** OUTSIDE = it answers, and waits to be added or was removed. */
+    public enum State {
+        LEADER,
+        FOLLOWER,
+        OUTSIDE,
+        UNREACHABLE
+    }
+
+    /**
+     * @param entriesBehind the leader, by its last answer
+     * @param millisBehind for how long it has lacked an entry that the leader had applied
+     * @param failure why it is unreachable
+     */
+    public record Member(
+            String id,
+            String address,
+            State state,
+            Optional<Long> appliedIndex,
+            Optional<Long> entriesBehind,
+            long millisBehind,
+            String failure) {}
+
+    private static final class Seen {
+        final String id;
+        final String address;
+        Optional<Long> applied = Optional.empty();
+        long goalIndex = -1;
+        long goalMillis;
+
+        Seen(String id, String address) {
+            this.id = id;
+            this.address = address;
+        }
+    }
+
+    /** @param addresses of the members that the settings list, by node id */
+    public GroupWatch(String name, Map<String, String> addresses, Clock clock) {
+        this.name = name;
+        this.clock = clock;
+        this.seen = new TreeMap<>(addresses)
+                .entrySet().stream()
+                        .map(member -> new Seen(member.getKey(), member.getValue()))
+                        .toList();
+    }
+
+    /** "OM" or "SCM". */
+    public String name() {
+        return name;
+    }
+
+    /** Empty before the first refresh. */
+    public List<Member> members() {
+        return members;
+    }
+
+    public void refresh(Channels channels) throws InterruptedException {
+        Map<String, Future<GroupStatus>> calls = new HashMap<>();
+        for (Seen member : seen) {
+            calls.put(
+                    member.id,
+                    RaftAdminGrpc.newFutureStub(channels.to(member.address))
+                            .withDeadlineAfter(TIMEOUT)
+                            .getGroup(GroupRequest.getDefaultInstance()));
+        }
+        Map<String, GroupStatus> answers = new HashMap<>();
+        Map<String, String> failures = new HashMap<>();
+        for (Seen member : seen) {
+            try {
+                answers.put(member.id, calls.get(member.id).get());
+            } catch (ExecutionException e) {
+                failures.put(
+                        member.id, Rpc.fromStatus(e.getCause(), member.address).getMessage());
+            }
+        }
+        update(answers, failures);
+    }
+
+    /** Both by node id. */
+    public void update(Map<String, GroupStatus> answers, Map<String, String> failures) {
+        Optional<GroupStatus> leader = answers.values().stream()
+                .filter(status -> status.getLeaderId().equals(status.getSelf().getId()))
+                .max(Comparator.comparingLong(GroupStatus::getTerm));
+        members = seen.stream()
+                .map(member -> describe(member, answers.get(member.id), leader, failures.getOrDefault(member.id, "")))
+                .toList();
+    }
+
+    /** Under load a follower is always some entries behind. It lags when it lacks what the leader had earlier. */
+    private Member describe(Seen member, GroupStatus answer, Optional<GroupStatus> leader, String failure) {
+        long now = clock.millis();
+        if (answer != null) {
+            member.applied = Optional.of(answer.getAppliedIndex());
+        }
+        if (member.applied.orElse(-1L) >= member.goalIndex) {
+            member.goalIndex = leader.map(GroupStatus::getAppliedIndex).orElse(-1L);
+            member.goalMillis = now;
+        }
+        Optional<Long> behind =
+                leader.flatMap(status -> member.applied.map(index -> Math.max(0, status.getAppliedIndex() - index)));
+        return new Member(
+                member.id,
+                member.address,
+                state(answer, leader),
+                member.applied,
+                behind,
+                now - member.goalMillis,
+                failure);
+    }
+
+    private static State state(GroupStatus answer, Optional<GroupStatus> leader) {
+        if (answer == null) {
+            return State.UNREACHABLE;
+        }
+        if (leader.equals(Optional.of(answer))) {
+            return State.LEADER;
+        }
+        return leader.orElse(answer).getPeersList().stream()
+                        .anyMatch(peer -> peer.getId().equals(answer.getSelf().getId()))
+                ? State.FOLLOWER
+                : State.OUTSIDE;
+    }
+}

@@ -1,0 +1,71 @@
+import { ago, number, size, words } from '../format.js';
+import {
+  PAGE_ROWS, address, api, badge, choice, failure, h, link, pager, search, sentence, table, tone,
+} from '../view.js';
+
+const KINDS = { KEY: 'key', VERSION: 'older version', PART: 'part of an upload', DELETED: 'being deleted' };
+
+export async function containers(parameters) {
+  const { state } = parameters;
+  return [
+    search('Id of a container', 'container', 'id'),
+    h('div.choices',
+      choice('Not healthy', address('containers'), !state),
+      choice('All', address('containers', { state: 'all' }), state === 'all'),
+      state && state !== 'all' && choice(words(state), address('containers', { state }), true)),
+    await (state === 'all' ? all : unhealthy)(parameters)];
+}
+
+async function all(parameters) {
+  const { data } = await api('containers', { prevKey: parameters.after, limit: PAGE_ROWS });
+  return [table(data.containers, 'No container.', {
+    Container: one => link(one.ContainerID, 'container', { id: one.ContainerID }),
+    State: one => badge(one.state),
+    '#Copies': one => one.replicas,
+    '#Keys': one => number(one.NumberOfKeys),
+    '#Size': one => size(one.usedBytes),
+  }), pager('containers', parameters, data.containers, data.prevKey)];
+}
+
+async function unhealthy(parameters) {
+  const page = await api(`containers/unhealthy/${encodeURIComponent(parameters.state ?? '')}`,
+    { minContainerId: parameters.after, limit: PAGE_ROWS });
+  return [table(page.containers, 'SCM reports none.', {
+    Container: one => link(one.containerID, 'container', { id: one.containerID }),
+    Health: one => badge(one.containerState),
+    'Why, and next': one => [one.reason, h('div.faint', sentence(one.nextStep))],
+    '#Keys': one => number(one.keys),
+  }), pager('containers', parameters, page.containers, page.lastKey)];
+}
+
+/** Each half is shown when the other's source is away. */
+export function container(parameters) {
+  const path = `containers/${encodeURIComponent(parameters.id ?? '')}`;
+  return Promise.all([
+    api(`${path}/health`).then(verdict, failure),
+    api(`${path}/keys`, { prevKey: parameters.after, limit: PAGE_ROWS }).then(page => keys(page, parameters), failure)]);
+}
+
+function verdict({ containerID, containerState, reason, nextStep, replicas, expectedReplicaCount }) {
+  return [
+    h(`div.card.notice.${tone(containerState)}`,
+      h('h2', `Container ${containerID} `, badge(containerState)),
+      reason && h('p.faint', reason),
+      nextStep && h('p', h('strong', 'Next: '), sentence(nextStep))),
+    h('h2', `Copies: ${expectedReplicaCount} wanted`),
+    table(replicas, 'No datanode reports a copy.', {
+      Datanode: copy => link(`${copy.datanodeHost}:${copy.port}`, 'datanodes', { find: copy.datanodeUuid }),
+      State: copy => badge(copy.state),
+      '#Last commit': copy => number(copy.lastBcsId),
+      '#Reported': copy => ago(copy.lastSeenTime),
+    })];
+}
+
+function keys(page, parameters) {
+  return [h('h2', `Keys with data in it: ${number(page.totalCount)}`), table(page.keys, 'None.', {
+    Key: key => key.CompletePath || `/${key.Volume}/${key.Bucket}/…/${key.Key}`,
+    Kind: key => KINDS[key.kind],
+    '#Size': key => size(key.DataSize),
+    '#Written': key => ago(Date.parse(key.ModificationTime)),
+  }), pager('container', parameters, page.keys, page.lastKey)];
+}

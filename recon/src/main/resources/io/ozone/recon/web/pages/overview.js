@@ -1,0 +1,35 @@
+import { ago, number, size } from '../format.js';
+import { api, badge, failure, h, sentence, tiles, tone } from '../view.js';
+
+/** A dead rack must not push everything else off the screen. */
+const SHOWN_OF_KIND = 3;
+
+export async function overview() {
+  const [{ problems }, figures] =
+    await Promise.all([api('problems', { limit: 4096 }), api('clusterState').then(cluster, failure)]);
+  const list = problems.length === 0
+    ? h('div.card.notice.good', h('h2', 'Nothing is wrong'),
+      h('p.faint', 'Recon has looked at containers, datanodes, disks, OM, SCM, space, quotas and deletions.'))
+    : h('ol.problems', d3.groups(problems, one => one.kind).map(([, same]) =>
+      same.slice(0, SHOWN_OF_KIND).map((one, i) => problem(one, i === SHOWN_OF_KIND - 1 ? same.length - i - 1 : 0))));
+  return [list, h('h2', 'Cluster'), figures];
+}
+
+function problem({ severity, title, detail, nextStep, since, page }, more) {
+  return h(`li.card.notice.${tone(severity)}`,
+    h('h2', badge(severity), ' ', h('a', { href: `#/${page}` }, title)),
+    h('p.faint', sentence(detail), ` · noticed ${ago(since)}`),
+    h('p', h('strong', 'Next: '), sentence(nextStep)),
+    more > 0 && h('p', h('a', { href: 'api/v1/problems?limit=4096' }, `${number(more)} more of this kind`)));
+}
+
+function cluster(state) {
+  const { remaining, capacity } = state.storageReport;
+  return tiles(
+    ['Free space', size(remaining), `of ${size(capacity)}`, 'capacity'],
+    ['Datanodes', number(state.totalDatanodes), `${number(state.healthyDatanodes)} answer`, 'datanodes'],
+    ['Containers', number(state.containers), '', 'containers'],
+    ['Pipelines', number(state.pipelines), '', 'pipelines'],
+    ['Buckets', number(state.buckets), '', 'buckets'],
+    ['Keys', number(state.keys), '', 'usage']);
+}
