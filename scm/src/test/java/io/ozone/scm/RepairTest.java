@@ -7,6 +7,7 @@ import io.ozone.wire.BlockId;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.PipelineState;
+import io.ozone.wire.scm.ContainerFinding;
 import io.ozone.wire.scm.ContainerHealth;
 import io.ozone.wire.scm.OperationalState;
 import java.nio.file.Path;
@@ -178,6 +179,49 @@ class RepairTest {
         return scm.cluster.datanodes.stream()
                 .filter(node -> scm.pipelines().stream()
                         .anyMatch(row -> row.getState() == state && node.isIn(row.getMembersList())))
+                .toList();
+    }
+
+    @Test
+    void anOpenContainerWhoseDisksHaveAllFailedIsReported() {
+        BlockLocation block = scm.allocate(3, 1).get(0);
+        long container = block.getBlock().getId().getContainerId();
+        assertThat(scm.cluster.write(block.getPipeline(), container, 1, 10)).isTrue();
+        scm.live(SHORT);
+
+        for (SimulatedDatanode node : holders(container)) {
+            node.replicas.get(container).state = ContainerState.CONTAINER_UNHEALTHY;
+            node.pipelines.remove(block.getPipeline().getId());
+        }
+        scm.live(LONG);
+
+        assertThat(scm.report().getClassesList())
+                .filteredOn(some -> some.getHealth() == ContainerHealth.CONTAINER_UNHEALTHY)
+                .singleElement()
+                .matches(some -> some.getCount() == 1);
+    }
+
+    @Test
+    void aSuppressedLossIsNotReportedAndIsRepairedWhenACopyReturns() {
+        long container = closedContainer();
+        List<SimulatedDatanode> holders = holders(container);
+        holders.forEach(scm.cluster::die);
+        scm.live(LONG);
+        assertThat(reported()).contains(container);
+
+        scm.suppress(container);
+        scm.live(SHORT);
+        assertThat(reported()).doesNotContain(container);
+
+        scm.cluster.comeBack(holders.get(0));
+        scm.live(LONG);
+        assertThat(living(container)).hasSize(3);
+    }
+
+    private List<Long> reported() {
+        return scm.report().getClassesList().stream()
+                .flatMap(some -> some.getSampleList().stream())
+                .map(ContainerFinding::getContainerId)
                 .toList();
     }
 

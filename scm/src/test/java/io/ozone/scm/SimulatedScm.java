@@ -53,6 +53,8 @@ import io.ozone.wire.scm.SafeModeRequest;
 import io.ozone.wire.scm.SafeModeStatus;
 import io.ozone.wire.scm.SetOperationalStateReply;
 import io.ozone.wire.scm.SetOperationalStateRequest;
+import io.ozone.wire.scm.SuppressContainersReply;
+import io.ozone.wire.scm.SuppressContainersRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -191,6 +193,15 @@ final class SimulatedScm implements AutoCloseable {
         return SimulatedScm.<InspectContainersReply>call(observer -> components.adminService.inspectContainers(
                         InspectContainersRequest.newBuilder().addIds(container).build(), observer))
                 .getFindings(0);
+    }
+
+    void suppress(long container) {
+        SimulatedScm.<SuppressContainersReply>call(observer -> components.adminService.suppressContainers(
+                SuppressContainersRequest.newBuilder()
+                        .addIds(container)
+                        .setSuppressed(true)
+                        .build(),
+                observer));
     }
 
     List<Pipeline> listPipelines() {

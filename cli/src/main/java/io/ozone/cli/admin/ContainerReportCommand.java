@@ -33,7 +33,7 @@ final class ContainerReportCommand extends ScmAction {
             names = "--suppress",
             paramLabel = "ID",
             split = ",",
-            description = "Leave these containers out of the report from now on.")
+            description = "Count these containers as healthy while SCM has no copy to repair them from.")
     private List<Long> suppress = List.of();
 
     @Option(names = "--unsuppress", paramLabel = "ID", split = ",", description = "Report these containers again.")

@@ -168,7 +168,7 @@ final class ClosedCheck {
     }
 
     /** No whole replica can be read. */
-    private static Verdict lost(ContainerRow row, List<Replica> replicas) {
+    static Verdict lost(ContainerRow row, List<Replica> replicas) {
         List<Replica> damaged = replicas.stream().filter(Replica::isReachable).toList();
         if (damaged.isEmpty()) {
             boolean neverWritten = replicas.isEmpty() && row.getBcsid() == 0 && row.getKeyCount() == 0;
@@ -185,9 +185,9 @@ final class ClosedCheck {
                         : ContainerHealth.CONTAINER_UNHEALTHY;
         List<Replica> dead =
                 replicas.stream().filter(replica -> !replica.isReachable()).toList();
-        String backup = damaged.size() > 1
+        String backup = damaged.size() > 1 && row.getState() == ContainerState.CONTAINER_CLOSED
                 ? "SCM has datanodes mend them from each other. Restore what is damaged in all of them from a backup"
-                : "Blocks that are whole in it can be read. Restore the others from a backup";
+                : "If its disk has failed, try to mount that again. Restore the keys that still can't be read from a backup";
         return Verdict.of(
                 health,
                 "no whole replica is left: " + useless(row, damaged),

@@ -36,7 +36,8 @@ public final class HealthCheck {
         List<Replica> replicas = replicas(row.getId());
         return switch (row.getState()) {
             case CONTAINER_OPEN, CONTAINER_CLOSING -> writable(row, replicas);
-            case CONTAINER_QUASI_CLOSED -> quasiClosed.check(row, replicas);
+            case CONTAINER_QUASI_CLOSED ->
+                areAllDamaged(replicas) ? ClosedCheck.lost(row, replicas) : quasiClosed.check(row, replicas);
             case CONTAINER_CLOSED -> closed.check(row, replicas);
             case CONTAINER_DELETING -> deleting(replicas);
             case CONTAINER_DELETED -> replicas.stream().anyMatch(Replica::isReachable) ? deleting(replicas) : HEALTHY;
@@ -77,10 +78,15 @@ public final class HealthCheck {
                     "the replica at " + names(ended) + " takes no more writes",
                     "SCM closes the container");
         }
-        if (!served && replicas.stream().noneMatch(Replica::isReachable) && !replicas.isEmpty()) {
-            return missing(replicas);
-        }
-        return HEALTHY;
+        return !served && areAllDamaged(replicas) ? ClosedCheck.lost(row, replicas) : HEALTHY;
+    }
+
+    /** Or on dead datanodes. Such a container never closes. */
+    private static boolean areAllDamaged(List<Replica> replicas) {
+        return !replicas.isEmpty()
+                && replicas.stream()
+                        .allMatch(replica ->
+                                !replica.isReachable() || replica.state() == ContainerState.CONTAINER_UNHEALTHY);
     }
 
     private static Verdict deleting(List<Replica> replicas) {

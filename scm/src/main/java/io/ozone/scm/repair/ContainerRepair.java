@@ -150,6 +150,8 @@ public final class ContainerRepair {
         removals.follow();
         reconciliations.follow();
         repairing = active && !stopped;
+        // Their verdicts depend on their pipelines, whose end no report of a replica tells.
+        List.copyOf(space.inTransition()).forEach(id -> check(id));
         checkChanged();
         checkNext();
         if (repairing) {
@@ -208,8 +210,13 @@ public final class ContainerRepair {
 
     private Verdict check(ContainerRow row) {
         Verdict verdict = health.check(row);
-        findings.put(row.getId(), verdict);
-        if (repairing) {
+        // Repair goes by the findings, so one that can be copied or deleted stays among them.
+        if (row.getSuppressed() && verdict.sources().isEmpty() && verdict.health() != ContainerHealth.CONTAINER_EMPTY) {
+            findings.remove(row.getId());
+        } else {
+            findings.put(row.getId(), verdict);
+        }
+        if (repairing && row.getState() == ContainerState.CONTAINER_CLOSED) {
             reconciliations.consider(row, verdict);
         }
         return verdict;
@@ -289,6 +296,13 @@ public final class ContainerRepair {
     }
 
     // ---------------------------------------------------------------- for administrators
+
+    /** @throws io.ozone.common.error.OzoneException CONTAINER_NOT_FOUND */
+    public void suppress(List<Long> ids, boolean suppressed) {
+        ids.forEach(this::row);
+        space.suppress(ids, suppressed);
+        ids.forEach(changed::add);
+    }
 
     public void setStopped(boolean stop) {
         stopped = stop;

@@ -65,6 +65,7 @@ import java.util.function.Supplier;
 public final class AdminService extends ScmAdminGrpc.ScmAdminImplBase {
     private static final int MAX_CONTAINERS = 4096;
     private static final int DEFAULT_SAMPLE = 100;
+    private static final int SCANNED_IN_CALL = 20_000;
 
     private final LeaderGate gate;
     private final BlockSpace space;
@@ -118,7 +119,7 @@ public final class AdminService extends ScmAdminGrpc.ScmAdminImplBase {
     public void getOverview(OverviewRequest request, StreamObserver<ScmOverview> observer) {
         UnaryCalls.answer(observer, () -> {
             gate.require(ScmEndpoints.CLIENT);
-            return ScmOverview.newBuilder()
+            return vacantAfter(request.getScanAfter())
                     .addAllDatanodes(nodes.describe())
                     .addAllPipelines(pipelines())
                     .setContainers(
@@ -128,6 +129,29 @@ public final class AdminService extends ScmAdminGrpc.ScmAdminImplBase {
                     .setRepair(repairs.containers.status())
                     .build();
         });
+    }
+
+    /** An open container that has lost all its replicas looks like one that was never written. Only OM's keys tell. */
+    private ScmOverview.Builder vacantAfter(long after) {
+        ScmOverview.Builder overview = ScmOverview.newBuilder().setScanned(after);
+        for (int i = 0; i < SCANNED_IN_CALL; i++) {
+            ContainerRow row = space.containers().higher(overview.getScanned()).orElse(null);
+            if (row == null) {
+                return overview.clearScanned();
+            }
+            boolean withoutData = switch (row.getState()) {
+                case CONTAINER_CLOSING, CONTAINER_DELETING, CONTAINER_DELETED -> true;
+                case CONTAINER_CLOSED -> row.getBcsid() == 0;
+                default -> false;
+            };
+            if (withoutData
+                    && !row.getSuppressed()
+                    && nodes.replicas(row.getId()).isEmpty()) {
+                overview.addVacant(row.getId());
+            }
+            overview.setScanned(row.getId());
+        }
+        return overview;
     }
 
     @Override
@@ -256,8 +280,8 @@ public final class AdminService extends ScmAdminGrpc.ScmAdminImplBase {
             SuppressContainersRequest request, StreamObserver<SuppressContainersReply> observer) {
         UnaryCalls.answer(observer, () -> {
             gate.require(ScmEndpoints.CLIENT);
-            request.getIdsList().forEach(repairs.containers::inspect);
-            space.suppress(request.getIdsList(), request.getSuppressed());
+            repairs.containers.suppress(request.getIdsList(), request.getSuppressed());
+            background.runSoon();
             return SuppressContainersReply.getDefaultInstance();
         });
     }
