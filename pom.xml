@@ -66,6 +66,9 @@
     <commons.codec.version>1.19.0</commons.codec.version>
     <commons.cli.version>1.9.0</commons.cli.version>
     <progressbar.version>0.10.2</progressbar.version>
+    <opentelemetry.version>1.68.0</opentelemetry.version>
+    <commons.compress.version>1.28.0</commons.compress.version>
+    <opentelemetry.proto.version>1.11.0-alpha</opentelemetry.proto.version>
     <d3.version>7.9.0</d3.version>
     <selenium.version>4.53.0</selenium.version>
     <junit.version>6.1.3</junit.version>
@@ -93,6 +96,7 @@
       <dependency><groupId>tools.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>bom</artifactId><version>${awssdk.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-bom</artifactId><version>${opentelemetry.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-bom</artifactId><version>${micrometer.version}</version><type>pom</type><scope>import</scope></dependency>
 
       <dependency><groupId>io.ozone</groupId><artifactId>ozone-common</artifactId><version>${project.version}</version></dependency>

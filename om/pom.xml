@@ -15,6 +15,7 @@
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-raft</artifactId></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-server</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>${commons.compress.version}</version></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-simulation</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -3,6 +3,7 @@ package io.ozone.cluster;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.PatternLayout;
 import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.filter.ThresholdFilter;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -16,6 +17,7 @@ import io.ozone.common.settings.Units;
 import io.ozone.s3.telemetry.RequestJournal;
 import io.ozone.server.audit.AuditFile;
 import io.ozone.server.audit.AuditLog;
+import io.ozone.server.trace.RequestIdConverter;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +35,7 @@ final class DaemonLog {
     /** Set by {@code bin/ozone} for daemons in the background. */
     static final String PID_FILE_PROPERTY = "ozone.pid.file";
 
-    private static final String PATTERN = "%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level [%thread] %logger{30} - %msg%n";
+    static final String PATTERN = "%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level [%thread] %logger{30} - %request%msg%n";
     /** Prints the causes of an error without stack traces. */
     private static final String CONSOLE_PATTERN = "%d{HH:mm:ss} %-5level %logger{30} - %msg%n%ex{0}";
 
@@ -49,6 +51,10 @@ final class DaemonLog {
             "s3g", new Audited(AuditLog.S3_GATEWAY, "S3GAudit"));
 
     private record Audited(String logger, String lineName) {}
+
+    static {
+        PatternLayout.DEFAULT_CONVERTER_SUPPLIER_MAP.put("request", RequestIdConverter::new);
+    }
 
     private DaemonLog() {}
 

@@ -6,6 +6,7 @@ import io.ozone.common.error.IoReason;
 import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.Units;
+import io.ozone.server.ServerSettings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.FileAlreadyExistsException;
@@ -321,6 +322,7 @@ final class LocalCommand implements Callable<Integer> {
             }
         }
         PrintWriter out = spec.commandLine().getOut();
+        String scheme = cluster.clientSettings().get(ServerSettings.HTTP_POLICY).isPlain() ? "http://" : "https://";
         out.printf(
                 "Ozone is up after %.1f s: 1 OM, 1 SCM, %d datanode%s.%n%n",
                 took.toMillis() / 1000.0, datanodes, datanodes == 1 ? "" : "s");
@@ -328,10 +330,11 @@ final class LocalCommand implements Callable<Integer> {
             out.printf("  S3          %s%n", cluster.s3Endpoint());
             out.printf("              access key %s, secret key %s, region %s%n", accessKey, secretKey, region);
         }
-        out.printf("  OM          %s   console http://%s%n", cluster.address("om.client"), cluster.address("om.http"));
         out.printf(
-                "  SCM         %s   console http://%s%n", cluster.address("scm.client"), cluster.address("scm.http"));
-        out.printf("  Recon       %s%n", recon ? "http://" + cluster.address("recon.http") : "off; --recon starts it");
+                "  OM          %s   console %s%n", cluster.address("om.client"), scheme + cluster.address("om.http"));
+        out.printf(
+                "  SCM         %s   console %s%n", cluster.address("scm.client"), scheme + cluster.address("scm.http"));
+        out.printf("  Recon       %s%n", recon ? scheme + cluster.address("recon.http") : "off; --recon starts it");
         out.printf("  data, logs  %s%n%n", cluster.directory());
         out.printf("Try, in another shell:%n");
         steps.forEach(step -> out.printf("  %s%n", step));

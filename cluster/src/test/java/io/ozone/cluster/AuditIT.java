@@ -28,7 +28,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 @Timeout(300)
 final class AuditIT {
     private static final List<String> DAEMONS = List.of("om", "scm", "datanode", "s3g");
-    private static final String SECRET = "open-sesame-secret";
+    static final String SECRET = "open-sesame-secret";
     private static final String KEY = "two\nlines | ret=SUCCESS";
     private static final String WRITTEN_KEY = "two\\x0Alines \\x7C ret=SUCCESS";
 
@@ -55,7 +55,7 @@ final class AuditIT {
         DaemonLog.endAudits();
     }
 
-    private static S3Client s3Client(EmbeddedCluster cluster) {
+    static S3Client s3Client(EmbeddedCluster cluster) {
         return S3Client.builder()
                 .endpointOverride(cluster.s3Endpoint())
                 .region(Region.US_EAST_1)
@@ -75,11 +75,13 @@ final class AuditIT {
     }
 
     @Test
-    void theGatewayAndOmNameTheSameRequest() throws IOException {
+    void allDaemonsNameTheSameRequest() throws IOException {
         Matcher request = Pattern.compile("CREATE_KEY \\{bucket=bucket1, key=" + Pattern.quote(WRITTEN_KEY)
                         + ", request=([0-9A-F]{16})} \\| ret=SUCCESS")
                 .matcher(String.join("\n", lines("s3g")));
         assertThat(request.find()).isTrue();
+        assertThat(lines("datanode"))
+                .anyMatch(line -> line.contains("op=WRITE ") && line.contains("request=" + request.group(1)));
 
         assertThat(lines("om"))
                 .anyMatch(line -> line.contains(" | OMAudit | user=anna | ip=127.0.0.1 | op=CREATE_KEY {volume=s3v, ")

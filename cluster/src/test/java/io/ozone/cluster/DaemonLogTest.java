@@ -9,6 +9,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import ch.qos.logback.core.rolling.RollingFileAppender;
+import io.ozone.common.rpc.RequestTrace;
 import io.ozone.server.audit.AuditLog;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +50,21 @@ class DaemonLogTest {
 
         assertThat(directory.toFile().list())
                 .containsExactlyInAnyOrder("ozone-om.log", "ozone-om.log.1", "ozone-om.log.2");
+    }
+
+    @Test
+    void aLineNamesTheRequestThatItsThreadWorksFor() {
+        LoggerContext context = new LoggerContext();
+        context.setMDCAdapter(new LogbackMDCAdapter());
+        Path log = directory.resolve("ozone-om.log");
+        var logger = context.getLogger("test");
+        logger.addAppender(DaemonLog.rollingFile(context, log, DaemonLog.Limits.of("1KB", "3"), DaemonLog.PATTERN));
+
+        new RequestTrace("61C8", "").context().run(() -> logger.warn("within"));
+        logger.warn("beside");
+        context.stop();
+
+        assertThat(log).content().containsSubsequence(" - request=61C8 within\n", " - beside\n");
     }
 
     @Test

@@ -107,7 +107,7 @@ final class KerberosIT {
      * valid for ten seconds, and tickets for twenty.
      */
     @Test
-    void c5CallsGoOnWhileTwoLoginsAreRenewed() {
+    void callsGoOnWhileTwoLoginsAreRenewed() {
         kdc.admin("modprinc", "-maxlife", "20 seconds", "short1");
         kdc.admin("modprinc", "-maxlife", "20 seconds", "short2");
         long end = System.nanoTime() + Duration.ofSeconds(45).toNanos();
@@ -122,7 +122,7 @@ final class KerberosIT {
 
     /** Principals of a service differ per host; its short name is one, in whatever is stored. */
     @Test
-    void c11AServiceIsTheSameUserOnEveryHost() {
+    void aServiceIsTheSameUserOnEveryHost() {
         try (OzoneClient one = as("job/node1");
                 OzoneClient other = as("job/node2")) {
             assertThat(one.user()).isEqualTo("jobs");
@@ -135,7 +135,7 @@ final class KerberosIT {
 
     /** The refusal names the user as resolved, and the missing rule. */
     @Test
-    void c12AServiceActsForTheUsersThatItMay() {
+    void aServiceActsForTheUsersThatItMay() {
         try (OzoneClient hive = as("hive")) {
             assertThat(hive.as("alice")
                             .createVolume("c12", VolumeOptions.DEFAULT)
@@ -151,7 +151,7 @@ final class KerberosIT {
 
     /** For a renewer who has a Kerberos login and no settings of the cluster. */
     @Test
-    void c4ARenewerNeedsNoSettings() {
+    void aRenewerNeedsNoSettings() {
         DelegationToken token;
         try (OzoneClient alice = as("alice")) {
             token = alice.createToken("", "hive");

@@ -369,6 +369,7 @@ final class LauncherIT {
         assertThat(List.of(home.resolve("logs").toFile().list()))
                 .containsExactlyInAnyOrder(
                         "ozone-scm.log",
+                        "ozone-scm-audit.log",
                         "ozone-scm.out",
                         "ozone-scm.out.1",
                         "ozone-scm.out.2",

@@ -65,7 +65,7 @@ final class LoginIT {
 
     /** The token carries all that a client or renewer needs. */
     @Test
-    void c4TheHolderOfATokenNeedsNoSettings() throws Exception {
+    void theHolderOfATokenNeedsNoSettings() throws Exception {
         DelegationToken token = token("alice", "");
         Path file = Files.writeString(directory.resolve("alice.token"), token.text() + "\n");
         Settings settings = Settings.of(Map.of("ozone.security.token.file", file.toString()));
@@ -100,7 +100,7 @@ final class LoginIT {
 
     /** Tokens never keep an OM from starting, and stay valid. */
     @Test
-    void c3ATokenIsValidAfterARestartOfOm() {
+    void aTokenIsValidAfterARestartOfOm() {
         DelegationToken token = token("grace", "");
         cluster.killOm();
         cluster.startOm();

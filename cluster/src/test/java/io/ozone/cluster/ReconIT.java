@@ -115,14 +115,14 @@ final class ReconIT {
 
     @Test
     void aHealthyClusterHasNoProblemUntilWritesAreSwitchedOff() {
-        awaitProblems();
+        recon.awaitProblems();
         Invocation.output(cluster.clientSettings(), "admin om readonly on");
         try {
-            awaitProblems("READ_ONLY");
+            recon.awaitProblems("READ_ONLY");
         } finally {
             Invocation.output(cluster.clientSettings(), "admin om readonly off");
         }
-        awaitProblems();
+        recon.awaitProblems();
     }
 
     @Test
@@ -263,15 +263,6 @@ final class ReconIT {
                 return nanos.addAndGet(Duration.ofMinutes(1).toNanos());
             }
         };
-    }
-
-    /** How full the machine's disk is, is not the test's matter. */
-    private static void awaitProblems(String... kinds) {
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(recon.get("/problems").findValuesAsString("kind"))
-                        .filteredOn(kind -> !kind.equals("SPACE_LOW"))
-                        .containsExactly(kinds));
     }
 
     private static void check(String where, JsonNode schema, JsonNode value) {

@@ -12,7 +12,12 @@ import io.ozone.client.VolumeOptions;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.common.settings.Settings;
+import io.ozone.common.settings.Units;
 import io.ozone.common.tls.ClientCredentials;
+import io.ozone.common.tls.Credentials;
+import io.ozone.common.tls.Pem;
+import io.ozone.common.tls.Role;
+import io.ozone.common.tls.Trust;
 import io.ozone.wire.Block;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.datanode.DatanodeDataGrpc;
@@ -23,6 +28,8 @@ import io.ozone.wire.security.ScmSecurityGrpc;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
+import java.net.InetSocketAddress;
+import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -37,11 +44,20 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManager;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 
@@ -59,6 +75,7 @@ final class SecureIT {
     static void start() {
         cluster = EmbeddedCluster.at(directory)
                 .ephemeralPorts()
+                .withRecon()
                 .set("ozone.security.enabled", "true")
                 .set("ozone.http.policy", "HTTPS_ONLY")
                 .set("ozone.security.refresh.interval", "500ms")
@@ -189,6 +206,48 @@ final class SecureIT {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"om.ratis, om", "scm.ratis, scm", "datanode0.ratis, datanode"})
+    void aRaftPortAnswersOnlyDaemonsOfItsOwnRole(String port, String own) throws Exception {
+        // On a busy machine a certificate may have expired before it is shown.
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> answers(port, credentials(own)));
+
+        assertThat(answers(port, new Credentials(credentials(own).trust())))
+                .as("without a certificate")
+                .isFalse();
+        for (String other : List.of("om", "scm", "datanode", "s3g", "recon")) {
+            assertThat(!other.equals(own) && answers(port, credentials(other)))
+                    .as(other)
+                    .isFalse();
+        }
+    }
+
+    private static Credentials credentials(String role) throws Exception {
+        Pem pem = Pem.parse(
+                Files.readString(LiveFiles.find(directory, role + ".pem").get(0)));
+        return new Credentials(pem, Trust.of(pem));
+    }
+
+    /** A server of HTTP/2 speaks first, once it has accepted the client. */
+    private static boolean answers(String port, Credentials caller) throws Exception {
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(
+                Stream.ofNullable(caller.keyManager()).toArray(KeyManager[]::new),
+                new TrustManager[] {caller.trustManager(Set.of(Role.values()))},
+                null);
+        InetSocketAddress address = Units.parseAddress(cluster.address(port), "", 0);
+        try (SSLSocket socket =
+                (SSLSocket) tls.getSocketFactory().createSocket(address.getHostString(), address.getPort())) {
+            SSLParameters http2 = socket.getSSLParameters();
+            http2.setApplicationProtocols(new String[] {"h2"});
+            socket.setSSLParameters(http2);
+            socket.setSoTimeout(60_000);
+            return socket.getInputStream().read() >= 0;
+        } catch (SSLException | SocketException e) {
+            return false;
+        }
+    }
+
     @Test
     void whoHasNothingToShowIsToldAtOnce() {
         Settings stranger =
@@ -198,7 +257,7 @@ final class SecureIT {
 
     @Test
     void onlyTheOwnerReadsPrivateKeys() throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
+        try (Stream<Path> files = LiveFiles.find(directory, "").stream()) {
             List<Path> secrets = files.filter(file -> file.toString().endsWith(".pem")
                             || file.getFileName().toString().equals("join-secret"))
                     .toList();

@@ -42,6 +42,7 @@ import io.ozone.server.audit.AuditLog;
 import io.ozone.server.audit.AuditedCalls;
 import io.ozone.server.security.OwnCertificate;
 import io.ozone.server.security.ServerSecurity;
+import io.ozone.server.trace.Tracing;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.scm.VolumeReport;
 import java.io.IOException;
@@ -76,6 +77,7 @@ public final class DatanodeServer implements AutoCloseable {
     private final ClientDelay clientDelay = new ClientDelay(clock);
     private final Metrics metrics = new Metrics();
     private final AuditedCalls audit;
+    private final Tracing tracing;
     private final ServerSecurity security;
     private final Channels channels;
     private final List<String> scmAddresses;
@@ -107,6 +109,7 @@ public final class DatanodeServer implements AutoCloseable {
     private DatanodeServer(Settings settings) {
         this.settings = settings;
         scmAddresses = ScmEndpoints.DATANODE.of(settings);
+        tracing = new Tracing(settings, "datanode");
         audit = new AuditedCalls(
                 new AuditLog(AuditLog.DATANODE, settings.get(DatanodeSettings.QUIET_AUDITS), metrics), Set.of());
         roots = DataDirectories.volumes(settings);
@@ -127,8 +130,8 @@ public final class DatanodeServer implements AutoCloseable {
                 serviceThreads,
                 List.of(dataService),
                 security.isOn()
-                        ? List.of(new BlockTokenCheck(security.keys(), clock), metrics.calls(), audit)
-                        : List.of(metrics.calls(), audit),
+                        ? List.of(new BlockTokenCheck(security.keys(), clock), metrics.calls(), audit, tracing)
+                        : List.of(metrics.calls(), audit, tracing),
                 security);
         exports = new ExportService(identity.uuid(), copyPace());
         exportThreads = DaemonThreads.pool("container-export", settings.get(DatanodeSettings.REPLICATION_STREAMS));
@@ -437,6 +440,7 @@ public final class DatanodeServer implements AutoCloseable {
         serviceThreads.shutdown();
         exportThreads.shutdown();
         metrics.close();
+        tracing.close();
     }
 
     private void closeComponents(boolean killed) {

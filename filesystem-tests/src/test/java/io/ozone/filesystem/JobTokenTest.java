@@ -76,7 +76,7 @@ class JobTokenTest {
 
     /** YARN renews the token without knowing the cluster behind it. */
     @Test
-    void c4ATokenServesTheTasksAndIsRenewedWithoutSettings() throws Exception {
+    void aTokenServesTheTasksAndIsRenewedWithoutSettings() throws Exception {
         String top = "ofs://" + cluster.address("om.client") + "/";
         Credentials job = new Credentials();
         as(UserGroupInformation.createRemoteUser("alice"), top, new PrivilegedAction<Void>() {

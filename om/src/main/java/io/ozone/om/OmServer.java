@@ -48,6 +48,7 @@ import io.ozone.server.VersionFile.Entry;
 import io.ozone.server.audit.AuditLog;
 import io.ozone.server.audit.AuditedCalls;
 import io.ozone.server.security.ServerSecurity;
+import io.ozone.server.trace.Tracing;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
 import java.time.Duration;
@@ -79,6 +80,7 @@ public final class OmServer implements AutoCloseable {
     private final ServerSecurity security;
     private final Metrics metrics;
     private final AuditedCalls audit;
+    private final Tracing tracing;
     private final RaftAdminService admin;
     private final GroupCalls group;
     private final GroupClock clock = new GroupClock(Clock.SYSTEM, STAMP_TOLERANCE);
@@ -145,6 +147,7 @@ public final class OmServer implements AutoCloseable {
         try {
             Authorizer authorizer = parts.add(new Authorization(settings)).authorizer();
             metrics = parts.add(new Metrics());
+            tracing = parts.add(new Tracing(settings, "om"));
             audit = new AuditedCalls(
                     new AuditLog(AuditLog.OM, settings.get(OmSettings.QUIET_AUDITS), metrics), OF_DAEMONS);
 
@@ -381,7 +384,7 @@ public final class OmServer implements AutoCloseable {
                 group.self().address().getPort(),
                 Runnable::run,
                 services,
-                List.of(metrics.calls(), audit),
+                List.of(metrics.calls(), audit, tracing),
                 security);
     }
 
@@ -425,7 +428,10 @@ public final class OmServer implements AutoCloseable {
         metrics.gauge("ozone.om.blocks.pooled", "Blocks allocated by SCM and not yet given to a key", blocks::pooled);
         HttpConsole started = new HttpConsole("Ozone Manager", settings, OmSettings.ALL, metrics)
                 .readiness(this::notReady)
-                .readyRemark(security::remark);
+                .readyRemark(security::remark)
+                .route(
+                        "/dbCheckpoint",
+                        new CheckpointPage(node, identity.storeDirectory(), settings.get(OmSettings.CHECKPOINT_TOKEN)));
         new OmConsole(node, peers, identity.version().clusterId()).describe(started);
         return settings.get(OmSettings.HTTP_ENABLED)
                 ? started.start(OmSettings.HTTP_ADDRESS.name(), peers.self().console())

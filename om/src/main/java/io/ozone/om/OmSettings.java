@@ -83,6 +83,11 @@ public final class OmSettings {
             Integer.MAX_VALUE,
             "Log entries between two Raft snapshots, each of which lets the log before it be purged");
 
+    public static final Setting<String> CHECKPOINT_TOKEN = Setting.text(
+            "ozone.om.db.checkpoint.token",
+            "",
+            "Bearer token that clients of /dbCheckpoint must send; empty = nobody gets a checkpoint there");
+
     public static final Setting<Integer> RATIS_KEPT_ENTRIES = Setting.integer(
             "ozone.om.ratis.log.purge.preservation.log.num",
             10_000,
@@ -334,6 +339,7 @@ public final class OmSettings {
             RATIS_MINIMUM_TIMEOUT,
             RATIS_SNAPSHOT_THRESHOLD,
             RATIS_KEPT_ENTRIES,
+            CHECKPOINT_TOKEN,
             RATIS_PENDING_WRITES,
             UNFLUSHED_ROWS,
             LIST_MAX_SIZE,

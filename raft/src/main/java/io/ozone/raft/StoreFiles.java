@@ -37,7 +37,7 @@ public final class StoreFiles {
         }
     }
 
-    static List<Path> children(Path directory) throws IOException {
+    public static List<Path> children(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             return List.of();
         }

@@ -19,6 +19,7 @@ import io.ozone.recon.watch.CapacityHistory;
 import io.ozone.recon.watch.GroupWatch;
 import io.ozone.recon.watch.ScmWatch;
 import io.ozone.recon.watch.Space;
+import io.ozone.recon.watch.VanishedContainers;
 import io.ozone.server.DaemonThreads;
 import io.ozone.server.GrpcServer;
 import io.ozone.server.HttpConsole;
@@ -83,7 +84,7 @@ public final class Recon implements AutoCloseable {
             // What it knows.
             WriteLoad load = new WriteLoad(CLOCK);
             namespace = parts.add(new NamespaceCopy(directory, new OmFeed(channels, oms), load, CLOCK));
-            scm = new ScmWatch(channels, scms, CLOCK);
+            scm = new ScmWatch(channels, scms, new VanishedContainers(namespace, CLOCK), CLOCK);
             groups = List.of(group(ServiceNodes.Kind.OM, settings, oms), group(ServiceNodes.Kind.SCM, settings, scms));
             problems = new Problems(namespace, scm, groups, history, CLOCK);
             PeriodicTasks tasks = parts.add(new PeriodicTasks("recon", TASK_THREADS, CLOCK, metrics));

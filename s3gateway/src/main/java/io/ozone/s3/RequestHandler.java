@@ -1,8 +1,10 @@
 package io.ozone.s3;
 
+import io.grpc.Context;
 import io.ozone.client.RequestOrigin;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.rpc.RequestTrace;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.access.BucketAuthorizer;
 import io.ozone.s3.auth.Authenticator;
@@ -25,8 +27,10 @@ import io.ozone.s3.operation.ObjectVersion;
 import io.ozone.s3.operation.Operation;
 import io.ozone.s3.operation.Permissions;
 import io.ozone.s3.operation.Routes;
+import io.ozone.server.trace.Tracing;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Handler;
@@ -54,6 +58,7 @@ final class RequestHandler extends Handler.Abstract {
     private final CrossOrigin crossOrigin;
     private final ErrorAnswer errors;
     private final RequestIds requestIds;
+    private final Tracing tracing;
     private final Clock clock;
     private final HeapShare pieceMemory = Exchange.pieceMemory();
 
@@ -66,6 +71,7 @@ final class RequestHandler extends Handler.Abstract {
             CrossOrigin crossOrigin,
             ErrorAnswer errors,
             RequestIds requestIds,
+            Tracing tracing,
             Clock clock) {
         this.hostNames = hostNames;
         this.routes = routes;
@@ -75,6 +81,7 @@ final class RequestHandler extends Handler.Abstract {
         this.crossOrigin = crossOrigin;
         this.errors = errors;
         this.requestIds = requestIds;
+        this.tracing = tracing;
         this.clock = clock;
     }
 
@@ -85,8 +92,26 @@ final class RequestHandler extends Handler.Abstract {
         Exchange exchange = new Exchange(request, response, callback, context, UNKNOWN_TARGET, pieceMemory);
         exchange.setErrorHeader("server", "Ozone");
         exchange.setErrorHeader("x-amz-request-id", requestId);
-        exchange.run(() -> answer(request, exchange), step -> runStep(exchange, step));
+        Context ofRequest = trace(request, context).context();
+        exchange.run(() -> answer(request, exchange), step -> ofRequest.run(() -> runStep(exchange, step)));
         return true;
+    }
+
+    private RequestTrace trace(Request request, RequestContext context) {
+        String parent = Objects.requireNonNullElse(request.getHeaders().get("traceparent"), "");
+        Tracing.Span span =
+                tracing.begin(new RequestTrace(context.requestId(), parent)).orElse(null);
+        if (span == null) {
+            return new RequestTrace(context.requestId(), "");
+        }
+        Request.addCompletionListener(request, failure -> span.end(context.operation(), context.errorCode()));
+        return span.trace();
+    }
+
+    @Override
+    protected void doStop() throws Exception {
+        super.doStop();
+        tracing.close();
     }
 
     private void answer(Request request, Exchange exchange) throws IOException {

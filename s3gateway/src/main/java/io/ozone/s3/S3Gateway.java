@@ -29,6 +29,7 @@ import io.ozone.server.ServerSettings;
 import io.ozone.server.audit.AuditLog;
 import io.ozone.server.security.OwnCertificate;
 import io.ozone.server.security.ServerSecurity;
+import io.ozone.server.trace.Tracing;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -138,6 +139,7 @@ public final class S3Gateway implements AutoCloseable {
                 new CrossOrigin(store),
                 new ErrorAnswer(),
                 new RequestIds(clock),
+                new Tracing(settings, "s3g"),
                 clock);
         Server server = S3HttpServer.build(settings, handler);
         server.setRequestLog(new RequestJournal(

@@ -1,5 +1,7 @@
 package io.ozone.server;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Setting;
 import io.ozone.common.settings.Settings;
@@ -10,6 +12,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -58,6 +61,12 @@ public final class HttpConsole implements AutoCloseable {
             Map<String, String> parameters,
             Optional<String> authorization,
             Optional<String> principal) {
+        public boolean hasBearer(String token) {
+            return MessageDigest.isEqual(
+                    ("Bearer " + token).getBytes(UTF_8),
+                    authorization.orElse("").getBytes(UTF_8));
+        }
+
         public Optional<String> parameter(String name) {
             return Optional.ofNullable(parameters.get(name)).filter(value -> !value.isEmpty());
         }
@@ -210,10 +219,13 @@ public final class HttpConsole implements AutoCloseable {
         }
     }
 
-    /** Kubernetes and Prometheus have no Kerberos tickets. */
+    /** Kubernetes has no Kerberos ticket, and a request with a bearer token has no place for one. */
     private boolean isOpen(String path) {
         boolean hasToken = !settings.get(ServerSettings.PROMETHEUS_TOKEN).isEmpty();
-        return path.equals("/health") || path.equals("/ready") || (hasToken && path.equals("/prom"));
+        return path.equals("/health")
+                || path.equals("/ready")
+                || (hasToken && path.equals("/prom"))
+                || path.equals("/dbCheckpoint");
     }
 
     private static String version() {
@@ -245,8 +257,11 @@ public final class HttpConsole implements AutoCloseable {
             response.getHeaders().put(HttpHeader.CONTENT_TYPE, answer.contentType());
             response.getHeaders().put(HttpHeader.CACHE_CONTROL, "no-store");
             answer.headers().forEach(response.getHeaders()::put);
-            try (OutputStream out = Content.Sink.asOutputStream(response)) {
+            try {
+                OutputStream out = Content.Sink.asOutputStream(response);
                 answer.body().writeTo(out);
+                // Not after a failure: the client would take a part for the whole.
+                out.close();
             } catch (Exception e) {
                 LOG.debug("{} could not be sent", path, e);
                 callback.failed(e);

@@ -6,7 +6,7 @@ public enum HttpPolicy {
     HTTPS_ONLY,
     HTTP_AND_HTTPS;
 
-    boolean isPlain() {
+    public boolean isPlain() {
         return this != HTTPS_ONLY;
     }
 

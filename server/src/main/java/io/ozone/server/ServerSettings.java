@@ -5,6 +5,7 @@ import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.Setting;
 import io.ozone.common.settings.Settings;
 import io.ozone.server.security.ConsoleLogins;
+import io.ozone.server.trace.Tracing;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -60,7 +61,8 @@ public final class ServerSettings {
                             KEYSTORE_PASSWORD,
                             KEY_PASSWORD,
                             KEYSTORE_FILE),
-                    ConsoleLogins.ALL)
+                    ConsoleLogins.ALL,
+                    Tracing.ALL)
             .flatMap(List::stream)
             .toList();
 

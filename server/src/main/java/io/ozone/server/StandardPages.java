@@ -3,8 +3,6 @@ package io.ozone.server;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Setting;
 import io.ozone.common.settings.Settings;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -31,16 +29,11 @@ final class StandardPages {
 
     ConsoleResponse metrics(HttpConsole.Query query) {
         String token = settings.get(ServerSettings.PROMETHEUS_TOKEN);
-        if (!token.isEmpty()
-                && !sameText("Bearer " + token, query.authorization().orElse(""))) {
+        if (!token.isEmpty() && !query.hasBearer(token)) {
             return ConsoleResponse.text(
                     401, "This page asks for the bearer token of " + ServerSettings.PROMETHEUS_TOKEN + "\n");
         }
         return ConsoleResponse.of(200, "text/plain; version=0.0.4; charset=utf-8", metrics.scrape());
-    }
-
-    private static boolean sameText(String expected, String given) {
-        return MessageDigest.isEqual(expected.getBytes(StandardCharsets.UTF_8), given.getBytes(StandardCharsets.UTF_8));
     }
 
     /**

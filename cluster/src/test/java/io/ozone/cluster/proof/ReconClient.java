@@ -46,4 +46,13 @@ public final class ReconClient {
                     .isEqualTo(expected.toString());
         });
     }
+
+    /** How full the machine's disk is, is not the test's matter. */
+    public void awaitProblems(String... kinds) {
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(2))
+                .untilAsserted(() -> assertThat(get("/problems").findValuesAsString("kind"))
+                        .filteredOn(kind -> !kind.equals("SPACE_LOW"))
+                        .containsExactly(kinds));
+    }
 }

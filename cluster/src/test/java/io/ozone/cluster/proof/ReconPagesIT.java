@@ -70,7 +70,7 @@ final class ReconPagesIT {
             recon.awaitUp();
             api.await("/clusterState", "/keys", 10);
 
-            String datanode = wipeTheDiskOfTheOnlyCopy(cluster, space);
+            Daemon datanode = wipeTheDiskOfTheOnlyCopy(cluster, space);
             groups.awaitWhole(Role.OM);
             Daemon leader = groups.leader(Role.OM).orElseThrow();
             Daemon follower = cluster.all(Role.OM).stream()
@@ -88,7 +88,7 @@ final class ReconPagesIT {
                     "Next: ",
                     "backup",
                     "at risk",
-                    "A disk of datanode " + datanode,
+                    "A disk of datanode " + datanode.host().address(),
                     "Next: Mount the disk again",
                     "at risk",
                     "OM " + follower.host().name() + " lags by",
@@ -102,6 +102,18 @@ final class ReconPagesIT {
             walkIntoTheTreemap(browser);
             lookAtAllPages(browser, home);
             assertThat(browser.errors()).isEmpty();
+
+            // The operator does as told. With the new disk SCM loses its last trace of the data, and Recon must not.
+            follower.resume();
+            datanode.kill();
+            datanode.start();
+            browser.open(home);
+            browser.sees("data loss", "1 container vanished: 1 key affected", "Next: ", "backup");
+            browser.at(By.cssSelector(".problems a"), WebElement::click);
+            browser.sees("Container 1", "vanished", "/sales/scratch/only-copy");
+            put(client, "scratch", "only-copy", 5000);
+            Invocation.output(cluster.settings(), "sh bucket setquota /sales/reports --space-quota 1GB");
+            api.awaitProblems();
 
             cluster.all(Role.SCM).get(0).kill();
             browser.open(home);
@@ -146,8 +158,8 @@ final class ReconPagesIT {
         client.bucket("sales", bucket).put(key, ByteBuffer.allocate(bytes), PutOptions.DEFAULT);
     }
 
-    /** The container is open, as those are that a failing disk takes by surprise. Returns the datanode's address. */
-    private static String wipeTheDiskOfTheOnlyCopy(ProcessCluster cluster, BlockSpace space) throws IOException {
+    /** The container is open, as those are that a failing disk takes by surprise. Returns its datanode. */
+    private static Daemon wipeTheDiskOfTheOnlyCopy(ProcessCluster cluster, BlockSpace space) throws IOException {
         Awaitility.await("SCM knows the copy")
                 .atMost(Duration.ofMinutes(1))
                 .until(() -> space.containers().get(0).getReplicasCount() == 1);
@@ -156,7 +168,7 @@ final class ReconPagesIT {
                 Path disk = datanode.host().data().resolve(name);
                 if (LiveFiles.find(disk, ".container").stream().anyMatch(file -> file.endsWith("1.container"))) {
                     BlockNemesis.breakDisk(disk);
-                    return datanode.host().address();
+                    return datanode;
                 }
             }
         }

@@ -113,6 +113,7 @@ public final class Channels implements AutoCloseable {
     private static ManagedChannel openInProcess(String address) {
         return InProcessChannelBuilder.forName(address)
                 .maxInboundMessageSize(MAX_MESSAGE_BYTES)
+                .intercept(new RequestTrace.Sender())
                 .directExecutor()
                 .build();
     }
@@ -125,7 +126,7 @@ public final class Channels implements AutoCloseable {
         } else {
             builder.sslContext(tls).intercept(identity);
         }
-        ManagedChannel channel = builder.intercept(reconnect)
+        ManagedChannel channel = builder.intercept(reconnect, new RequestTrace.Sender())
                 .maxInboundMessageSize(MAX_MESSAGE_BYTES)
                 .flowControlWindow(8 << 20)
                 .keepAliveTime(30, TimeUnit.SECONDS)

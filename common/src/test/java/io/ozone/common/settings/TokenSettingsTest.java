@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class TokenSettingsTest {
     /** Valid tokens could not be verified any more, since their key had expired. */
     @Test
-    void c3AKeyOutlivesTheTokensThatItSigns() {
+    void aKeyOutlivesTheTokensThatItSigns() {
         assertThatCode(() -> TokenSettings.check(Settings.defaults())).doesNotThrowAnyException();
         Settings tooLong = Settings.of(Map.of("ozone.manager.delegation.token.max-lifetime", "9d"));
         assertThatThrownBy(() -> TokenSettings.check(tooLong))

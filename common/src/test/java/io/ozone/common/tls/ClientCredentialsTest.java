@@ -18,7 +18,7 @@ class ClientCredentialsTest {
 
     /** An error names what is missing, at once. */
     @Test
-    void c13WhoHasNothingLearnsWhatWasLookedForAndWhatToDo() {
+    void whoHasNothingLearnsWhatWasLookedForAndWhatToDo() {
         Map<String, String> noTicket =
                 Map.of("OZONE_TOKEN_FILE", directory.resolve("missing").toString());
         assertThatThrownBy(() -> ClientCredentials.of(SECURE, noTicket)).hasMessageContaining("missing can't be read");

@@ -1,7 +1,5 @@
 package io.ozone.recon.api;
 
-import io.ozone.wire.om.Bucket;
-import io.ozone.wire.om.Volume;
 import io.grpc.StatusRuntimeException;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -13,6 +11,7 @@ import io.ozone.recon.copy.NamespaceCopy;
 import io.ozone.recon.sums.NamespaceView;
 import io.ozone.recon.sums.Source;
 import io.ozone.recon.watch.ScmWatch;
+import io.ozone.recon.watch.VanishedContainers;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.Part;
@@ -72,6 +71,13 @@ final class ContainerRoutes {
                         request -> unhealthy(STATE.in(request), request),
                         STATE,
                         MIN_ID,
+                        Parameter.LIMIT),
+                Route.of(
+                        "/containers/mismatch/deleted",
+                        "Containers that SCM takes for empty while keys have data in them",
+                        Vanished[].class,
+                        this::vanished,
+                        AFTER_ID,
                         Parameter.LIMIT),
                 Route.of(
                         "/containers/{id}/health",
@@ -213,6 +219,16 @@ final class ContainerRoutes {
                 name(replica.getReport().getState()),
                 replica.getReport().getBcsid(),
                 replica.getReportedMillis());
+    }
+
+    record Vanished(long containerId, long numberOfKeys, String reason, String nextStep) {}
+
+    private Vanished[] vanished(Map<String, String> request) {
+        return scm.vanished().tailMap(AFTER_ID.in(request), false).entrySet().stream()
+                .limit(Parameter.LIMIT.in(request))
+                .map(one -> new Vanished(
+                        one.getKey(), one.getValue(), VanishedContainers.REASON, VanishedContainers.NEXT_STEP))
+                .toArray(Vanished[]::new);
     }
 
     record Keys(long totalCount, String lastKey, List<HeldKey> keys) {}

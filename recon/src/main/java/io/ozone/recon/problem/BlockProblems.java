@@ -2,6 +2,7 @@ package io.ozone.recon.problem;
 
 import io.ozone.common.settings.Units;
 import io.ozone.recon.problem.Problem.Kind;
+import io.ozone.recon.watch.VanishedContainers;
 import io.ozone.server.Ages;
 import io.ozone.wire.recon.Amount;
 import io.ozone.wire.scm.ContainerFinding;
@@ -15,6 +16,7 @@ import io.ozone.wire.scm.VolumeReport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
@@ -43,6 +45,26 @@ final class BlockProblems {
         scm.getDatanodesList().forEach(problems::datanode);
         scm.getDeletionsList().forEach(problems::deletion);
         return problems.found;
+    }
+
+    /** @param keys of each container, by its id */
+    static Optional<Problem> ofVanished(NavigableMap<Long, Long> keys) {
+        if (keys.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean one = keys.size() == 1;
+        long affected = keys.values().stream().mapToLong(Long::longValue).sum();
+        return Optional.of(new Problem(
+                Kind.CONTAINERS_LOST,
+                "vanished",
+                "%s vanished: %s%s affected"
+                        .formatted(
+                                Problem.count(keys.size(), "container"),
+                                one ? "" : "up to ",
+                                Problem.count(affected, "key")),
+                "Container " + keys.firstKey() + ": " + VanishedContainers.REASON,
+                VanishedContainers.NEXT_STEP,
+                one ? "container?id=" + keys.firstKey() : "containers"));
     }
 
     private void switches(ScmOverview scm) {
@@ -166,7 +188,8 @@ final class BlockProblems {
     private void disk(String datanode, VolumeReport disk) {
         String subject = datanode + disk.getPath();
         String title = "A disk of datanode " + datanode;
-        String detail = disk.getPath() + ": " + disk.getReason();
+        String detail =
+                disk.getReason().contains(disk.getPath()) ? disk.getReason() : disk.getPath() + ": " + disk.getReason();
         if (disk.getFailed()) {
             found.add(new Problem(
                     Kind.DISK_FAILED,

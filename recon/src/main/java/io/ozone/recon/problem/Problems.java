@@ -75,6 +75,7 @@ public final class Problems {
                             now)
                     .ifPresent(found::add);
         });
+        BlockProblems.ofVanished(scm.vanished()).ifPresent(found::add);
         if (!status.obstacle().isEmpty()) {
             found.add(unseen("datanodes and containers", status.obstacle()));
         } else if (status.overview().orElseThrow().getContainers().getCheckedMillis() == 0) {

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
@@ -19,6 +20,7 @@ import java.util.concurrent.Future;
 /** Asks each member of a Raft group how far it is. One thread refreshes; any may read. */
 public final class GroupWatch {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final int MOST_REMEMBERED = 10_000;
 
     private final String name;
     private final Clock clock;
@@ -51,8 +53,8 @@ public final class GroupWatch {
         final String id;
         final String address;
         Optional<Long> applied = Optional.empty();
-        long goalIndex = -1;
-        long goalMillis;
+        /** Entries that it lacks, with the time at which the leader was first seen to have them. */
+        final NavigableMap<Long, Long> lacking = new TreeMap<>();
 
         Seen(String id, String address) {
             this.id = id;
@@ -118,20 +120,15 @@ public final class GroupWatch {
         if (answer != null) {
             member.applied = Optional.of(answer.getAppliedIndex());
         }
-        if (member.applied.orElse(-1L) >= member.goalIndex) {
-            member.goalIndex = leader.map(GroupStatus::getAppliedIndex).orElse(-1L);
-            member.goalMillis = now;
+        if (member.lacking.size() < MOST_REMEMBERED) {
+            leader.ifPresent(status -> member.lacking.putIfAbsent(status.getAppliedIndex(), now));
         }
+        member.lacking.headMap(member.applied.orElse(-1L), true).clear();
+        long lag =
+                member.lacking.isEmpty() ? 0 : now - member.lacking.firstEntry().getValue();
         Optional<Long> behind =
                 leader.flatMap(status -> member.applied.map(index -> Math.max(0, status.getAppliedIndex() - index)));
-        return new Member(
-                member.id,
-                member.address,
-                state(answer, leader),
-                member.applied,
-                behind,
-                now - member.goalMillis,
-                failure);
+        return new Member(member.id, member.address, state(answer, leader), member.applied, behind, lag, failure);
     }
 
     private static State state(GroupStatus answer, Optional<GroupStatus> leader) {

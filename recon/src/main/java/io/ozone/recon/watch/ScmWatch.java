@@ -12,6 +12,7 @@ import io.ozone.wire.scm.ScmAdminGrpc.ScmAdminBlockingStub;
 import io.ozone.wire.scm.ScmOverview;
 import java.time.Duration;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -23,13 +24,15 @@ public final class ScmWatch {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final LeaderCalls leader;
+    private final VanishedContainers vanished;
     private final Clock clock;
     private volatile Status status = new Status(Optional.empty(), 0, "Recon has not heard from SCM yet");
 
     /** @param obstacle why the last call failed; empty = it didn't */
     public record Status(Optional<ScmOverview> overview, long asOfMillis, String obstacle) {}
 
-    public ScmWatch(Channels channels, List<String> addresses, Clock clock) {
+    public ScmWatch(Channels channels, List<String> addresses, VanishedContainers vanished, Clock clock) {
+        this.vanished = vanished;
         this.leader = new LeaderCalls(
                 "SCM", channels, addresses, RetryPolicy.growing(TIMEOUT, TIMEOUT), (waited, reason) -> {});
         this.clock = clock;
@@ -37,13 +40,19 @@ public final class ScmWatch {
 
     public void refresh() {
         try {
-            status = new Status(
-                    Optional.of(call(stub -> stub.getOverview(OverviewRequest.getDefaultInstance()))),
-                    clock.millis(),
-                    "");
+            long after = status.overview.map(ScmOverview::getScanned).orElse(0L);
+            ScmOverview overview = call(stub -> stub.getOverview(
+                    OverviewRequest.newBuilder().setScanAfter(after).build()));
+            vanished.update(after, overview);
+            status = new Status(Optional.of(overview), clock.millis(), "");
         } catch (OzoneException e) {
             status = new Status(status.overview, status.asOfMillis, e.getMessage());
         }
+    }
+
+    /** See {@link VanishedContainers#current}. */
+    public NavigableMap<Long, Long> vanished() {
+        return vanished.current();
     }
 
     public Status status() {

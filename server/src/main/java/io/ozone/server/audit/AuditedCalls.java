@@ -12,6 +12,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.rpc.RequestTrace;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.server.security.Identity;
 import io.ozone.wire.Caller;
@@ -20,13 +21,14 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Writes each call of a gRPC server to the audit log when it ends. Pass it as the last interceptor, which is the first
- * to see a call: then it also reports calls that another interceptor refuses.
+ * Writes each call of a gRPC server to the audit log when it ends. Pass it after interceptors that refuse calls: later
+ * ones see a call first, so it reports these calls too.
  *
  * <p>A message with a {@code oneof}, such as OmCommand, is named by what it contains, and any other by its method.
  */
@@ -73,6 +75,7 @@ public final class AuditedCalls implements ServerInterceptor {
 
     private final class AuditedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
         private final long startNanos = System.nanoTime();
+        private final Optional<RequestTrace> trace = RequestTrace.current();
         private final AtomicBoolean written = new AtomicBoolean();
         /** The first message. Written by gRPC before the service sees it. */
         private volatile Subject subject;
@@ -154,8 +157,9 @@ public final class AuditedCalls implements ServerInterceptor {
             if (current != null) {
                 shownFields.write(line, current.value());
             }
-            if (!caller.getRequestId().isEmpty()) {
-                line.always("request", caller.getRequestId());
+            String request = trace.map(RequestTrace::requestId).orElse(caller.getRequestId());
+            if (!request.isEmpty()) {
+                line.always("request", request);
             }
             return line;
         }

@@ -30,7 +30,8 @@ async function all(parameters) {
 async function unhealthy(parameters) {
   const page = await api(`containers/unhealthy/${encodeURIComponent(parameters.state ?? '')}`,
     { minContainerId: parameters.after, limit: PAGE_ROWS });
-  return [table(page.containers, 'SCM reports none.', {
+  const first = parameters.after || parameters.state ? [] : await vanished();
+  return [table([...first, ...page.containers], 'None.', {
     Container: one => link(one.containerID, 'container', { id: one.containerID }),
     Health: one => badge(one.containerState),
     'Why, and next': one => [one.reason, h('div.faint', sentence(one.nextStep))],
@@ -38,11 +39,23 @@ async function unhealthy(parameters) {
   }), pager('containers', parameters, page.containers, page.lastKey)];
 }
 
+/** SCM calls these healthy, since it does not know their keys. */
+async function vanished(parameters) {
+  return (await api('containers/mismatch/deleted', parameters))
+    .map(one => ({ ...one, containerID: one.containerId, containerState: 'VANISHED', keys: one.numberOfKeys }));
+}
+
+async function health(path) {
+  const ofScm = await api(`${path}/health`);
+  const [next] = await vanished({ prevKey: ofScm.containerID - 1, limit: 1 });
+  return next?.containerID === ofScm.containerID ? { ...ofScm, ...next } : ofScm;
+}
+
 /** Each half is shown when the other's source is away. */
 export function container(parameters) {
   const path = `containers/${encodeURIComponent(parameters.id ?? '')}`;
   return Promise.all([
-    api(`${path}/health`).then(verdict, failure),
+    health(path).then(verdict, failure),
     api(`${path}/keys`, { prevKey: parameters.after, limit: PAGE_ROWS }).then(page => keys(page, parameters), failure)]);
 }
 

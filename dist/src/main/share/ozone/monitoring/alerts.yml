@@ -1,0 +1,59 @@
+# Rules for Prometheus, for one cluster. docs/operations.md, "Alerts", says what to do about each.
+groups:
+  - name: ozone
+    rules:
+      - alert: OzoneDataLost
+        expr: ozone_recon_problems{severity="DATA_LOSS"} > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "Containers have no whole copy"}
+      - alert: OzoneOutage
+        expr: ozone_recon_problems{severity="OUTAGE"} > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "Clients wait or fail"}
+      - alert: OzoneAtRisk
+        expr: ozone_recon_problems{severity="AT_RISK"} > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: "The cluster survives fewer failures than it should"}
+      - alert: OzoneNeedsAttention
+        expr: ozone_recon_problems{severity="WARNING"} > 0
+        for: 1h
+        labels: {severity: info}
+        annotations: {summary: "Space, a quota, a disk or deletions need attention"}
+      - alert: OzoneReconAbsent
+        expr: absent(ozone_recon_problems)
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "Recon does not report, so its alerts are silent"}
+      - alert: OzoneOmWithoutLeader
+        expr: absent(ozone_om_leader == 1)
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "No OM leads"}
+      - alert: OzoneScmWithoutLeader
+        expr: absent(ozone_scm_leader == 1)
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "No SCM leads"}
+      - alert: OzoneCertificateExpires
+        expr: ozone_certificate_expiry_days < 14
+        for: 1h
+        labels: {severity: warning}
+        annotations: {summary: "A daemon has not renewed its certificate"}
+      - alert: OzoneClockWrong
+        expr: ozone_om_clock_correction != 0
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "The clock of an OM's host is wrong"}
+      - alert: OzoneTaskFails
+        expr: increase(ozone_task_failures_total[15m]) > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations: {summary: "A background task keeps failing"}
+      - alert: OzoneAuditLinesLost
+        expr: increase(ozone_audit_lines_lost_total[15m]) > 0
+        for: 0m
+        labels: {severity: warning}
+        annotations: {summary: "An audit log lacks lines"}

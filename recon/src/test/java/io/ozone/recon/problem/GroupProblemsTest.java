@@ -1,0 +1,59 @@
+package io.ozone.recon.problem;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.ozone.recon.VirtualClock;
+import io.ozone.recon.watch.GroupWatch;
+import io.ozone.wire.raft.GroupPeer;
+import io.ozone.wire.raft.GroupStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class GroupProblemsTest {
+    private final VirtualClock clock = new VirtualClock();
+    private final GroupWatch group = new GroupWatch("OM", Map.of("om1", "host1:9862", "om2", "host2:9862"), clock);
+
+    @Test
+    void aFollowerThatKeepsUpUnderLoadDoesNotLag() {
+        for (int applied = 1000; applied < 20_000; applied += 1000) {
+            assertThat(after(applied, applied - 300)).isEmpty();
+        }
+    }
+
+    @Test
+    void aFollowerThatAnswersAndFallsBehindLagsUntilItHasCaughtUp() {
+        assertThat(after(1000, 100)).isEmpty();
+        assertThat(after(2000, 200)).isEmpty();
+        assertThat(after(3000, 300)).containsExactly("OM om2 lags by 2,700 entries");
+        assertThat(after(4000, 1100)).containsExactly("OM om2 lags by 2,900 entries");
+        assertThat(after(4000, 4000)).isEmpty();
+    }
+
+    @Test
+    void aLeaderThatOnlyItsFollowerRemembersIsNone() {
+        group.update(Map.of("om2", status("om2", 5)), Map.of("om1", "refused"));
+
+        assertThat(GroupProblems.of(group))
+                .extracting(Problem::kind, Problem::detail)
+                .containsExactly(tuple(Problem.Kind.NO_LEADER, "om1: refused"));
+    }
+
+    private List<String> after(long leader, long follower) {
+        clock.advance(Duration.ofSeconds(5));
+        group.update(Map.of("om1", status("om1", leader), "om2", status("om2", follower)), Map.of());
+        return GroupProblems.of(group).stream().map(Problem::title).toList();
+    }
+
+    private static GroupStatus status(String id, long applied) {
+        return GroupStatus.newBuilder()
+                .setSelf(GroupPeer.newBuilder().setId(id))
+                .setLeaderId("om1")
+                .setAppliedIndex(applied)
+                .addPeers(GroupPeer.newBuilder().setId("om1"))
+                .addPeers(GroupPeer.newBuilder().setId("om2"))
+                .build();
+    }
+}
