@@ -147,8 +147,8 @@ final class DocumentedDeploymentIT {
                     .contains("Get one with `kinit`");
             machine("ozdn-3")
                     .run(
-                            alice + "kinit -k -t /opt/dlw/tmp/alice.keytab alice && ozone sh bucket create /home/b"
-                                    + " && ozone sh key put /home/b/hosts /etc/hosts && ozone sh key cat /home/b/hosts | cmp - /etc/hosts");
+                            alice + "kinit -k -t /opt/dlw/tmp/alice.keytab alice && ozone sh bucket create /home/b1"
+                                    + " && ozone sh key put /home/b1/hosts /etc/hosts && ozone sh key cat /home/b1/hosts | cmp - /etc/hosts");
             assertThat(machine("ozdn-3")
                             .tryRun(alice + "ozone sh volume create /mine")
                             .output())

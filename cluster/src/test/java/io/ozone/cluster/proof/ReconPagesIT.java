@@ -7,6 +7,9 @@ import io.ozone.client.OzoneClient;
 import io.ozone.client.PutOptions;
 import io.ozone.client.VolumeOptions;
 import io.ozone.cluster.LiveFiles;
+import io.ozone.common.time.Clock;
+import io.ozone.recon.watch.CapacityHistory;
+import io.ozone.recon.watch.Space;
 import io.ozone.wire.Replication;
 import io.ozone.wire.ReplicationType;
 import io.ozone.wire.om.BucketLayout;
@@ -16,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -24,6 +28,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * An operator is paged, and opens Recon in a browser. Pictures of all pages stay in {@code target/proof/recon}.
@@ -43,7 +48,7 @@ final class ReconPagesIT {
             Map.entry("volumes", "sales"),
             Map.entry("buckets", "2.8 MB of 3 MB"),
             Map.entry("usage?path=/sales/tables", "Keys by size"),
-            Map.entry("capacity", "By day"),
+            Map.entry("capacity", "24 MB"),
             Map.entry("writes", "Open uploads"),
             Map.entry("deletions", "SCM: parked"),
             Map.entry("groups", "unreachable"));
@@ -64,6 +69,7 @@ final class ReconPagesIT {
             fill(client);
             api.await("/clusterState", "/keys", 10);
             recon.kill();
+            writeHistory(recon.host().data().resolve("metadata/recon.db"), space(api));
             groups.awaitWhole(Role.OM);
             groups.transfer(Role.OM);
             recon.start();
@@ -103,9 +109,10 @@ final class ReconPagesIT {
             lookAtAllPages(browser, home);
             assertThat(browser.errors()).isEmpty();
 
-            // The operator does as told. With the new disk SCM loses its last trace of the data, and Recon must not.
+            // With new disks, also for its Raft logs, the datanode forgets the container. Recon must not.
             follower.resume();
             datanode.kill();
+            Daemon.delete(datanode.host().data().resolve("metadata/ratis"));
             datanode.start();
             browser.open(home);
             browser.sees("data loss", "1 container vanished: 1 key affected", "Next: ", "backup");
@@ -151,6 +158,33 @@ final class ReconPagesIT {
         put(client, "tables", ODD_NAME + "/inside", 1 << 20);
         for (int month = 1; month <= 8; month++) {
             put(client, "tables", "month=" + month + "/part-0.parquet", month * month * 10_000);
+        }
+    }
+
+    private static Space space(ReconClient api) {
+        return JsonMapper.shared().treeToValue(api.get("/capacity").get("now"), Space.class);
+    }
+
+    /** Ten days in which a megabyte came each hour. */
+    private static void writeHistory(Path store, Space now) {
+        AtomicLong hoursAgo = new AtomicLong();
+        long start = System.currentTimeMillis();
+        Clock past = new Clock() {
+            @Override
+            public long millis() {
+                return start - Duration.ofHours(hoursAgo.get()).toMillis();
+            }
+
+            @Override
+            public long nanos() {
+                return System.nanoTime();
+            }
+        };
+        try (CapacityHistory history = new CapacityHistory(store, past)) {
+            while (hoursAgo.addAndGet(12) <= 240) {
+                long less = hoursAgo.get() << 20;
+                history.record(new Space(now.capacity(), now.used() - less, now.remaining() + less));
+            }
         }
     }
 

@@ -82,9 +82,9 @@ final class SecurityFiguresIT {
         Side(ProcessCluster cluster) {
             this.cluster = cluster;
             client = cluster.client();
-            client.createVolume("v", VolumeOptions.DEFAULT);
-            client.createBucket("v", "b", BucketOptions.DEFAULT);
-            bucket = client.bucket("v", "b");
+            client.createVolume("v1", VolumeOptions.DEFAULT);
+            client.createBucket("v1", "b1", BucketOptions.DEFAULT);
+            bucket = client.bucket("v1", "b1");
             reset();
         }
 

@@ -24,10 +24,10 @@ import io.ozone.wire.datanode.GetBlockRequest;
 import io.ozone.wire.datanode.ReadRequest;
 import io.ozone.wire.datanode.WriteRequest;
 import io.ozone.wire.security.BlockGrant;
+import io.ozone.wire.security.SecretKey;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import io.ozone.wire.security.SecretKey;
 import org.junit.jupiter.api.Test;
 
 /** Each call for a block with each kind of wrong token. */

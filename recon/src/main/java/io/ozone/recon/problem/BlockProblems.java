@@ -188,8 +188,9 @@ final class BlockProblems {
     private void disk(String datanode, VolumeReport disk) {
         String subject = datanode + disk.getPath();
         String title = "A disk of datanode " + datanode;
-        String detail =
-                disk.getReason().contains(disk.getPath()) ? disk.getReason() : disk.getPath() + ": " + disk.getReason();
+        // As the settings name it.
+        String detail = disk.getPath().replaceFirst("/hdds/[^/]+$", "") + ": "
+                + disk.getReason().replace(disk.getPath() + "/", "");
         if (disk.getFailed()) {
             found.add(new Problem(
                     Kind.DISK_FAILED,

@@ -47,12 +47,13 @@ final class GroupProblems {
         return switch (member.state()) {
             case LEADER -> Optional.empty();
             case UNREACHABLE ->
-                Optional.of(behind(
-                        name,
-                        lag.map(text -> text + " and ").orElse("") + "does not answer",
-                        member.failure(),
-                        "Stop no other " + group.name() + " now. On its host, " + start(group)
-                                + ". If it runs, check its network, or stop it first. It catches up by itself"));
+                Optional.of(
+                        behind(
+                                name,
+                                lag.map(text -> text + " and ").orElse("") + "does not answer",
+                                member.failure(),
+                                "Stop no other " + group.name() + " now. On its host, " + start(group)
+                                        + ". If it runs already, check its network, and restart it if it hangs. It catches up by itself"));
             case OUTSIDE ->
                 Optional.of(behind(
                         name,

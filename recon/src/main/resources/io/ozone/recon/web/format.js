@@ -16,8 +16,8 @@ export const words = name => name.toLowerCase().replaceAll('_', ' ');
 /** The power of 1024 in which a size is shown. */
 export const power = bytes => Math.max(0, Math.floor(Math.log2(Math.abs(bytes)) / 10));
 
-export function size(bytes) {
-  return `${Number((bytes / 1024 ** power(bytes)).toFixed(1))} ${UNITS[power(bytes)]}`;
+export function size(bytes, exponent = power(bytes)) {
+  return `${Number((bytes / 1024 ** exponent).toFixed(1))} ${UNITS[exponent]}`;
 }
 
 export function duration(millis) {

@@ -6,6 +6,7 @@ import io.ozone.common.time.Clock;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.scm.ContainerReport;
 import io.ozone.wire.scm.Heartbeat;
+import io.ozone.wire.scm.NodeHealth;
 import io.ozone.wire.scm.RegisterRequest;
 import java.time.Duration;
 import java.util.Map;
@@ -49,6 +50,22 @@ class NodesTest {
         assertThat(nodes.reportedMillis("dn1", 2)).isEqualTo(2000);
         assertThat(nodes.reportedMillis("dn1", 3)).isZero();
         assertThat(nodes.reportedMillis("dn2", 1)).isZero();
+    }
+
+    @Test
+    void aPauseOfScmItselfMakesNoDatanodeDead() {
+        nodes.register(RegisterRequest.newBuilder()
+                .setDatanode(Datanode.newBuilder().setUuid("dn1"))
+                .build());
+        millis += Duration.ofHours(1).toMillis();
+        nodes.tick();
+        assertThat(nodes.health("dn1")).contains(NodeHealth.HEALTHY);
+
+        for (int second = 0; second < 120; second++) {
+            millis += 1000;
+            nodes.tick();
+        }
+        assertThat(nodes.health("dn1")).contains(NodeHealth.DEAD);
     }
 
     private static ContainerReport report(long id) {

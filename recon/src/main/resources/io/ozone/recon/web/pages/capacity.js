@@ -13,7 +13,7 @@ export async function capacity() {
     tiles(
       ['Used', size(space.used), `of ${size(space.capacity)}`],
       ['Free', size(space.remaining)],
-      ['Growth a day', forecast ? size(forecast.bytesPerDay) : '–', 'in up to 14 days'],
+      ['Growth a day', forecast ? size(forecast.bytesPerDay) : '–', 'trend of 14 days'],
       ['Full on', ...whenFull(forecast)]),
     h('div.card', chart(points, forecast)),
     h('p.faint', 'As the file systems of working disks report it: with all copies, and with other files on them.'),
@@ -41,7 +41,7 @@ function chart(points, forecast) {
   const ahead = { ...last, time: end, used: last.used + (forecast?.bytesPerDay ?? 0) * (end - last.time) / DAY_MILLIS };
   const top = d3.max(points, point => point.capacity) || 1;
   const unit = 1024 ** power(top);
-  const x = d3.scaleUtc([points[0].time, end], [MARGIN.left, width - MARGIN.right]);
+  const x = d3.scaleUtc([Math.min(points[0].time, end - DAY_MILLIS / 24), end], [MARGIN.left, width - MARGIN.right]);
   const y = d3.scaleLinear([0, top], [HEIGHT - MARGIN.bottom, MARGIN.top]);
 
   const svg = d3.create('svg').attr('viewBox', [0, 0, width, HEIGHT]).attr('role', 'img')
@@ -58,6 +58,7 @@ function chart(points, forecast) {
   const timeFormat = d3.utcFormat(end - points[0].time > 7 * DAY_MILLIS ? '%b %d' : '%a %H:%M');
   svg.append('g').attr('transform', `translate(0,${y(0)})`).call(d3.axisBottom(x).ticks(width / 160).tickFormat(timeFormat));
   svg.append('g').attr('transform', `translate(${MARGIN.left},0)`)
-    .call(d3.axisLeft(y).tickValues(d3.ticks(0, top / unit, 5).map(tick => tick * unit)).tickFormat(size));
+    .call(d3.axisLeft(y).tickValues(d3.ticks(0, top / unit, 5).map(tick => tick * unit))
+      .tickFormat(bytes => size(bytes, power(top))));
   return svg.node();
 }

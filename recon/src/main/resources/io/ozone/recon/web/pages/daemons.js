@@ -16,8 +16,8 @@ export async function datanodes(parameters) {
     pagedTable('datanodes', parameters, worstFirst, 'No datanode.', {
       Datanode: node => [link(nameOf(node), 'datanodes', { find: node.uuid }), h('div.faint', node.networkLocation)],
       State: node => [badge(node.state), ' ', node.opState !== 'IN_SERVICE' && badge(node.opState)],
-      Disks: node => [node.disks.length, d3.groups(impaired(node), disk => disk.state)
-        .map(([state, some]) => [`, ${some.length} `, badge(state)])],
+      Disks: node => [node.state === 'HEALTHY' ? `${node.disks.length - impaired(node).length} good` : '–',
+        d3.groups(impaired(node), disk => disk.state).map(([state, some]) => [`, ${some.length} `, badge(state)])],
       '#Used': node => space(node.storageReport),
       '#Containers': node => number(node.containers),
       '#Heard': node => ago(node.lastHeartbeat),
@@ -45,7 +45,7 @@ export async function pipelines(parameters) {
 
 export async function groups() {
   return (await api('groups')).map(({ name, members }) => [h('h2', name), table(members, 'Not asked yet.', {
-    Member: member => [member.id, member.id !== member.address && h('div.faint', member.address)],
+    Member: member => [member.id, member.id !== member.address && h('div.faint.address', member.address)],
     Role: member => [badge(member.state), h('div.faint', member.failure)],
     '#Applied entry': member => number(member.appliedIndex),
     '#Entries behind': member => number(member.entriesBehind),
