@@ -40,7 +40,8 @@ final class BlockCommands {
         run("container report", "HEALTHY");
         run("container list", "RATIS/3");
         run("container info " + id, "CLOSED");
-        run("container reconcile " + id, id);
+        run("container reconcile " + id, json ? id : "compare their replicas");
+        run("container reconcile --status " + id, "CLOSED");
         run("replicationmanager stop", "running");
         run("replicationmanager start", "running");
         run("replicationmanager status", "true");
