@@ -17,7 +17,9 @@ import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.security.AccessControlException;
 import org.apache.hadoop.security.Credentials;
 import org.apache.hadoop.security.UserGroupInformation;
+import org.apache.hadoop.security.token.DtUtilShell;
 import org.apache.hadoop.security.token.Token;
+import org.apache.hadoop.util.ToolRunner;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -72,6 +74,20 @@ class JobTokenTest {
                 "ozone.security.certificate.file",
                 cluster.clientSettings().given().get("ozone.security.certificate.file"));
         return own;
+    }
+
+    @Test
+    void hadoopsToolWritesATokenToAFile() throws Exception {
+        java.nio.file.Path file = directory.resolve("job.token");
+
+        int code = ToolRunner.run(withLogin(), new DtUtilShell(), new String[] {
+            "get", "ofs://" + cluster.address("om.client") + "/", file.toString()
+        });
+
+        assertThat(code).isZero();
+        assertThat(Credentials.readTokenStorageFile(file.toFile(), new Configuration(false))
+                        .getAllTokens())
+                .hasSize(1).allMatch(token -> token.getKind().toString().equals("OzoneToken"));
     }
 
     /** YARN renews the token without knowing the cluster behind it. */

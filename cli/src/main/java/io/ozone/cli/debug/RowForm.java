@@ -15,6 +15,7 @@ import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.BucketConfiguration;
 import io.ozone.wire.om.DelegationTokenRow;
 import io.ozone.wire.om.DeletedBlocks;
+import io.ozone.wire.om.DeletedDirectory;
 import io.ozone.wire.om.EncryptionKey;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.Notification;
@@ -25,8 +26,13 @@ import io.ozone.wire.om.S3Secret;
 import io.ozone.wire.om.Upload;
 import io.ozone.wire.om.UserVolumes;
 import io.ozone.wire.om.Volume;
+import io.ozone.wire.recon.Amount;
+import io.ozone.wire.recon.CapacitySample;
+import io.ozone.wire.recon.CopyProgress;
+import io.ozone.wire.recon.DirectoryRow;
 import io.ozone.wire.scm.ContainerRow;
 import io.ozone.wire.scm.DeletedBlocksTx;
+import io.ozone.wire.scm.NodeRow;
 import io.ozone.wire.scm.PipelineRow;
 import io.ozone.wire.scm.Sequence;
 import io.ozone.wire.security.CertificateRow;
@@ -65,6 +71,7 @@ final class RowForm {
             Map.entry("multipartPartsTable", Part.getDefaultInstance()),
             Map.entry("prefixTable", Prefix.getDefaultInstance()),
             Map.entry("deletedTable", DeletedBlocks.getDefaultInstance()),
+            Map.entry("deletedDirectoryTable", DeletedDirectory.getDefaultInstance()),
             Map.entry("notificationTable", Notification.getDefaultInstance()),
             Map.entry("notificationTargetTable", NotificationTarget.getDefaultInstance()),
             Map.entry(ENCRYPTION_KEYS, EncryptionKey.getDefaultInstance()),
@@ -76,6 +83,11 @@ final class RowForm {
             Map.entry("containers", ContainerRow.getDefaultInstance()),
             Map.entry("sequenceId", Sequence.getDefaultInstance()),
             Map.entry("deletedBlocks", DeletedBlocksTx.getDefaultInstance()),
+            Map.entry("nodes", NodeRow.getDefaultInstance()),
+            Map.entry("directorySumTable", DirectoryRow.getDefaultInstance()),
+            Map.entry("totalTable", Amount.getDefaultInstance()),
+            Map.entry("copyProgressTable", CopyProgress.getDefaultInstance()),
+            Map.entry("capacityTable", CapacitySample.getDefaultInstance()),
             Map.entry("block_data", BlockRow.getDefaultInstance()),
             Map.entry("open_chunks", ChunkRow.getDefaultInstance()),
             Map.entry("metadata", ContainerStats.getDefaultInstance()),

@@ -1,5 +1,7 @@
 package io.ozone.cluster.proof;
 
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.client.BucketOptions;
@@ -36,6 +38,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Timeout(900)
 @ResourceLock(ProcessCluster.MACHINE)
 final class ReconPagesIT {
+    private static final String RAISE_QUOTA = "sh bucket setquota /sales/reports --space-quota 6.0MB";
     private static final String ODD_NAME = "<img src=x onerror=alert(1)> 数据 #1&a=100%?";
 
     /** The address of each page, and something that it shows in the end. */
@@ -48,7 +51,7 @@ final class ReconPagesIT {
             Map.entry("volumes", "sales"),
             Map.entry("buckets", "2.8 MB of 3 MB"),
             Map.entry("usage?path=/sales/tables", "Keys by size"),
-            Map.entry("capacity", "24 MB"),
+            Map.entry("capacity", LocalDate.now(ZoneOffset.UTC).minusDays(3).toString()),
             Map.entry("writes", "Open uploads"),
             Map.entry("deletions", "SCM: parked"),
             Map.entry("groups", "unreachable"));
@@ -68,8 +71,9 @@ final class ReconPagesIT {
             ReconClient api = new ReconClient(recon.host().address() + ":9888");
             fill(client);
             api.await("/clusterState", "/keys", 10);
-            recon.kill();
-            writeHistory(recon.host().data().resolve("metadata/recon.db"), space(api));
+            Space now = space(api);
+recon.kill();
+            writeHistory(recon.host().data().resolve("metadata/recon.db"), now);
             groups.awaitWhole(Role.OM);
             groups.transfer(Role.OM);
             recon.start();
@@ -102,7 +106,7 @@ final class ReconPagesIT {
                     "warning",
                     "Bucket /sales/reports has used 94 %",
                     "Next: ",
-                    "ozone sh bucket setquota /sales/reports");
+                    "ozone " + RAISE_QUOTA);
             browser.at(By.cssSelector(".problems a"), link -> link.sendKeys(Keys.ENTER));
             browser.sees("Container 1", "/sales/scratch/only-copy");
             walkIntoTheTreemap(browser);
@@ -119,7 +123,7 @@ final class ReconPagesIT {
             browser.at(By.cssSelector(".problems a"), WebElement::click);
             browser.sees("Container 1", "vanished", "/sales/scratch/only-copy");
             put(client, "scratch", "only-copy", 5000);
-            Invocation.output(cluster.settings(), "sh bucket setquota /sales/reports --space-quota 1GB");
+            Invocation.output(cluster.settings(), RAISE_QUOTA);
             api.awaitProblems();
 
             cluster.all(Role.SCM).get(0).kill();
@@ -165,7 +169,7 @@ final class ReconPagesIT {
         return JsonMapper.shared().treeToValue(api.get("/capacity").get("now"), Space.class);
     }
 
-    /** Ten days in which a megabyte came each hour. */
+    /** Ten days at a pace that fills the disks in a hundred more. */
     private static void writeHistory(Path store, Space now) {
         AtomicLong hoursAgo = new AtomicLong();
         long start = System.currentTimeMillis();
@@ -182,7 +186,7 @@ final class ReconPagesIT {
         };
         try (CapacityHistory history = new CapacityHistory(store, past)) {
             while (hoursAgo.addAndGet(12) <= 240) {
-                long less = hoursAgo.get() << 20;
+                long less = hoursAgo.get() * now.remaining() / 2400;
                 history.record(new Space(now.capacity(), now.used() - less, now.remaining() + less));
             }
         }

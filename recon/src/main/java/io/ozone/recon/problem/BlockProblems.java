@@ -156,7 +156,7 @@ final class BlockProblems {
         String name =
                 Units.format(node.getDatanode().getHost(), node.getDatanode().getDataPort());
         String uuid = node.getDatanode().getUuid();
-        String start = "On its host, read the end of its log and run 'ozone --daemon start datanode'";
+        String start = "On its host, read the end of ozone-datanode.log and run 'ozone --daemon start datanode'";
         switch (node.getHealth()) {
             case DEAD ->
                 found.add(new Problem(
@@ -197,7 +197,9 @@ final class BlockProblems {
                     subject,
                     title + " has failed",
                     detail,
-                    "Mount the disk again, or a new one at the same place, and restart the datanode. Meanwhile SCM replaces its containers from their other copies",
+                    "Mount the disk again, or a new one at the same place. Keep the old one while data loss is shown:"
+                            + " it may have the last copy. Then, on that host, run 'ozone --daemon stop datanode' and"
+                            + " 'ozone --daemon start datanode'",
                     "datanodes"));
         } else if (disk.getReadOnly()) {
             found.add(new Problem(

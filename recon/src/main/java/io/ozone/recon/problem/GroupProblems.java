@@ -51,7 +51,13 @@ final class GroupProblems {
                         behind(
                                 name,
                                 lag.map(text -> text + " and ").orElse("") + "does not answer",
-                                member.failure(),
+                                "%s. %d of %d members answer, and a majority must"
+                                        .formatted(
+                                                member.failure(),
+                                                group.members().stream()
+                                                        .filter(one -> one.state() != State.UNREACHABLE)
+                                                        .count(),
+                                                group.members().size()),
                                 "Stop no other " + group.name() + " now. On its host, " + start(group)
                                         + ". If it runs already, check its network, and restart it if it hangs. It catches up by itself"));
             case OUTSIDE ->
@@ -80,7 +86,7 @@ final class GroupProblems {
     }
 
     private static String start(GroupWatch group) {
-        return "read the end of the log and run 'ozone --daemon start "
-                + group.name().toLowerCase(Locale.ROOT) + "'";
+        return "read the end of ozone-%1$s.log and run 'ozone --daemon start %1$s'"
+                .formatted(group.name().toLowerCase(Locale.ROOT));
     }
 }

@@ -96,11 +96,15 @@ final class SpaceProblems {
                 path,
                 "Bucket %s has used %d %% of its quota".formatted(path, Math.max(ofSpace, ofKeys)),
                 used + "; writes beyond it fail",
-                "Have its owner %s delete keys, or run 'ozone sh bucket setquota %s %s'"
+                "Ask its owner (%s) to make space, or raise the quota: 'ozone sh bucket setquota %s %s'"
                         .formatted(
                                 bucket.getOwner(),
                                 path,
-                                ofSpace >= ofKeys ? "--space-quota SIZE" : "--namespace-quota KEYS"),
+                                ofSpace >= ofKeys
+                                        ? "--space-quota "
+                                                + Units.formatSize(2 * bucket.getSpaceQuota())
+                                                        .replace(" ", "")
+                                        : "--namespace-quota " + 2 * bucket.getNamespaceQuota()),
                 usage(path));
     }
 

@@ -8,6 +8,7 @@ import io.ozone.common.kerberos.Kdc;
 import io.ozone.common.kerberos.KerberosClient;
 import io.ozone.common.kerberos.KerberosLogin;
 import io.ozone.common.settings.Settings;
+import io.ozone.server.ConsoleResponse;
 import io.ozone.server.HttpConsole;
 import io.ozone.server.Metrics;
 import java.io.IOException;
@@ -73,6 +74,16 @@ class ConsoleLoginsTest {
         login.finish(Base64.getDecoder().decode(reply.substring("Negotiate ".length())));
         assertThat(get(console, "/", token).body()).contains("sent the same token twice");
         assertThat(get(console, "/", "Negotiate ?").statusCode()).isEqualTo(400);
+    }
+
+    @Test
+    void aPageLearnsWhoHasLoggedIn() throws Exception {
+        console.route("/who", query -> ConsoleResponse.text(query.principal().orElseThrow()));
+        byte[] token = KerberosLogin.fromKeytab(ALICE, keytab).connect(SERVICE).token();
+
+        assertThat(get(console, "/who", "Negotiate " + Base64.getEncoder().encodeToString(token))
+                        .body())
+                .isEqualTo(ALICE);
     }
 
     @Test

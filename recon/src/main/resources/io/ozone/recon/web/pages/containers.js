@@ -80,5 +80,6 @@ function keys(page, parameters) {
     Kind: key => KINDS[key.kind],
     '#Size': key => size(key.DataSize),
     '#Written': key => ago(Date.parse(key.ModificationTime)),
-  }), pager('container', parameters, page.keys, page.lastKey)];
+  }), pager('container', parameters, page.keys, page.lastKey),
+  h('p.faint', sentence("'ozone sh key get KEY FILE' reads a key; 'ozone sh key put KEY FILE' replaces it."))];
 }

@@ -3,6 +3,8 @@ import { api, badge, failure, h, sentence, tiles, tone } from '../view.js';
 
 /** A dead rack must not push everything else off the screen. */
 const SHOWN_OF_KIND = 3;
+const TERMS = `A key is an object or file. Its data lies in containers, of which datanodes keep copies on their disks.
+  OM knows the keys, and SCM the containers. Run commands as the user of the daemons.`;
 
 export async function overview() {
   const [{ problems }, figures] =
@@ -12,7 +14,7 @@ export async function overview() {
       h('p.faint', 'Recon has looked at containers, datanodes, disks, OM, SCM, space, quotas and deletions.'))
     : h('ol.problems', d3.groups(problems, one => one.kind).map(([, same]) =>
       same.slice(0, SHOWN_OF_KIND).map((one, i) => problem(one, i === SHOWN_OF_KIND - 1 ? same.length - i - 1 : 0))));
-  return [list, h('h2', 'Cluster'), figures];
+  return [list, h('h2', 'Cluster'), figures, h('p.faint', TERMS)];
 }
 
 function problem({ severity, title, detail, nextStep, since, page }, more) {
