@@ -112,6 +112,7 @@ final class ScmTasks implements DatanodeService.Reports, AdminService.Background
             return;
         }
         containers.reported(changes.containers());
+        repairs.containers.gone(changes.gone());
         repairs.containers.reported(changes.containers());
         deletion.checkAllSoon();
         runSoon();
@@ -129,9 +130,9 @@ final class ScmTasks implements DatanodeService.Reports, AdminService.Background
         if (changes.pipelines()) {
             tasks.trigger(PIPELINES);
         }
-        if (heartbeat.getFailedCopiesCount() > 0 || heartbeat.getGoneContainersCount() > 0) {
+        if (heartbeat.getFailedCopiesCount() > 0 || !changes.gone().isEmpty()) {
             repairs.containers.copyFailed(heartbeat.getDatanodeUuid(), heartbeat.getFailedCopiesList());
-            repairs.containers.gone(heartbeat.getGoneContainersList());
+            repairs.containers.gone(changes.gone());
             tasks.trigger(REPAIR);
         }
         if (!changes.containers().isEmpty() || heartbeat.getCloseContainersCount() > 0) {

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Single situations in virtual time: what SCM does about containers that are not healthy. */
 class RepairTest {
@@ -215,6 +217,21 @@ class RepairTest {
 
         scm.cluster.comeBack(holders.get(0));
         scm.live(LONG);
+        assertThat(living(container)).hasSize(3);
+    }
+
+    /** As after a disk is replaced so quickly that the datanode never counts as stale. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aReplicaThatAFullReportLeavesOutIsReplacedAtOnce(boolean restarted) {
+        long container = closedContainer();
+        scm.live(SHORT);
+        SimulatedDatanode node = holders(container).get(0);
+
+        node.deletedReplicas.put(container, node.replicas.remove(container));
+        node.registered = !restarted;
+        scm.live(SHORT);
+
         assertThat(living(container)).hasSize(3);
     }
 

@@ -183,6 +183,10 @@ public final class Volume implements AutoCloseable {
         return slow;
     }
 
+    public Path versionFile() {
+        return home.resolveSibling(VersionFile.NAME);
+    }
+
     /** The file that checks of the disk write and read. It stays, so that a check needs no free space. */
     public Path checkFile() {
         return home.resolve("tmp").resolve("disk-check");

@@ -1,12 +1,15 @@
 package io.ozone.datanode.scan;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ozone.common.time.Clock;
 import io.ozone.datanode.volume.SpaceGuard;
 import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.Volumes;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -92,6 +95,16 @@ class DiskWatchTest implements Clock, DiskWatch.Check {
             watch.run();
             now += Duration.ofSeconds(15).toNanos();
         }
+    }
+
+    @Test
+    void aWipedDiskFailsItsCheckAlthoughItTakesWrites() throws IOException {
+        Volume volume = volumes.working().get(0);
+        new DiskCheck().run(volume);
+
+        Files.delete(volume.versionFile());
+
+        assertThatThrownBy(() -> new DiskCheck().run(volume)).isInstanceOf(NoSuchFileException.class);
     }
 
     @Test

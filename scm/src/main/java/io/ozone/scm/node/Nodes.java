@@ -78,15 +78,16 @@ public final class Nodes {
         beat(node);
         Node before = nodes.put(uuid, node);
         lastArrivalNanos = node.heartbeatNanos;
+        List<Long> gone = new ArrayList<>();
         synchronized (node) {
             if (before != null) {
                 synchronized (before) {
                     node.replicas.or(before.replicas.clone());
                 }
             }
-            putAll(node, request.getContainersList());
+            putAll(node, request.getContainersList(), gone);
         }
-        return new Changes(true, request.getContainersList());
+        return new Changes(true, request.getContainersList(), gone);
     }
 
     /** Applies a heartbeat; empty when the datanode has not registered since this SCM started. */
@@ -101,14 +102,15 @@ public final class Nodes {
             if (heartbeat.hasNode()) {
                 node.report = heartbeat.getNode();
             }
-            List<ContainerReport> changed = replicas(node, heartbeat);
+            List<Long> gone = new ArrayList<>(heartbeat.getGoneContainersList());
+            List<ContainerReport> changed = replicas(node, heartbeat, gone);
             Map<String, PipelineReport> pipelines = byId(heartbeat.getPipelinesList());
             boolean moved = returned | !pipelines.equals(node.pipelines) | failed(heartbeat);
             node.pipelines = pipelines;
             node.copying = Set.copyOf(heartbeat.getCopyingList());
             // A heartbeat without reports has no term.
             node.term = Math.max(node.term, heartbeat.getTerm());
-            return Optional.of(new Changes(moved, changed));
+            return Optional.of(new Changes(moved, changed, gone));
         }
     }
 
@@ -411,10 +413,10 @@ public final class Nodes {
         return changed;
     }
 
-    private List<ContainerReport> replicas(Node node, Heartbeat heartbeat) {
+    private List<ContainerReport> replicas(Node node, Heartbeat heartbeat, List<Long> gone) {
         heartbeat.getGoneContainersList().forEach(id -> dropReplica(node, id));
         if (heartbeat.getFullContainerReport()) {
-            return putAll(node, heartbeat.getContainersList());
+            return putAll(node, heartbeat.getContainersList(), gone);
         }
         List<ContainerReport> changed = new ArrayList<>();
         for (ContainerReport report : heartbeat.getContainersList()) {
@@ -427,11 +429,14 @@ public final class Nodes {
         return changed;
     }
 
-    /** Replaces a datanode's replicas; returns the reports that have changed. */
-    private List<ContainerReport> putAll(Node node, List<ContainerReport> reports) {
-        Roaring64Bitmap gone = node.replicas.clone();
-        reports.forEach(report -> gone.removeLong(report.getContainerId()));
-        gone.forEach((long id) -> dropReplica(node, id));
+    /** Replaces a datanode's replicas; returns the reports that have changed, and adds the missing to {@code gone}. */
+    private List<ContainerReport> putAll(Node node, List<ContainerReport> reports, List<Long> gone) {
+        Roaring64Bitmap missing = node.replicas.clone();
+        reports.forEach(report -> missing.removeLong(report.getContainerId()));
+        missing.forEach((long id) -> {
+            dropReplica(node, id);
+            gone.add(id);
+        });
         node.allReportedMillis = node.heartbeatMillis;
         node.reportedMillis.clear();
         List<ContainerReport> changed = new ArrayList<>();
