@@ -87,7 +87,8 @@ class JobTokenTest {
         assertThat(code).isZero();
         assertThat(Credentials.readTokenStorageFile(file.toFile(), new Configuration(false))
                         .getAllTokens())
-                .hasSize(1).allMatch(token -> token.getKind().toString().equals("OzoneToken"));
+                .hasSize(1)
+                .allMatch(token -> token.getKind().toString().equals("OzoneToken"));
     }
 
     /** YARN renews the token without knowing the cluster behind it. */

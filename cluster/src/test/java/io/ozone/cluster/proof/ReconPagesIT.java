@@ -1,7 +1,5 @@
 package io.ozone.cluster.proof;
 
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.client.BucketOptions;
@@ -19,6 +17,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
@@ -72,7 +72,7 @@ final class ReconPagesIT {
             fill(client);
             api.await("/clusterState", "/keys", 10);
             Space now = space(api);
-recon.kill();
+            recon.kill();
             writeHistory(recon.host().data().resolve("metadata/recon.db"), now);
             groups.awaitWhole(Role.OM);
             groups.transfer(Role.OM);
@@ -80,7 +80,10 @@ recon.kill();
             recon.awaitUp();
             api.await("/clusterState", "/keys", 10);
 
-            Daemon datanode = wipeTheDiskOfTheOnlyCopy(cluster, space);
+            Path disk = diskOfTheOnlyCopy(space);
+            Daemon datanode =
+                    cluster.daemon(directory.relativize(disk).getName(0).toString());
+            BlockNemesis.breakDisk(disk);
             groups.awaitWhole(Role.OM);
             Daemon leader = groups.leader(Role.OM).orElseThrow();
             Daemon follower = cluster.all(Role.OM).stream()
@@ -116,6 +119,7 @@ recon.kill();
             // With new disks, also for its Raft logs, the datanode forgets the container. Recon must not.
             follower.resume();
             datanode.kill();
+            Daemon.delete(disk);
             Daemon.delete(datanode.host().data().resolve("metadata/ratis"));
             datanode.start();
             browser.open(home);
@@ -196,21 +200,16 @@ recon.kill();
         client.bucket("sales", bucket).put(key, ByteBuffer.allocate(bytes), PutOptions.DEFAULT);
     }
 
-    /** The container is open, as those are that a failing disk takes by surprise. Returns its datanode. */
-    private static Daemon wipeTheDiskOfTheOnlyCopy(ProcessCluster cluster, BlockSpace space) throws IOException {
+    /** The container is open, as those are that a failing disk takes by surprise. */
+    private Path diskOfTheOnlyCopy(BlockSpace space) throws IOException {
         Awaitility.await("SCM knows the copy")
                 .atMost(Duration.ofMinutes(1))
                 .until(() -> space.containers().get(0).getReplicasCount() == 1);
-        for (Daemon datanode : cluster.all(Role.DATANODE)) {
-            for (String name : BlockProof.DISKS) {
-                Path disk = datanode.host().data().resolve(name);
-                if (LiveFiles.find(disk, ".container").stream().anyMatch(file -> file.endsWith("1.container"))) {
-                    BlockNemesis.breakDisk(disk);
-                    return datanode;
-                }
-            }
-        }
-        throw new AssertionError("no disk has container 1");
+        Path descriptor = LiveFiles.find(directory, ".container").stream()
+                .filter(file -> file.endsWith("1.container"))
+                .findFirst()
+                .orElseThrow();
+        return directory.resolve(directory.relativize(descriptor).subpath(0, 3));
     }
 
     private static void walkIntoTheTreemap(Browser browser) {

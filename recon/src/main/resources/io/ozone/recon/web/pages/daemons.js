@@ -14,10 +14,11 @@ export async function datanodes(parameters) {
   return [
     search('Host, rack or id', 'datanodes', 'find', wanted),
     pagedTable('datanodes', parameters, worstFirst, 'No datanode.', {
-      Datanode: node => [link(nameOf(node), 'datanodes', { find: node.uuid }), h('div.faint', node.networkLocation)],
+      Datanode: node => [
+        h('div.address', link(nameOf(node), 'datanodes', { find: node.uuid })), h('div.faint', node.networkLocation)],
       State: node => [badge(node.state), ' ', node.opState !== 'IN_SERVICE' && badge(node.opState)],
       Disks: node => [node.state === 'HEALTHY' ? `${node.disks.length - impaired(node).length} good` : '–',
-        d3.groups(impaired(node), disk => disk.state).map(([state, some]) => [`, ${some.length} `, badge(state)])],
+        d3.groups(impaired(node), disk => disk.state).map(([state, some]) => h('div.address', `${some.length} `, badge(state)))],
       '#Used': node => space(node.storageReport),
       '#Containers': node => number(node.containers),
       '#Heard': node => ago(node.lastHeartbeat),
