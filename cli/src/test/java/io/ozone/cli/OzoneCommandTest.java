@@ -84,7 +84,7 @@ class OzoneCommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"tenant list", "httpfs", "sh snapshot create a", "admin namespace du"})
+    @ValueSource(strings = {"tenant list", "httpfs", "sh snapshot create a", "admin reconfig"})
     void whatIsNotThereSaysSo(String line) {
         assertThat(shell.run(line.split(" "))).isEqualTo(9);
         assertThat(shell.err()).startsWith("NOT_IMPLEMENTED: ");

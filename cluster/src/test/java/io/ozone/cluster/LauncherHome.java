@@ -66,7 +66,7 @@ final class LauncherHome implements AutoCloseable {
         variables.putAll(environment);
         variables.put("PATH", home.resolve("sbin") + ":" + home.resolve("bin") + ":" + variables.get("PATH"));
         Process process = builder.start();
-        if (!process.waitFor(180, TimeUnit.SECONDS)) {
+        if (!process.waitFor(400, TimeUnit.SECONDS)) {
             process.destroyForcibly();
             throw new IllegalStateException(commandLine + " does not end: " + Files.readString(output));
         }

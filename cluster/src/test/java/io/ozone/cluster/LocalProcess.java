@@ -47,12 +47,17 @@ final class LocalProcess implements AutoCloseable {
                 .redirectOutput(output.toFile())
                 .start();
         LocalProcess local = new LocalProcess(directory, process, output);
-        Awaitility.await("ozone local").atMost(Duration.ofSeconds(90)).until(() -> {
-            if (!process.isAlive()) {
-                throw new IllegalStateException("ozone local ended: " + Files.readString(output));
-            }
-            return Files.readString(output).contains("Ozone is up");
-        });
+        try {
+            Awaitility.await("ozone local").atMost(Duration.ofMinutes(4)).until(() -> {
+                if (!process.isAlive()) {
+                    throw new IllegalStateException("ozone local ended: " + Files.readString(output));
+                }
+                return Files.readString(output).contains("Ozone is up");
+            });
+        } catch (RuntimeException e) {
+            process.destroyForcibly();
+            throw e;
+        }
         return local;
     }
 

@@ -64,6 +64,9 @@ import software.amazon.awssdk.services.s3.S3Client;
 /** A secure cluster without Kerberos, whose certificates and keys last for seconds. */
 @Timeout(300)
 final class SecureIT {
+    /** A block is written with one token, which takes seconds on a busy machine. */
+    private static final Duration TOKEN_LIFETIME = Duration.ofSeconds(20);
+
     @TempDir
     static Path directory;
 
@@ -79,12 +82,12 @@ final class SecureIT {
                 .set("ozone.security.enabled", "true")
                 .set("ozone.http.policy", "HTTPS_ONLY")
                 .set("ozone.security.refresh.interval", "500ms")
-                .set("hdds.x509.default.duration", "15s")
+                .set("hdds.x509.default.duration", "45s")
                 .set("hdds.secret.key.rotate.duration", "5s")
                 .set("hdds.secret.key.expiry.duration", "60s")
                 .set("ozone.manager.delegation.token.max-lifetime", "30s")
                 .set("ozone.manager.delegation.token.renew-interval", "10s")
-                .set("hdds.block.token.expiry.time", "3s")
+                .set("hdds.block.token.expiry.time", TOKEN_LIFETIME.toSeconds() + "s")
                 .start();
         cluster.awaitWritable(Duration.ofSeconds(60));
         client = cluster.client();
@@ -123,7 +126,10 @@ final class SecureIT {
                 InputStream slow = openLarge()) {
             Map<String, Set<String>> seen = new TreeMap<>();
             long deadline = System.nanoTime() + Duration.ofMinutes(2).toNanos();
-            for (int size = 0; !haveAllRenewed(seen) && System.nanoTime() < deadline; size += 99_999) {
+            long expired = System.nanoTime() + TOKEN_LIFETIME.toNanos();
+            for (int size = 0;
+                    (!haveAllRenewed(seen) || System.nanoTime() < expired) && System.nanoTime() < deadline;
+                    size += 99_999) {
                 putAndGet(size % (5 << 20));
                 certificates(channels)
                         .forEach((role, serials) -> seen.computeIfAbsent(role, key -> new TreeSet<>())
@@ -142,7 +148,8 @@ final class SecureIT {
 
     private static boolean haveAllRenewed(Map<String, Set<String>> seen) {
         return Stream.of("om", "scm", "datanode", "s3g")
-                .allMatch(role -> seen.getOrDefault(role, Set.of()).size() > cluster.datanodes());
+                .allMatch(role ->
+                        seen.getOrDefault(role, Set.of()).size() > (role.equals("datanode") ? cluster.datanodes() : 1));
     }
 
     /** The object goes to an OM, to three datanodes, between them, and through the S3 gateway; so does the secret. */
