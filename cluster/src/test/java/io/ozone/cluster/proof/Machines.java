@@ -21,6 +21,7 @@ final class Machines implements AutoCloseable {
             export OZONE_CACHE_DIR=none
             export OZONE_SCM_OPTS=-XX:TieredStopAtLevel=1 OZONE_OM_OPTS=-XX:TieredStopAtLevel=1
             export OZONE_DATANODE_OPTS=-XX:TieredStopAtLevel=1 OZONE_S3G_OPTS=-XX:TieredStopAtLevel=1
+            export OZONE_RECON_OPTS=-XX:TieredStopAtLevel=1 OZONE_START_TIMEOUT=120
             """;
 
     private final Path directory;
