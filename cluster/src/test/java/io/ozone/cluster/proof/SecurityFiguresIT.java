@@ -8,6 +8,7 @@ import io.ozone.client.VolumeOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -150,10 +151,10 @@ final class SecurityFiguresIT {
         }
     }
 
-    private ProcessCluster start(String name, boolean secure) {
+    private ProcessCluster start(String name, boolean secure) throws IOException {
         ProcessCluster.Builder builder = ProcessCluster.in(directory.resolve(name))
                 .shape(SHAPE)
-                .jvm(JavaCommand.production(directory.resolve(name)));
+                .jvm(JavaCommand.production(Files.createDirectories(directory.resolve(name))));
         return secure ? builder.secure().start() : builder.start();
     }
 
