@@ -1,5 +1,8 @@
 package io.ozone.client;
 
+import io.ozone.common.lane.DataCall;
+import io.ozone.wire.datanode.DatanodeDataGrpc;
+import io.ozone.common.lane.SharedBuffer;
 import io.ozone.common.checksum.Checksums;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -23,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * the reader continues with the next replica, behind the last good byte. When all replicas have failed, it asks OM for
  * the block's current replicas and tries those, a limited number of times.
  *
- * <p>Used by one thread, the one that waits in {@link CallerThread}.
+ * <p>Used by one thread at a time.
  */
 final class BlockReader {
     private static final Logger LOG = LoggerFactory.getLogger(BlockReader.class);
@@ -32,12 +35,9 @@ final class BlockReader {
      * to hundreds of megabytes of their logs before they have the latest blocks.
      */
     private static final long CATCH_UP_NANOS = TimeUnit.MINUTES.toNanos(1);
-    /** Approximate size of a datanode's reply; used only to compute how many to read ahead. */
-    private static final long REPLY_BYTES = 1 << 20;
-
     private final Datanodes datanodes;
     private final ReadOptions options;
-    private final CallerThread thread;
+    
     private final Function<BlockLocation, BlockLocation> relocate;
     private final long end;
 
@@ -45,7 +45,10 @@ final class BlockReader {
     private final Deque<Datanode> untried = new ArrayDeque<>();
     private Datanode replica;
     /** Null between two attempts. */
-    private ReadAttempt attempt;
+    private DataCall<ReadRequest, ReadReply> attempt;
+
+/** Of the bytes returned last. */
+private SharedBuffer lent = SharedBuffer.EMPTY;
     /** Offset in the block of the next byte to return. */
     private long position;
 
@@ -62,14 +65,14 @@ final class BlockReader {
      */
     BlockReader(
             Datanodes datanodes,
-            CallerThread thread,
+            
             BlockLocation location,
             long start,
             long end,
             Function<BlockLocation, BlockLocation> relocate) {
         this.datanodes = datanodes;
         this.options = datanodes.readOptions();
-        this.thread = thread;
+        
         this.location = location;
         this.position = start;
         this.end = end;
@@ -77,19 +80,21 @@ final class BlockReader {
         listReplicas();
     }
 
-    /** The next bytes, at least one; null at the end of the range. */
-    ByteBuffer next() {
+    /** The next bytes, at least one; null at the end of the range. They are valid until the next call, or {@link #close}. */
+ByteBuffer next() {
+lend(SharedBuffer.EMPTY);
         stuckSinceNanos = System.nanoTime();
         while (position < end) {
             try {
                 if (attempt == null) {
                     open();
                 }
-                ByteBuffer bytes = check(attempt.take(options.timeout(), datanodes.notices()));
+                DataCall.Reply<ReadReply> reply = attempt.take();
+lend(reply.data());
+ByteBuffer bytes = check(reply.message(), lent.bytes());
                 position += bytes.remaining();
                 timesLocated = 0;
-                if (position == end) {
-                    cancelAttempt();
+                if (position == end) { attempt.finish(); attempt = null;
                 }
                 return bytes;
             } catch (OzoneException e) {
@@ -99,9 +104,12 @@ final class BlockReader {
         return null;
     }
 
-    void close() {
-        cancelAttempt();
-    }
+    void close() { cancelAttempt(); lend(SharedBuffer.EMPTY); }
+
+private void lend(SharedBuffer next) {
+lent.release();
+lent = next;
+}
 
     private void open() {
         replica = untried.poll();
@@ -116,20 +124,20 @@ final class BlockReader {
                 .setLength(wanted)
                 .setToken(location.getToken())
                 .build();
-        int replies = (int) Math.max(2, Math.min(options.readAhead(), wanted) / REPLY_BYTES);
-        attempt = new ReadAttempt(address, datanodes.channel(address), thread, request, replies);
-    }
+        attempt = datanodes.call(address, DatanodeDataGrpc.getReadMethod(), Math.min(options.readAhead(), wanted), options.timeout(), "has sent nothing yet");
+attempt.send(request);
+}
 
-    /** Verifies the checksums of a reply and returns the part of it that lies in the range. */
-    private ByteBuffer check(ReadReply reply) {
+/** Verifies the checksums of a reply and returns the part of it that lies in the range. */
+    private ByteBuffer check(ReadReply reply, ByteBuffer data) {
         long from = reply.getOffset();
-        long to = from + reply.getData().size();
+        long to = from + data.remaining();
         if (from > position || to <= position) {
             throw ErrorCode.CHECKSUM_MISMATCH.failure(
                     "Datanode %s sent bytes %d to %d of block %s where byte %d was next",
                     Datanodes.address(replica), from, to, blockName(), position);
         }
-        ByteBuffer data = RawBytes.of(reply.getData());
+        
         if (options.verify()) {
             Checksums.verify(
                     reply.getChecksum(),
@@ -202,7 +210,7 @@ final class BlockReader {
 
     private void cancelAttempt() {
         if (attempt != null) {
-            attempt.cancel();
+            attempt.close();
             attempt = null;
         }
     }

@@ -1,5 +1,8 @@
 package io.ozone.client;
 
+import io.ozone.common.lane.DataCall;
+import io.ozone.common.lane.SharedBuffer;
+import io.ozone.wire.datanode.WriteReply;
 import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import io.ozone.common.error.ErrorCode;
@@ -21,15 +24,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes one block of a key to stable storage and retries after failures. Used by one thread, the one that waits in
- * {@link CallerThread}.
+ * Writes one block of a key to stable storage and retries after failures. Used by one thread at a time.
  *
  * <p><b>Chunks in memory.</b> Nobody can read an uncommitted block, so only the writer can repeat it when its container
  * closes or its pipeline fails. The writer therefore keeps every chunk until the whole block is committed. {@link
  * KeyOutputStream} bounds that memory: it ends blocks after half of {@code ozone.client.stream.buffer.max.size}, far
- * below the longest block that the server takes. Chunks are plain arrays that are never reused. A datanode in the same
- * process gets the array itself, and may still replicate it to a slow member after it has acknowledged the chunk.
- *
+ * below the longest block that the server takes. 
+
+*
  * <p><b>Retries.</b> The failure decides where the writer continues:
  * <ol>
  *   <li><i>At another member of the same pipeline</i>, when the datanode does not lead, does not answer or is not
@@ -58,38 +60,42 @@ final class BlockWriter {
     private final KeySession session;
     private final Datanodes datanodes;
     private final WriteOptions options;
-    private final CallerThread thread;
+    
     private final List<Chunk> chunks = new ArrayList<>();
 
     private BlockLocation location;
     private PipelineRoute route;
     /** Null between two attempts. */
-    private WriteAttempt attempt;
+    private DataCall<WriteRequest, WriteReply> attempt;
+
+private String address;
     /** Chunks that this attempt has sent or may skip. */
     private int sent;
+
+/** Those of them that need no reply any more. */
+private int answered;
     /** Bytes of the block that its pipeline has acknowledged, over all attempts. */
     private long acknowledged;
     /** The last chunk was sent at least once, so the block may be committed although no reply arrived. */
     private boolean endSent;
 
     private int blocksTried;
-    /** Last progress of this attempt, and of the block over all attempts. */
-    private long lastProgressNanos;
+    /** Last progress of the block, over all attempts. */
 
     private long stuckSinceNanos;
     private Block committed;
 
-    private record Chunk(long offset, ByteString data, Checksum checksum, boolean last) {
+    private record Chunk(long offset, SharedBuffer data, Checksum checksum, boolean last) {
         long end() {
-            return offset + data.size();
+            return offset + data.length();
         }
     }
 
-    BlockWriter(KeySession session, Datanodes datanodes, CallerThread thread) {
+    BlockWriter(KeySession session, Datanodes datanodes) {
         this.session = session;
         this.datanodes = datanodes;
         this.options = datanodes.writeOptions();
-        this.thread = thread;
+        
         begin(session.nextBlock(true));
     }
 
@@ -104,11 +110,12 @@ final class BlockWriter {
     /**
      * Sends the block's next chunk, and waits while too many bytes are unacknowledged.
      *
+     * @param data is released here
      * @param last whether the chunk ends the block
      */
-    void add(ByteString data, Checksum checksum, boolean last) {
+    void add(SharedBuffer data, Checksum checksum, boolean last) {
         chunks.add(new Chunk(length(), data, checksum, last));
-        drive(options.window() - data.size(), false);
+        drive(options.window() - data.length(), false);
     }
 
     /** Waits until the block is committed; its last chunk must have been added. */
@@ -120,7 +127,8 @@ final class BlockWriter {
     /** Stops writing; the block stays uncommitted. */
     void abandon() {
         cancelAttempt();
-        chunks.clear();
+chunks.forEach(chunk -> chunk.data().release());
+chunks.clear();
     }
 
     // ------------------------------------------------------------ one attempt
@@ -129,43 +137,27 @@ final class BlockWriter {
      * Sends the chunks added, then waits until few enough bytes are unacknowledged, or until the block is committed.
      */
     private void drive(long mostUnacknowledged, boolean untilCommitted) {
-        lastProgressNanos = System.nanoTime();
-        stuckSinceNanos = lastProgressNanos;
-        while (committed == null) {
-            try {
-                if (attempt == null) {
-                    open();
-                }
-                if (noteProgress()) {
-                    return;
-                }
-                if (sent < chunks.size() && attempt.isReady()) {
-                    send(chunks.get(sent));
-                } else if (sent == chunks.size() && !untilCommitted && length() - acknowledged <= mostUnacknowledged) {
-                    return;
-                } else {
-                    awaitReport();
-                }
-            } catch (OzoneException e) {
-                handleFailure(e);
-            }
-        }
-    }
+        stuckSinceNanos = System.nanoTime();
+while (committed == null) {
+try {
+if (attempt == null) { open(); }
+boolean mustWait = sent == chunks.size() && (untilCommitted || length() - acknowledged > mostUnacknowledged);
+if (answered < sent && (mustWait || attempt.arrives(0))) { note(attempt.take().message()); }
+else if (sent < chunks.size()) { send(chunks.get(sent)); }
+else { return; }
+} catch (OzoneException e) { handleFailure(e); }
+}}
 
-    private void open() {
-        String address = route.next();
-        boolean whole = chunks.size() == 1 && chunks.get(0).last();
-        attempt = whole
-                ? WriteAttempt.whole(address, datanodes.channel(address), thread, options.timeout())
-                : WriteAttempt.stream(address, datanodes.channel(address), thread);
-        sent = 0;
-        while (chunks.get(sent).end() <= acknowledged && !chunks.get(sent).last()) {
-            sent++;
-        }
-        lastProgressNanos = System.nanoTime();
-    }
+private void open() {
+address = route.next();
+boolean whole = chunks.size() == 1 && chunks.get(0).last();
+attempt = datanodes.call(address, whole ? DatanodeDataGrpc.getWriteMethod() : DatanodeDataGrpc.getWriteStreamMethod(), whole ? length() : options.window(), options.timeout(), "has not acknowledged the data yet");
+sent = 0;
+while (sent < chunks.size() && chunks.get(sent).end() <= acknowledged && !chunks.get(sent).last()) { sent++; }
+answered = sent;
+}
 
-    private void send(Chunk chunk) {
+private void send(Chunk chunk) {
         WriteRequest.Builder request = WriteRequest.newBuilder()
                 .setPipelineId(location.getPipeline().getId())
                 .setBlock(location.getBlock().getId())
@@ -174,57 +166,36 @@ final class BlockWriter {
                 .setEndOfBlock(chunk.last())
                 .setToken(location.getToken())
                 .setCaller(session.caller())
-                .setData(chunk.data());
-        attempt.send(request.build());
-        endSent |= chunk.last();
-        sent++;
-    }
+                ;
+endSent |= chunk.last();
+attempt.send(request.build(), chunk.data(), chunk.last());
+sent++;
+}
 
-    /** Processes the replies that have arrived. Returns whether the block is committed. */
-    private boolean noteProgress() {
-        thread.runPending();
-        if (attempt.acknowledged() > acknowledged) {
-            acknowledged = attempt.acknowledged();
-            lastProgressNanos = System.nanoTime();
-            stuckSinceNanos = lastProgressNanos;
-            route.succeeded();
-        }
-        boolean allSent = sent == chunks.size() && chunks.get(sent - 1).last();
-        if (allSent && attempt.allAnswered() && attempt.acknowledged() >= length()) {
-            committed(attempt.index());
-            return true;
-        }
-        attempt.check();
-        return false;
-    }
+private void note(WriteReply reply) {
+Chunk chunk = chunks.get(answered++);
+if (reply.getAcknowledged() < chunk.end()) {
+throw ErrorCode.IO_ERROR.failure("Datanode %s acknowledged %d of %d bytes", address, reply.getAcknowledged(), chunk.end());
+}
+acknowledged = chunk.end();
+stuckSinceNanos = System.nanoTime();
+route.succeeded();
+if (chunk.last()) { attempt.finish(); committed(reply.getIndex()); }
+}
 
-    private void awaitReport() {
-        long deadline = lastProgressNanos + options.timeout().toNanos();
-        if (thread.await(Math.min(deadline - System.nanoTime(), WaitNotices.QUIET.toNanos()))) {
-            return;
-        }
-        if (deadline - System.nanoTime() <= 0) {
-            throw ErrorCode.TIMEOUT.failure(
-                    "Datanode %s acknowledged nothing for %d ms",
-                    attempt.address(), options.timeout().toMillis());
-        }
-        notifyWaiting(ErrorCode.TIMEOUT.failure("Datanode %s has not acknowledged the data yet", attempt.address()));
-    }
-
-    private void committed(long index) {
+private void committed(long index) {
         committed = Block.newBuilder()
                 .setId(location.getBlock().getId())
                 .setLength(length())
                 .setBcsid(index)
                 .build();
-        attempt = null;
-        chunks.clear();
+        abandon();
     }
 
     // ------------------------------------------------------------ retries
 
     private void handleFailure(OzoneException failure) {
-        String address = attempt.address();
+        
         cancelAttempt();
         if (Thread.currentThread().isInterrupted()) {
             throw failure;
@@ -248,7 +219,7 @@ final class BlockWriter {
                 retryOnNewBlock(named);
             }
             case BLOCK_ALREADY_COMMITTED -> {
-                if (!endSent || !findCommitted(address)) {
+                if (!endSent || !findCommitted()) {
                     retryOnNewBlock(named);
                 }
             }
@@ -301,7 +272,7 @@ final class BlockWriter {
     }
 
     /** Asks the datanode whether the block is committed with all of its bytes. */
-    private boolean findCommitted(String address) {
+    private boolean findCommitted() {
         GetBlockRequest request = GetBlockRequest.newBuilder()
                 .setBlock(Block.newBuilder().setId(location.getBlock().getId()))
                 .setToken(location.getToken())
@@ -324,7 +295,7 @@ final class BlockWriter {
 
     private void cancelAttempt() {
         if (attempt != null) {
-            attempt.cancel();
+            attempt.close();
             attempt = null;
         }
     }

@@ -1,5 +1,10 @@
 package io.ozone.client;
 
+import io.ozone.common.lane.DataCall;
+import io.ozone.common.error.ErrorCode;
+import io.grpc.MethodDescriptor;
+import io.ozone.common.lane.Patience;
+import com.google.protobuf.Message;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.grpc.ManagedChannel;
@@ -38,6 +43,7 @@ final class Datanodes {
     private final WriteOptions writeOptions;
     private final ReadOptions readOptions;
     private final WriteMemory memory;
+private final LeasedBlocks leased;
 
     /** Address of the leader by pipeline id. */
     private final Cache<String, String> leaders =
@@ -59,6 +65,7 @@ final class Datanodes {
         this.channels = channels;
         this.notices = notices;
         this.nearness = nearness;
+this.leased = new LeasedBlocks(settings.get(ClientSettings.LEASED_BLOCKS));
         this.writeOptions = WriteOptions.from(settings);
         this.readOptions = ReadOptions.from(settings);
         this.memory = new WriteMemory(Math.min(
@@ -82,7 +89,11 @@ final class Datanodes {
         return readOptions;
     }
 
-    WriteMemory memory() {
+    LeasedBlocks leased() {
+return leased;
+}
+
+WriteMemory memory() {
         return memory;
     }
 
@@ -90,7 +101,16 @@ final class Datanodes {
         return channels.to(address);
     }
 
-    /** host:port of the datanode's data service. */
+    /**
+ * @param window about how many bytes of the call will be under way at a time
+ * @param timeout longest time without progress
+ * @param lack for notices: what a silent datanode has not done
+ */
+<Q extends Message, A extends Message> DataCall<Q, A> call(String address, MethodDescriptor<Q, A> method, long window, Duration timeout, String lack) {
+return channels.lanes().call(address, method, window, new Patience(timeout, waited -> notices.waiting(waited, ErrorCode.TIMEOUT.failure("Datanode %s %s", address, lack))));
+}
+
+/** host:port of the datanode's data service. */
     static String address(Datanode datanode) {
         return Units.format(datanode.getHost(), datanode.getDataPort());
     }

@@ -16,13 +16,14 @@ import java.util.Objects;
  */
 public final class KeyInputStream extends InputStream {
     private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
+private static final int PIECE_BYTES = 128 << 10;
 
     private final OzoneBucket bucket;
     private final Datanodes datanodes;
     private final String key;
     private final String versionId;
     private final long length;
-    private final CallerThread thread = new CallerThread();
+    
 
     private List<BlockLocation> locations;
     /** Index of the block to read after the current one, and its offset in the key. */
@@ -68,9 +69,16 @@ public final class KeyInputStream extends InputStream {
         return copied;
     }
 
-    /** The next verified bytes, without copying them; null at the end. The buffer stays valid after further calls. */
-    public ByteBuffer next() throws IOException {
-        if (!fetch()) {
+    /** The next verified bytes; null at the end. The buffer stays valid after further calls. */
+public ByteBuffer next() throws IOException {
+ByteBuffer bytes = borrow();
+// Only direct buffers are used again.
+return bytes == null || !bytes.isDirect() ? bytes : ByteBuffer.allocate(bytes.remaining()).put(bytes).flip().asReadOnlyBuffer();
+}
+
+/** As {@link #next}, without a copy: the buffer is valid only until this stream is used again or closed. */
+public ByteBuffer borrow() throws IOException {
+if (!fetch()) {
             return null;
         }
         ByteBuffer bytes = current.asReadOnlyBuffer();
@@ -81,19 +89,10 @@ public final class KeyInputStream extends InputStream {
     @Override
     public long transferTo(OutputStream target) throws IOException {
         long moved = 0;
-        while (fetch()) {
-            int count = current.remaining();
-            if (current.hasArray()) {
-                target.write(current.array(), current.arrayOffset() + current.position(), count);
-            } else {
-                byte[] copy = new byte[count];
-                current.get(copy);
-                target.write(copy);
-            }
-            current = EMPTY;
-            moved += count;
-        }
-        return moved;
+byte[] piece = new byte[(int) Math.min(PIECE_BYTES, length + 1)];
+for (int count = read(piece); count >= 0; count = read(piece)) { target.write(piece, 0, count); moved += count; }
+
+return moved;
     }
 
     @Override
@@ -130,7 +129,7 @@ public final class KeyInputStream extends InputStream {
         closed = true;
         current = EMPTY;
         closeBlock();
-        thread.detach();
+        
     }
 
     /** Waits until there are bytes to return; false at the end. */
@@ -167,7 +166,7 @@ public final class KeyInputStream extends InputStream {
             nextBlockStart += blockLength;
             if (position < nextBlockStart) {
                 long blockEnd = Math.min(blockLength, end - start);
-                block = new BlockReader(datanodes, thread, location, position - start, blockEnd, this::relocate);
+                block = new BlockReader(datanodes, location, position - start, blockEnd, this::relocate);
                 return;
             }
         }

@@ -1,5 +1,6 @@
 package io.ozone.client;
 
+import io.ozone.common.lane.SharedBuffer;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.ozone.common.checksum.Checksums;
@@ -42,7 +43,7 @@ public final class KeyOutputStream extends OutputStream {
     private final Datanodes datanodes;
     private final WriteOptions options;
     private final WriteMemory memory;
-    private final CallerThread thread = new CallerThread();
+    
 
     private final List<Block> committed = new ArrayList<>();
     /** How many of them {@link #sync} has made readable. */
@@ -50,7 +51,7 @@ public final class KeyOutputStream extends OutputStream {
 
     private final Deque<Finishing> finishing = new ArrayDeque<>();
     private BlockWriter block;
-    private byte[] buffer;
+    private SharedBuffer buffer;
     private int filled;
     /** Bytes to which the buffer may grow. */
     private int chunkLength;
@@ -91,11 +92,12 @@ public final class KeyOutputStream extends OutputStream {
         if (data.size() > Math.min(options.chunkSize(), blockLimit(session, options))) {
             return writeLong(session, datanodes, data);
         }
-        CallerThread thread = new CallerThread();
+        
         BlockWriter writer = null;
         try {
-            writer = new BlockWriter(session, datanodes, thread);
-            writer.add(data, checksum(options, RawBytes.of(data)), true);
+            writer = new BlockWriter(session, datanodes);
+            SharedBuffer bytes = SharedBuffer.wrap(data);
+writer.add(bytes, checksum(options, bytes.bytes()), true);
             return session.commit(List.of(writer.commit()), null, null);
         } catch (OzoneException e) {
             if (writer != null) {
@@ -103,9 +105,7 @@ public final class KeyOutputStream extends OutputStream {
             }
             session.abort();
             throw e;
-        } finally {
-            thread.detach();
-        }
+        } 
     }
 
     /**
@@ -285,18 +285,22 @@ public final class KeyOutputStream extends OutputStream {
 
     private void fill(ByteBuffer data) {
         int wanted = Math.min(chunkLength, filled + data.remaining());
-        if (wanted > buffer.length) {
-            int larger = Math.min(chunkLength, Math.max(wanted, 2 * buffer.length));
-            if (memory.tryReserve(larger - buffer.length)) {
-                bufferMemory += larger - buffer.length;
-                buffer = Arrays.copyOf(buffer, larger);
+        if (wanted > buffer.length()) {
+            int larger = Math.min(chunkLength, Math.max(wanted, 2 * buffer.length()));
+            if (memory.tryReserve(larger - buffer.length())) {
+                bufferMemory += larger - buffer.length();
+                SharedBuffer shorter = buffer;
+buffer = SharedBuffer.allocate(larger);
+buffer.bytes().put(shorter.bytes().limit(filled));
+shorter.release();
             } else {
-                chunkLength = buffer.length;
+                chunkLength = buffer.length();
                 wanted = chunkLength;
             }
         }
         int count = wanted - filled;
-        data.get(buffer, filled, count);
+        buffer.bytes().put(filled, data, data.position(), count);
+data.position(data.position() + count);
         filled += count;
         length += count;
     }
@@ -321,7 +325,7 @@ public final class KeyOutputStream extends OutputStream {
             bufferMemory += size;
         }
         chunkLength = next;
-        buffer = new byte[size];
+        buffer = SharedBuffer.allocate(size);
         filled = 0;
     }
 
@@ -340,15 +344,15 @@ public final class KeyOutputStream extends OutputStream {
 
     private void sendBuffer(boolean last) {
         if (block == null) {
-            block = new BlockWriter(session, datanodes, thread);
+            block = new BlockWriter(session, datanodes);
         }
-        ByteBuffer bytes = ByteBuffer.wrap(buffer, 0, filled);
-        block.add(UnsafeByteOperations.unsafeWrap(buffer, 0, filled), checksum(options, bytes), last);
-        blockMemory += buffer.length;
-        bufferMemory -= buffer.length;
-        buffer = null;
-        filled = 0;
-        if (last) {
+        SharedBuffer chunk = buffer.first(filled);
+blockMemory += buffer.length();
+bufferMemory -= buffer.length();
+buffer = null;
+filled = 0;
+block.add(chunk, checksum(options, chunk.bytes()), last);
+if (last) {
             finishing.add(new Finishing(block, blockMemory));
             block = null;
             blockMemory = 0;
@@ -394,12 +398,13 @@ public final class KeyOutputStream extends OutputStream {
             memory.release(left.kept());
         }
         finishing.clear();
+if (buffer != null) { buffer.release(); }
         buffer = null;
         filled = 0;
         memory.release(bufferMemory + blockMemory);
         bufferMemory = 0;
         blockMemory = 0;
-        thread.detach();
+        
     }
 
     private static KeyInfo writeLong(KeySession session, Datanodes datanodes, ByteString data) {

@@ -47,6 +47,11 @@ final class KeySession {
     private final Set<Long> failedContainers = new LinkedHashSet<>();
 
     private String checksum = "";
+
+/** That has the first block; 0 = none. */
+private long lease;
+
+private Runnable leaseFailed = () -> {};
     /** The file can be read already. */
     private boolean synced;
 
@@ -59,7 +64,7 @@ final class KeySession {
         this.creation = creation;
     }
 
-    /** @param empty whether the key has no data */
+    /** @param empty whether the key has no data, or none that needs a session yet */
     static KeySession open(OmCalls om, String volume, String bucket, String key, PutOptions options, boolean empty) {
         return begin(om, creation(volume, bucket, key, options), options, empty);
     }
@@ -141,7 +146,18 @@ final class KeySession {
         blocks.addAll(answer.getBlocksList());
     }
 
-    /** Sets the checksum of a part, which the commit sends. */
+    /**
+ * For a key of one block, before it is open. It is opened only if that block fails.
+ *
+ * @param failed runs in that case
+ */
+void beginWith(LeasedBlocks.Leased block, Runnable failed) {
+lease = block.lease();
+leaseFailed = failed;
+blocks.add(block.location());
+}
+
+/** Sets the checksum of a part, which the commit sends. */
     void setChecksum(String value) {
         checksum = value;
     }
@@ -168,8 +184,7 @@ final class KeySession {
      *
      * @param reuseFailed whether to allow those again when OM has no other block
      */
-    BlockLocation nextBlock(boolean reuseFailed) {
-        if (opened == null) {
+    BlockLocation nextBlock(boolean reuseFailed) { if (opened == null && blocks.isEmpty()) { leaseFailed.run();
             open();
         }
         while (!blocks.isEmpty()) {
@@ -247,7 +262,7 @@ final class KeySession {
         }
         if (opened == null) {
             OmReply reply = om.submit(OmCommand.newBuilder()
-                    .setCreateKey(creation.toBuilder().setNoData(true).setCommit(command)));
+                    .setCreateKey(creation.toBuilder().setNoData(true).setLease(lease).setCommit(command)));
             if (reply.hasKey()) {
                 return Rows.key(volume, bucket, key, reply);
             }

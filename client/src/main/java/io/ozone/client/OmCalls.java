@@ -81,7 +81,11 @@ final class OmCalls {
         return new OmCalls(peers, briefPeers, anyPeer, user, origin, true, clientId, callIds);
     }
 
-    String user() {
+    boolean isGateway() {
+return gateway;
+}
+
+String user() {
         return user;
     }
 

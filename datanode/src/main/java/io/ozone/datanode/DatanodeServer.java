@@ -66,7 +66,7 @@ import org.slf4j.LoggerFactory;
 public final class DatanodeServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DatanodeServer.class);
     private static final Duration SNAPSHOT_CHECK = Duration.ofSeconds(2);
-    private static final Duration COPIES_CHECK = Duration.ofSeconds(5);
+    
     /** As many as there are tasks: one that waits for a broken disk holds up no other. */
     private static final int TASK_THREADS = 4;
 
@@ -84,12 +84,9 @@ public final class DatanodeServer implements AutoCloseable {
     private final List<Path> roots;
     private final Datanode self;
     private final DataService dataService;
-    private final ThreadPoolExecutor serviceThreads;
-    private final GrpcServer grpcServer;
     private final ExportService exports;
-    private final ThreadPoolExecutor exportThreads;
-    private final GrpcServer exportServer;
-    private final HttpConsole console;
+private final Listeners listeners;
+private final HttpConsole console;
     private final PendingReports pendingReports;
     private Thread clusterDiscovery;
     private DatanodeIdentity identity;
@@ -111,78 +108,37 @@ public final class DatanodeServer implements AutoCloseable {
         scmAddresses = ScmEndpoints.DATANODE.of(settings);
         tracing = new Tracing(settings, "datanode");
         audit = new AuditedCalls(
-                new AuditLog(AuditLog.DATANODE, settings.get(DatanodeSettings.QUIET_AUDITS), metrics), Set.of());
+                new AuditLog(AuditLog.DATANODE, settings.get(DatanodeSettings.QUIET_AUDITS), metrics), Set.of("FIND_LANE"));
         roots = DataDirectories.volumes(settings);
         pendingReports = new PendingReports(scmAddresses.size());
         dataService = new DataService(pendingBytes(settings), clientDelay);
-        serviceThreads = DaemonThreads.pool("datanode-service", settings.get(DatanodeSettings.HANDLERS));
-
         identity = DatanodeIdentity.readOrCreate(DataDirectories.identity(settings));
         String host = OwnHost.of(settings);
         security = ServerSecurity.open(
                 settings, OwnCertificate.of(DataDirectories.identity(settings), Role.DATANODE, host), clock);
         channels = security.newChannels();
         OwnHost.warning(host, scmAddresses).ifPresent(LOG::warn);
-        grpcServer = GrpcServer.open(
-                "datanode's data service (" + DatanodeSettings.DATA_PORT.name() + ")",
-                host,
-                port(settings, DatanodeSettings.DATA_PORT, identity.dataPort()),
-                serviceThreads,
-                List.of(dataService),
-                security.isOn()
-                        ? List.of(new BlockTokenCheck(security.keys(), clock), metrics.calls(), audit, tracing)
-                        : List.of(metrics.calls(), audit, tracing),
-                security);
         exports = new ExportService(identity.uuid(), copyPace());
-        exportThreads = DaemonThreads.pool("container-export", settings.get(DatanodeSettings.REPLICATION_STREAMS));
-        try {
-            exportServer = exportServer(host);
-        } catch (RuntimeException e) {
-            grpcServer.kill();
-            throw e;
-        }
-        try {
+listeners = new Listeners(settings, host, port(settings, DatanodeSettings.DATA_PORT, identity.dataPort()),
+new Listeners.Served(dataService, security.isOn() ? List.of(new BlockTokenCheck(security.keys(), clock), metrics.calls(), audit, tracing) : List.of(metrics.calls(), audit, tracing)),
+new Listeners.Served(exports, List.of(metrics.calls(), audit)), security, metrics);
+try {
             int ratisPort = ratisPort(host, port(settings, DatanodeSettings.RATIS_PORT, identity.ratisPort()));
-            identity = identity.with(grpcServer.port(), ratisPort);
+            identity = identity.with(listeners.data().port(), ratisPort);
             identity.write(DataDirectories.identity(settings));
             self = Datanode.newBuilder()
                     .setUuid(identity.uuid())
                     .setHost(host)
-                    .setDataPort(grpcServer.port())
+                    .setDataPort(listeners.data().port())
                     .setRatisPort(ratisPort)
-                    .setReplicationPort(exportServer.port())
+                    .setReplicationPort(listeners.copies().port())
                     .setLocation(settings.get(DatanodeSettings.LOCATION))
                     .build();
             console = console(security.http(settings));
         } catch (RuntimeException e) {
-            grpcServer.kill();
-            exportServer.kill();
+            listeners.kill();
             throw e;
         }
-    }
-
-    /** Several datanodes on one host need not each be given a port for copies. */
-    private GrpcServer exportServer(String host) {
-        try {
-            return exportServer(host, settings.get(DatanodeSettings.REPLICATION_PORT));
-        } catch (OzoneException e) {
-            if (settings.isSet(DatanodeSettings.REPLICATION_PORT)) {
-                throw e;
-            }
-            LOG.info("{}; any free port is taken", e.getMessage());
-            return exportServer(host, 0);
-        }
-    }
-
-    private GrpcServer exportServer(String host, int port) {
-        return GrpcServer.open(
-                "datanode's service for copies (" + DatanodeSettings.REPLICATION_PORT.name() + ")",
-                host,
-                port,
-                exportThreads,
-                List.of(exports),
-                List.of(metrics.calls(), audit),
-                security);
     }
 
     /**
@@ -240,13 +196,12 @@ public final class DatanodeServer implements AutoCloseable {
                     volumes,
                     containers,
                     pendingReports,
-                    clock,
-                    security.credentials());
+                    clock, channels.lanes(), security.credentials());
+listeners.serveOnLane(new Listeners.Served(pipelines.appendService(), List.of()));
             copies = new ContainerCopies(
                     containers,
                     channels,
                     copyPace(),
-                    clock,
                     settings.get(DatanodeSettings.REPLICATION_STREAMS),
                     settings.get(DatanodeSettings.REPLICATION_QUEUE),
                     pendingReports::copyFailed);
@@ -313,7 +268,7 @@ public final class DatanodeServer implements AutoCloseable {
         Reclaimer reclaimer =
                 new Reclaimer(volumes, containers, pipelines, settings.get(DatanodeSettings.DELETING_LIMIT));
         tasks.add("reclaim", settings.get(DatanodeSettings.DELETING_INTERVAL), reclaimer::run);
-        tasks.add("copies", COPIES_CHECK, copies::endSilentStreams);
+        
         DiskWatch disks = new DiskWatch(
                 volumes.working(),
                 new DiskCheck(),
@@ -361,7 +316,7 @@ public final class DatanodeServer implements AutoCloseable {
 
     /** host:port of the data service. */
     public String address() {
-        return grpcServer.address();
+        return listeners.data().address();
     }
 
     /** host:port of the HTTP console; empty when it is off. */
@@ -426,19 +381,18 @@ public final class DatanodeServer implements AutoCloseable {
                 return;
             }
             closed = true;
-            exportServer.kill();
+            
             if (killed) {
-                grpcServer.kill();
+                listeners.kill();
             } else {
-                grpcServer.close();
+                listeners.close();
             }
             closeComponents(killed);
         }
         console.close();
         channels.close();
         security.close();
-        serviceThreads.shutdown();
-        exportThreads.shutdown();
+        listeners.endThreads();
         metrics.close();
         tracing.close();
     }

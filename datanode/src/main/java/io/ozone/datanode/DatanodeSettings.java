@@ -49,12 +49,15 @@ public final class DatanodeSettings {
 
     public static final Setting<InetSocketAddress> HTTP_ADDRESS = Setting.address(
             "hdds.datanode.http-address", "0.0.0.0", 9882, "Address of the HTTP console; host 'off' = none");
-    public static final Setting<Integer> HANDLERS = Setting.integer(
+    public static final Setting<Boolean> LANE_ENABLED = Setting.flag("hdds.container.ratis.datastream.enabled", true, "Whether the datanode has a lane, which moves data for less processor time than gRPC");
+public static final Setting<Integer> LANE_PORT = Setting.integer("hdds.container.ratis.datastream.port", 9855, 0, 65535, "Port of the lane, for clients and datanodes; 0 = any free port, also when it is unset and taken");
+public static final Setting<Integer> LANE_CONNECTIONS = Setting.integer("ozone.datanode.lane.connections", 256, 1, 16_384, "Most connections of the lane, each with a thread; further calls come by gRPC");
+public static final Setting<Integer> HANDLERS = Setting.integer(
             "hdds.datanode.handler.count",
             10,
             1,
             1000,
-            "Most threads that serve clients' reads and writes; none while idle");
+            "Most threads that serve clients' reads and writes by gRPC; none while idle");
 
     // Storage Container Manager
     public static final Setting<List<String>> SCM_NAMES = Setting.list(
@@ -233,7 +236,7 @@ public final class DatanodeSettings {
             RATIS_PORT,
             HTTPS_ADDRESS,
             HTTP_ADDRESS,
-            HANDLERS,
+            LANE_ENABLED, LANE_PORT, LANE_CONNECTIONS, HANDLERS,
             SCM_NAMES,
             SCM_ADDRESS,
             SCM_PORT,

@@ -188,7 +188,9 @@ public final class OmSettings {
             "How long blocks are kept that a write has not used in the end: a client may still be sending data of"
                     + " them");
 
-    public static final Setting<Duration> OPEN_KEY_CLEANUP_INTERVAL = Setting.duration(
+    public static final Setting<Duration> BLOCK_LEASE_EXPIRE = Setting.duration("ozone.om.block.lease.expire.threshold", "1m", "Age at which a lease of blocks ends; those that no key has taken are then deleted");
+
+public static final Setting<Duration> OPEN_KEY_CLEANUP_INTERVAL = Setting.duration(
             "ozone.om.open.key.cleanup.service.interval", "24h", "How often abandoned write sessions are deleted");
 
     public static final Setting<Integer> OPEN_KEY_CLEANUP_LIMIT = Setting.integer(
@@ -365,7 +367,7 @@ public final class OmSettings {
             UNUSED_BLOCK_DELAY,
             OPEN_KEY_CLEANUP_INTERVAL,
             OPEN_KEY_CLEANUP_LIMIT,
-            OPEN_KEY_EXPIRE,
+            OPEN_KEY_EXPIRE, BLOCK_LEASE_EXPIRE,
             UPLOAD_CLEANUP_INTERVAL,
             UPLOAD_EXPIRE,
             TRASH_INTERVAL,

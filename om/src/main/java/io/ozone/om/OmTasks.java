@@ -1,5 +1,6 @@
 package io.ozone.om;
 
+import io.ozone.om.background.LeaseCleanup;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.TokenSettings;
 import io.ozone.common.time.Clock;
@@ -28,7 +29,8 @@ import java.util.List;
 final class OmTasks {
     static final String KEY_DELETION = "key-deletion";
     static final String OPEN_KEY_CLEANUP = "open-key-cleanup";
-    static final String UPLOAD_CLEANUP = "upload-cleanup";
+    static final String LEASE_CLEANUP = "lease-cleanup";
+static final String UPLOAD_CLEANUP = "upload-cleanup";
     static final String LIFECYCLE_EXPIRY = "lifecycle-expiry";
     static final String TOKEN_CLEANUP = "token-cleanup";
     static final String NOTIFICATION_CLEANUP = "notification-cleanup";
@@ -80,7 +82,9 @@ final class OmTasks {
                 settings.get(OmSettings.KEY_DELETION_LIMIT));
         deletion.describe(metrics);
         tasks.add(KEY_DELETION, settings.get(OmSettings.KEY_DELETION_INTERVAL), deletion);
-        tasks.add(DIRECTORY_DELETION, DIRECTORY_DELETION_INTERVAL, new DirectoryDeletion(proposals));
+        Duration lease = settings.get(OmSettings.BLOCK_LEASE_EXPIRE);
+tasks.add(LEASE_CLEANUP, lease, new LeaseCleanup(proposals, clock::millis, lease));
+tasks.add(DIRECTORY_DELETION, DIRECTORY_DELETION_INTERVAL, new DirectoryDeletion(proposals));
         tasks.add(
                 OPEN_KEY_CLEANUP,
                 settings.get(OmSettings.OPEN_KEY_CLEANUP_INTERVAL),

@@ -1,5 +1,9 @@
 package io.ozone.raft;
 
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.grpc.server.GrpcLogAppender;
 import io.ozone.common.tls.Credentials;
 import io.ozone.common.tls.Role;
 import java.io.IOException;
@@ -79,7 +83,12 @@ public class DurableReplies implements InvocationHandler {
         return parameters.getNonNull(NAME, DurableReplies.class);
     }
 
-    /** Returns a proxy of the server with these replies. */
+    /** What sends this server's entries to a follower. */
+protected LogAppender appender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
+return new GrpcLogAppender(division, leader, follower);
+}
+
+/** Returns a proxy of the server with these replies. */
     final RaftServer wrap(RaftServer ratis) {
         server = ratis;
         return (RaftServer)
@@ -105,7 +114,7 @@ public class DurableReplies implements InvocationHandler {
         }
     }
 
-    CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
+    public CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
         return request.getEntriesCount() == 0
                 ? server.appendEntriesAsync(request)
                 : append(request, division(request.getServerRequest()), System.nanoTime() + TIMEOUT_NANOS);

@@ -59,7 +59,7 @@ final class PeerReplies extends DurableReplies {
     }
 
     @Override
-    CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
+    public CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
         lastContact = new LeaderContact(request.getServerRequest().getRequestorId(), System.nanoTime());
         return super.append(request);
     }

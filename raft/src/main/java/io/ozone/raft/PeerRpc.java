@@ -1,5 +1,8 @@
 package io.ozone.raft;
 
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcServices;
@@ -17,6 +20,12 @@ final class PeerRpc implements RpcType {
     @Override
     public RpcFactory newFactory(Parameters parameters) {
         return new GrpcFactory(parameters) {
+@Override
+public LogAppender newLogAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
+return DurableReplies.of(parameters).appender(server, leader, follower);
+}
+
+
             @Override
             public GrpcServices newRaftServerRpc(RaftServer server) {
                 return super.newRaftServerRpc(DurableReplies.of(parameters).wrap(server));

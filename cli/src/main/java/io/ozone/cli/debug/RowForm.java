@@ -1,5 +1,6 @@
 package io.ozone.cli.debug;
 
+import io.ozone.wire.om.BlockLease;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -67,7 +68,8 @@ final class RowForm {
             Map.entry("keyTable", Key.getDefaultInstance()),
             Map.entry("keyVersionTable", Key.getDefaultInstance()),
             Map.entry("openKeyTable", Key.getDefaultInstance()),
-            Map.entry("multipartInfoTable", Upload.getDefaultInstance()),
+            Map.entry("blockLeaseTable", BlockLease.getDefaultInstance()),
+Map.entry("multipartInfoTable", Upload.getDefaultInstance()),
             Map.entry("multipartPartsTable", Part.getDefaultInstance()),
             Map.entry("prefixTable", Prefix.getDefaultInstance()),
             Map.entry("deletedTable", DeletedBlocks.getDefaultInstance()),

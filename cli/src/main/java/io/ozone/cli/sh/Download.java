@@ -84,7 +84,7 @@ final class Download {
     private static void write(KeyInputStream in, Path file, Progress progress, OpenOption... options)
             throws IOException {
         try (FileChannel out = FileChannel.open(file, options)) {
-            for (ByteBuffer run = in.next(); run != null; run = in.next()) {
+            for (ByteBuffer run = in.borrow(); run != null; run = in.borrow()) {
                 progress.add(run.remaining());
                 while (run.hasRemaining()) {
                     out.write(run);

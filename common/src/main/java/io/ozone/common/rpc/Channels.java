@@ -1,5 +1,6 @@
 package io.ozone.common.rpc;
 
+import io.ozone.common.lane.Lanes;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -40,6 +41,7 @@ public final class Channels implements AutoCloseable {
     private final SslContext tls;
 
     private final CallIdentity identity;
+private final Lanes lanes;
     private volatile boolean closed;
 
     /** Of a cluster without security. */
@@ -51,7 +53,13 @@ public final class Channels implements AutoCloseable {
     public Channels(Credentials credentials) {
         tls = credentials == null ? null : Tls.forClient(credentials);
         identity = credentials == null ? null : new CallIdentity(credentials);
-    }
+lanes = new Lanes(this, tls);
+}
+
+/** For calls that carry data to datanodes or from them. */
+public Lanes lanes() {
+return lanes;
+}
 
     /** Called by a server that also serves in-process under {@code address} (host:port). */
     public static void localServerStarted(String address) {
@@ -85,6 +93,7 @@ public final class Channels implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+lanes.close();
         connections.values().forEach(connection -> connection.channel.shutdownNow());
         connections.clear();
     }

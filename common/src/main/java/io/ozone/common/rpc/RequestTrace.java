@@ -38,7 +38,10 @@ public record RequestTrace(String requestId, String parent) {
                 .map(id -> new RequestTrace(id, Objects.requireNonNullElse(headers.get(PARENT), "")));
     }
 
-    /** The current context, in which this is {@link #current}. */
+    public void addTo(Metadata headers) {
+headers.put(ID, requestId); if (!parent.isEmpty()) { headers.put(PARENT, parent); }}
+
+/** The current context, in which this is {@link #current}. */
     public Context context() {
         return Context.current().withValue(CURRENT, this);
     }
@@ -55,10 +58,7 @@ public record RequestTrace(String requestId, String parent) {
             return new SimpleForwardingClientCall<>(call) {
                 @Override
                 public void start(ClientCall.Listener<A> listener, Metadata headers) {
-                    headers.put(ID, trace.requestId);
-                    if (!trace.parent.isEmpty()) {
-                        headers.put(PARENT, trace.parent);
-                    }
+                    trace.addTo(headers);
                     super.start(listener, headers);
                 }
             };

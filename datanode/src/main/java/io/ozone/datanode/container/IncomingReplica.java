@@ -112,9 +112,10 @@ public final class IncomingReplica implements AutoCloseable {
     /**
      * Stores the blocks of a reply.
      *
+     * @param all its data
      * @throws OzoneException CHECKSUM_MISMATCH, CORRUPT when the reply contradicts itself, IO_ERROR
      */
-    public void add(ExportReply reply) {
+    public void add(ExportReply reply, ByteBuffer all) {
         if (reply.hasReplica()) {
             begin(reply.getReplica());
         }
@@ -122,7 +123,7 @@ public final class IncomingReplica implements AutoCloseable {
             throw corrupt("the stream does not begin with the replica");
         }
         position = DataFile.aligned(position);
-        ByteBuffer all = reply.getData().asReadOnlyByteBuffer();
+        
         ByteBuffer data = all.duplicate();
         long start = position;
         Batch batch = volume.store().batch();

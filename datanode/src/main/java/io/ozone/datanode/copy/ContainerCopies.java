@@ -1,5 +1,8 @@
 package io.ozone.datanode.copy;
 
+import io.ozone.common.lane.DataCall;
+import java.time.Duration;
+import io.ozone.common.lane.Patience;
 import io.grpc.Context;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -37,7 +40,9 @@ import org.slf4j.LoggerFactory;
 public final class ContainerCopies implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ContainerCopies.class);
     /** A source that sends nothing for so long is given up. It may be paused or cut off. */
-    private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final Duration SILENCE = Duration.ofSeconds(30);
+
+private static final long WINDOW_BYTES = 2 << 20;
     /** Also an empty replica costs the disk several syncs. */
     private static final long LEAST_BYTES = 1 << 20;
     /** Times that every source is tried without any progress. */
@@ -46,7 +51,7 @@ public final class ContainerCopies implements AutoCloseable {
     private final Containers containers;
     private final Channels channels;
     private final DiskPace pace;
-    private final Clock clock;
+    
     private final int queueLimit;
     private final Consumer<CopyFailure> onFailure;
     private final Map<Long, Copy> copies = new ConcurrentHashMap<>();
@@ -57,8 +62,7 @@ public final class ContainerCopies implements AutoCloseable {
         final CopyContainerCommand command;
         final long number = numbers.incrementAndGet();
         volatile boolean cancelled;
-        volatile Context.CancellableContext stream;
-        volatile long heardNanos;
+        
 
         Copy(CopyContainerCommand command) {
             this.command = command;
@@ -79,18 +83,13 @@ public final class ContainerCopies implements AutoCloseable {
 
         void cancel() {
             cancelled = true;
-            interrupt("the copy is not needed any more");
-        }
-
-        void interrupt(String reason) {
-            Context.CancellableContext current = stream;
-            if (current != null) {
-                current.cancel(ErrorCode.TIMEOUT.failure("%s", reason));
             }
-        }
-    }
 
-    /**
+void requireWanted() {
+if (cancelled) { throw ErrorCode.INVALID_STATE.failure("the copy is not needed any more"); }
+}}
+
+/**
      * @param streams copies at a time
      * @param queueLimit most copies that wait
      */
@@ -98,14 +97,14 @@ public final class ContainerCopies implements AutoCloseable {
             Containers containers,
             Channels channels,
             DiskPace pace,
-            Clock clock,
+            
             int streams,
             int queueLimit,
             Consumer<CopyFailure> onFailure) {
         this.containers = containers;
         this.channels = channels;
         this.pace = pace;
-        this.clock = clock;
+        
         this.queueLimit = queueLimit;
         this.onFailure = onFailure;
         this.threads = new ThreadPoolExecutor(
@@ -148,16 +147,6 @@ public final class ContainerCopies implements AutoCloseable {
     /** Containers that are being copied or wait for it. */
     public List<Long> containers() {
         return List.copyOf(copies.keySet());
-    }
-
-    /** Gives up streams that have been silent for too long; called every few seconds. */
-    public void endSilentStreams() {
-        for (Copy copy : copies.values()) {
-            if (copy.stream != null && clock.nanos() - copy.heardNanos > SILENCE_NANOS) {
-                copy.interrupt(
-                        "the datanode has sent nothing for " + TimeUnit.NANOSECONDS.toSeconds(SILENCE_NANOS) + " s");
-            }
-        }
     }
 
     /** @return null when the copy is done */
@@ -209,37 +198,20 @@ public final class ContainerCopies implements AutoCloseable {
                 .setFromLocalId(replica.nextLocalId())
                 .setUrgent(copy.command.getUrgent())
                 .build();
-        copy.heardNanos = clock.nanos();
-        Context.CancellableContext stream = Context.ROOT.withCancellation();
-        copy.stream = stream;
-        Context previous = stream.attach();
-        try {
-            Iterator<ExportReply> replies = DatanodeCopiesGrpc.newBlockingStub(
-                            channels.to(Units.format(source.getHost(), source.getReplicationPort())))
-                    .export(request);
-            boolean ended = false;
-            while (!copy.cancelled && replies.hasNext()) {
-                ExportReply reply = replies.next();
-                replica.add(reply);
-                ended = reply.getEnd();
-                pace.await(
-                        reply.getData().size(),
-                        !copy.command.getUrgent() && replica.volume().servesClients());
-                copy.heardNanos = clock.nanos();
-            }
-            if (!ended) {
-                throw ErrorCode.IO_ERROR.failure("the stream ended early");
-            }
-        } catch (io.grpc.StatusRuntimeException e) {
-            throw Rpc.fromStatus(e);
-        } finally {
-            copy.stream = null;
-            stream.detach(previous);
-            stream.cancel(null);
-        }
-    }
+        try (DataCall<ExportRequest, ExportReply> call = channels.lanes().call(Units.format(source.getHost(), source.getReplicationPort()), DatanodeCopiesGrpc.getExportMethod(), WINDOW_BYTES, new Patience(SILENCE, waited -> copy.requireWanted()))) {
+call.send(request);
+DataCall.Reply<ExportReply> reply;
+do {
+reply = call.take();
+replica.add(reply.message(), reply.data().bytes());
+reply.data().release();
+pace.await(reply.data().length(), !copy.command.getUrgent() && replica.volume().servesClients());
+copy.requireWanted();
+} while (!reply.message().getEnd());
+call.finish();
+}}
 
-    @Override
+@Override
     public void close() {
         threads.shutdownNow();
         copies.values().forEach(Copy::cancel);

@@ -1,5 +1,7 @@
 package io.ozone.datanode.copy;
 
+import io.ozone.server.lane.CallData;
+import io.ozone.common.lane.SharedBuffer;
 import com.google.protobuf.ByteString;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.ozone.common.error.ErrorCode;
@@ -113,9 +115,7 @@ final class ExportCall {
     private synchronized void send() {
         try {
             while (!closed && receiver.isReady()) {
-                ExportReply reply = next();
-                receiver.onNext(reply);
-                if (reply.getEnd()) {
+                if (!sendNext()) {
                     close();
                     receiver.onCompleted();
                 }
@@ -137,11 +137,13 @@ final class ExportCall {
         return blocks.hasNext() && (!request.getOneBlock() || blocks.peek().localId() == request.getFromLocalId());
     }
 
-    private ExportReply next() {
+    /** Returns whether more replies follow. */
+private boolean sendNext() {
         ExportReply.Builder reply = ExportReply.newBuilder();
         if (!begun) {
             begun = true;
-            return reply.setReplica(replica).build();
+            receiver.onNext(reply.setReplica(replica).build());
+return true;
         }
         List<ChunkRow> chunks = new ArrayList<>();
         long bytes = 0;
@@ -165,7 +167,10 @@ final class ExportCall {
             }
         }
         pace.await(bytes, !request.getUrgent() && container.volume().servesClients());
-        ByteString data = reader.read(chunks);
-        return reply.setData(data).setEnd(reply.getBlocksCount() == 0).build();
-    }
+        SharedBuffer data = CallData.allocate(Math.toIntExact(bytes));
+reader.read(chunks, data.bytes());
+CallData.send(receiver, reply.setEnd(reply.getBlocksCount() == 0).build(), data);
+return !reply.getEnd();
+}
+
 }

@@ -1,5 +1,7 @@
 package io.ozone.datanode.pipeline;
 
+import io.ozone.common.lane.RawBytes;
+import io.ozone.common.lane.SharedBuffer;
 import io.ozone.common.checksum.Checksums;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -28,8 +30,8 @@ import org.slf4j.LoggerFactory;
  * {@link #flush} runs on Ratis' log thread just before it syncs the log, and syncs each data file written since: one
  * fdatasync for all chunks of the group. An entry counts as stored on a member only after both.
  *
- * <p>Ratis calls {@link #read} for the bytes that it sends to followers. They come from memory until the entry is
- * applied, and from the file afterwards. Entries that a new leader discards need no undo: later chunks overwrite
+ * <p>Followers get the bytes by {@link #bytesOf} or, from Ratis, by {@link #read}: from memory while they keep up, and
+ * else from the file. Entries that a new leader discards need no undo: later chunks overwrite
  * their extents, and {@link Container#writeInOrder} keeps those writes in order.
  */
 final class PipelineData implements StateMachine.DataApi {
@@ -38,10 +40,10 @@ final class PipelineData implements StateMachine.DataApi {
     private final PipelineStateMachine state;
     private final PipelineOptions options;
     private final Set<Container> unsynced = ConcurrentHashMap.newKeySet();
-    /** This member's proposals that are not applied yet, by index. */
-    private final NavigableMap<Long, Proposal> pending = new ConcurrentSkipListMap<>();
+    private final RecentChunks recent = new RecentChunks(Runtime.getRuntime().maxMemory() / 32);
+private volatile long applied = -1;
 
-    PipelineData(PipelineStateMachine state, PipelineOptions options) {
+PipelineData(PipelineStateMachine state, PipelineOptions options) {
         this.state = state;
         this.options = options;
     }
@@ -51,15 +53,16 @@ final class PipelineData implements StateMachine.DataApi {
         if (state.isKilled()) {
             return CompletableFuture.failedFuture(new IOException("the datanode was killed"));
         }
-        if (context != null && context.getStateMachineContext() instanceof Proposal proposal) {
-            pending.put(entry.getIndex(), proposal);
-        }
         WriteChunk chunk = chunkOf(entry, context);
-        ByteBuffer bytes = entry.getStateMachineLogEntry()
-                .getStateMachineEntry()
-                .getStateMachineData()
-                .asReadOnlyByteBuffer();
-        Optional<Container> found;
+SharedBuffer bytes;
+if (context != null && context.getStateMachineContext() instanceof Proposal proposal) {
+bytes = proposal.largeChunk();
+if (bytes.retain()) { recent.add(entry.getIndex(), bytes); }
+} else {
+bytes = SharedBuffer.wrap(entry.getStateMachineLogEntry().getStateMachineEntry().getStateMachineData().asReadOnlyByteBuffer());
+} 
+
+Optional<Container> found;
         try {
             found = state.containerOf(chunk.getBlock().getContainerId());
         } catch (OzoneException e) {
@@ -75,7 +78,10 @@ final class PipelineData implements StateMachine.DataApi {
         }
         container.reserveUpTo(
                 chunk.getExtent().getPosition() + chunk.getExtent().getLength());
-        return container.writeInOrder(chunk.getExtent().getPosition(), bytes).thenRun(() -> unsynced.add(container));
+        return container.writeInOrder(chunk.getExtent().getPosition(), bytes.bytes()).thenRun(() -> {
+unsynced.add(container);
+bytes.release();
+});
     }
 
     @Override
@@ -99,11 +105,14 @@ final class PipelineData implements StateMachine.DataApi {
 
     @Override
     public CompletableFuture<ByteString> read(LogEntryProto entry, TransactionContext context) {
-        Proposal known = pending.get(entry.getIndex());
-        if (known != null) {
-            return CompletableFuture.completedFuture(known.besideLog());
-        }
-        WriteChunk chunk = chunkOf(entry, context);
+        Optional<SharedBuffer> known = recent.find(entry.getIndex());
+if (known.isPresent()) {
+ByteString copy = RaftBytes.of(RawBytes.of(known.get().lasting()));
+known.get().release();
+return CompletableFuture.completedFuture(copy);
+} 
+
+WriteChunk chunk = chunkOf(entry, context);
         Optional<Container> container = state.containerOf(chunk.getBlock().getContainerId());
         if (container.isEmpty()) {
             return CompletableFuture.completedFuture(RaftBytes.of(zeros(chunk)));
@@ -117,6 +126,23 @@ final class PipelineData implements StateMachine.DataApi {
     }
 
     /**
+ * The bytes of a large chunk in the log, for the caller to release.
+ *
+ * @throws OzoneException when they are not whole here
+ */
+SharedBuffer bytesOf(LogEntryProto entry) {
+return recent.find(entry.getIndex()).orElseGet(() -> {
+WriteChunk chunk = chunkOf(entry, null);
+long id = chunk.getBlock().getContainerId();
+Container container = state.containerOf(id).orElseThrow(() -> ErrorCode.CONTAINER_NOT_FOUND.failure("container %d is deleted here", id));
+container.writesDone().join();
+SharedBuffer bytes = SharedBuffer.allocate(Math.toIntExact(chunk.getExtent().getLength()));
+readWhole(container, chunk, bytes.bytes());
+return bytes;
+});
+}
+
+/**
      * A leader that does not know a follower's progress sends entries again that the follower has. Their blocks may
      * have been deleted and their space freed. The follower ignores such entries, so zeros are sent in place of the
      * bytes.
@@ -138,16 +164,21 @@ final class PipelineData implements StateMachine.DataApi {
 
     @Override
     public CompletableFuture<Void> truncate(long index) {
-        pending.tailMap(index, true).clear();
+        recent.truncate(index);
         return CompletableFuture.completedFuture(null);
     }
 
-    /** Drops proposals up to this index. They are applied, so their bytes can be read from the file. */
     void applied(long index) {
-        pending.headMap(index, true).clear();
-    }
+applied = index;
+forgetSent();
+}
 
-    /** The chunk's bytes in the container file; empty when they are missing or do not match the checksum. */
+/** Frees the memory of chunks that are applied here and sent to all. */
+void forgetSent() {
+if (!recent.isEmpty()) { recent.forget(applied, state.progress().sentToAll()); }
+}
+
+/** The chunk's bytes in the container file; empty when they are missing or do not match the checksum. */
     Optional<ByteBuffer> findWhole(Container container, WriteChunk chunk) {
         if (chunk.getExtent().getLength() == 0) {
             return Optional.of(ByteBuffer.allocate(0));
@@ -161,13 +192,13 @@ final class PipelineData implements StateMachine.DataApi {
     }
 
     private static ByteBuffer readWhole(Container container, WriteChunk chunk) {
-        try {
-            ByteBuffer bytes = container
-                    .data()
-                    .read(
-                            chunk.getExtent().getPosition(),
-                            Math.toIntExact(chunk.getExtent().getLength()));
-            Checksums.verify(
+return readWhole(container, chunk, zeros(chunk));
+}
+
+private static ByteBuffer readWhole(Container container, WriteChunk chunk, ByteBuffer bytes) {
+try {
+container.data().read(chunk.getExtent().getPosition(), bytes);
+Checksums.verify(
                     chunk.getChecksum(),
                     bytes,
                     "container " + container.id() + " at " + chunk.getExtent().getPosition());

@@ -1,5 +1,11 @@
 package io.ozone.datanode.pipeline;
 
+import io.grpc.BindableService;
+import io.ozone.common.lane.Lanes;
+import io.ozone.common.lane.SharedBuffer;
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.FollowerInfo;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
 import io.ozone.common.error.OzoneException;
@@ -64,6 +70,7 @@ public final class Pipelines implements AutoCloseable {
     private final Clock clock;
     private final PipelineOptions options;
     private final RaftServer server;
+private final DurableReplies replies;
     private final Map<String, PipelineStateMachine> stateMachines = new ConcurrentHashMap<>();
     private final ClientId clientId = ClientId.randomId();
     private final AtomicLong callIds = new AtomicLong();
@@ -76,16 +83,21 @@ public final class Pipelines implements AutoCloseable {
             Containers containers,
             PipelineEvents events,
             Clock clock,
-            Credentials credentials)
+            Lanes lanes, Credentials credentials)
             throws IOException {
         this.selfId = self.getUuid();
         this.containers = containers;
         this.clock = clock;
         this.options = PipelineOptions.of(settings);
-        this.server = RaftServer.newBuilder()
+        this.replies = new DurableReplies() {
+@Override
+protected LogAppender appender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
+return new LaneAppender(division, leader, follower, lanes);
+}};
+this.server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(selfId))
                 .setProperties(RaftTuning.properties(settings, self.getHost(), self.getRatisPort(), directory))
-                .setParameters(new DurableReplies().parameters(credentials, Role.DATANODE))
+                .setParameters(replies.parameters(credentials, Role.DATANODE))
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setStateMachineRegistry(groupId -> stateMachines.computeIfAbsent(
                         groupId.getUuid().toString(),
@@ -107,13 +119,13 @@ public final class Pipelines implements AutoCloseable {
             Containers containers,
             PipelineEvents events,
             Clock clock,
-            Credentials credentials) {
+            Lanes lanes, Credentials credentials) {
         keepProcess();
         try {
             DurableFiles.createDirectories(directory);
             setAsideDamaged(settings, directory, volumes, containers, events);
             Pipelines pipelines =
-                    new Pipelines(settings, self, directory, volumes, containers, events, clock, credentials);
+                    new Pipelines(settings, self, directory, volumes, containers, events, clock, lanes, credentials);
             pipelines.server.start();
             return pipelines;
         } catch (ExitUtils.ExitException e) {
@@ -173,7 +185,12 @@ public final class Pipelines implements AutoCloseable {
         Thread.setDefaultUncaughtExceptionHandler(handler);
     }
 
-    // ---------------------------------------------------------------- membership
+    /** For the lane: takes entries from the leaders. */
+public BindableService appendService() {
+return new AppendService(replies);
+}
+
+// ---------------------------------------------------------------- membership
 
     /** Joins a pipeline. Does nothing when this datanode is a member already. */
     public void create(Pipeline pipeline) {
@@ -281,9 +298,10 @@ public final class Pipelines implements AutoCloseable {
     /**
      * Writes a chunk through the pipeline. The caller has verified the checksum.
      *
+     * @param data is released here
      * @return the log index of the entry that stores it, once that is applied here and stored by a majority
      */
-    public CompletableFuture<Long> write(WriteRequest request) {
+    public CompletableFuture<Long> write(WriteRequest request, SharedBuffer data) {
         try {
             RaftServer.Division division = leader(request.getPipelineId());
             long containerId = request.getBlock().getContainerId();
@@ -293,11 +311,11 @@ public final class Pipelines implements AutoCloseable {
                     .orElseThrow(() -> ErrorCode.CONTAINER_NOT_OPEN.failure(
                             "Container %d is closed; write to a block of an open one", containerId));
             container.requireOpen(request.getPipelineId());
-            container.volume().requireSpace(request.getData().size());
+            container.volume().requireSpace(data.length());
             return propose(
                     division,
                     request.getPipelineId(),
-                    Proposal.chunk(request, container, options.smallLimitBytes(), clock.millis()));
+                    Proposal.chunk(request, data, container, options.smallLimitBytes(), clock.millis()));
         } catch (OzoneException e) {
             return CompletableFuture.failedFuture(e);
         }

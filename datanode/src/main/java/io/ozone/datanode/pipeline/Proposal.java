@@ -1,5 +1,6 @@
 package io.ozone.datanode.pipeline;
 
+import io.ozone.common.lane.SharedBuffer;
 import com.google.protobuf.ByteString;
 import io.ozone.datanode.container.Container;
 import io.ozone.wire.datanode.CloseContainerEntry;
@@ -19,7 +20,10 @@ final class Proposal implements Message {
     /** Null when the entry is not a chunk. */
     private final Container container;
     /** A large chunk's bytes, which are not written to the log; null otherwise. */
-    private final org.apache.ratis.thirdparty.com.google.protobuf.ByteString besideLog;
+    private final SharedBuffer largeChunk;
+
+/** The same bytes for Ratis, which looks only at their number. */
+private final org.apache.ratis.thirdparty.com.google.protobuf.ByteString besideLog;
 
     private final int chunkLength;
 
@@ -30,23 +34,25 @@ final class Proposal implements Message {
             LogEntry draft,
             Container container,
             int chunkLength,
-            org.apache.ratis.thirdparty.com.google.protobuf.ByteString besideLog) {
+            SharedBuffer largeChunk) {
         this.draft = draft;
         this.container = container;
         this.chunkLength = chunkLength;
-        this.besideLog = besideLog;
+        this.largeChunk = largeChunk;
+this.besideLog = largeChunk == null ? null : RaftBytes.of(largeChunk.bytes());
     }
 
-    static Proposal chunk(WriteRequest request, Container container, long smallLimit, long timeMillis) {
-        ByteString data = request.getData();
-        boolean small = data.size() <= smallLimit;
+    static Proposal chunk(WriteRequest request, SharedBuffer data, Container container, long smallLimit, long timeMillis) {
+        
+        boolean small = data.length() <= smallLimit;
         WriteChunk.Builder chunk = WriteChunk.newBuilder()
                 .setBlock(request.getBlock())
                 .setOffset(request.getOffset())
                 .setChecksum(request.getChecksum())
                 .setEndOfBlock(request.getEndOfBlock());
         if (small) {
-            chunk.setData(data);
+            chunk.setData(data.lasting());
+data.release();
         }
         return new Proposal(
                 LogEntry.newBuilder()
@@ -54,8 +60,8 @@ final class Proposal implements Message {
                         .setWriteChunk(chunk)
                         .build(),
                 container,
-                data.size(),
-                small ? null : RaftBytes.of(data));
+                data.length(),
+                small ? null : data);
     }
 
     static Proposal close(long containerId, long timeMillis) {
@@ -105,7 +111,11 @@ final class Proposal implements Message {
         return entry;
     }
 
-    long term() {
+    SharedBuffer largeChunk() {
+return largeChunk;
+}
+
+long term() {
         return term;
     }
 

@@ -17,16 +17,6 @@ import java.nio.ByteBuffer;
 final class RaftBytes {
     private RaftBytes() {}
 
-    static org.apache.ratis.thirdparty.com.google.protobuf.ByteString of(ByteString data) {
-        Arrays arrays = new Arrays();
-        try {
-            UnsafeByteOperations.unsafeWriteTo(data, arrays);
-        } catch (IOException e) {
-            throw new IllegalStateException("memory was written to", e);
-        }
-        return arrays.joined;
-    }
-
     static org.apache.ratis.thirdparty.com.google.protobuf.ByteString of(ByteBuffer data) {
         return org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations.unsafeWrap(data);
     }
@@ -47,38 +37,4 @@ final class RaftBytes {
         }
     }
 
-    /** Wraps the arrays of a byte string. */
-    private static final class Arrays extends ByteOutput {
-        private org.apache.ratis.thirdparty.com.google.protobuf.ByteString joined =
-                org.apache.ratis.thirdparty.com.google.protobuf.ByteString.EMPTY;
-
-        private void add(org.apache.ratis.thirdparty.com.google.protobuf.ByteString part) {
-            joined = joined.isEmpty() ? part : joined.concat(part);
-        }
-
-        @Override
-        public void write(byte value) {
-            write(new byte[] {value}, 0, 1);
-        }
-
-        @Override
-        public void write(byte[] value, int offset, int length) {
-            add(org.apache.ratis.thirdparty.com.google.protobuf.ByteString.copyFrom(value, offset, length));
-        }
-
-        @Override
-        public void writeLazy(byte[] value, int offset, int length) {
-            add(org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations.unsafeWrap(value, offset, length));
-        }
-
-        @Override
-        public void write(ByteBuffer value) {
-            add(org.apache.ratis.thirdparty.com.google.protobuf.ByteString.copyFrom(value));
-        }
-
-        @Override
-        public void writeLazy(ByteBuffer value) {
-            add(org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations.unsafeWrap(value));
-        }
     }
-}

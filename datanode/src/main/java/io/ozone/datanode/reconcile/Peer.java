@@ -1,5 +1,9 @@
 package io.ozone.datanode.reconcile;
 
+import io.ozone.common.lane.DataCall;
+import java.time.Duration;
+import io.ozone.common.lane.Patience;
+import io.ozone.common.lane.RawBytes;
 import io.grpc.Context;
 import io.grpc.StatusRuntimeException;
 import io.ozone.common.checksum.Checksums;
@@ -26,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 /** The replica of a container on another datanode. Failed calls throw an OzoneException. */
 final class Peer {
     private static final int LIST_SECONDS = 60;
-    private static final int BLOCK_SECONDS = 300;
+    private static final Patience PATIENCE = Patience.of(Duration.ofMinutes(1));
 
     /** Takes the verified chunks of a block in order. */
     interface ChunkSink {
@@ -63,25 +67,20 @@ final class Peer {
                 .setFromLocalId(localId)
                 .setOneBlock(true)
                 .build();
-        Context.CancellableContext stream = Context.ROOT.withCancellation();
-        Context previous = stream.attach();
-        try {
-            return read(stub(BLOCK_SECONDS).export(request), localId, sink);
-        } catch (StatusRuntimeException e) {
-            throw Rpc.fromStatus(e);
-        } finally {
-            stream.detach(previous);
-            stream.cancel(null);
-        }
-    }
+        try (DataCall<ExportRequest, ExportReply> call = channels.lanes().call(address, DatanodeCopiesGrpc.getExportMethod(), 0, PATIENCE)) {
+call.send(request);
+return read(call, localId, sink);
+}}
 
-    private Optional<BlockRow> read(Iterator<ExportReply> replies, long localId, ChunkSink sink) throws IOException {
-        BlockRow row = null;
-        int next = 0;
-        while (replies.hasNext()) {
-            ExportReply reply = replies.next();
-            ByteBuffer data = reply.getData().asReadOnlyByteBuffer();
-            for (ExportedBlock part : reply.getBlocksList()) {
+private Optional<BlockRow> read(DataCall<ExportRequest, ExportReply> call, long localId, ChunkSink sink) throws IOException {
+BlockRow row = null;
+int next = 0;
+while (true) {
+DataCall.Reply<ExportReply> received = call.take();
+ExportReply reply = received.message();
+ByteBuffer data = RawBytes.of(received.data().lasting());
+received.data().release();
+for (ExportedBlock part : reply.getBlocksList()) {
                 if (part.getLocalId() != localId) {
                     return Optional.empty();
                 }
@@ -102,7 +101,7 @@ final class Peer {
                 return Optional.empty();
             }
         }
-        throw ErrorCode.IO_ERROR.failure("The stream of block %d/%d ended early", containerId, localId);
+        
     }
 
     private DatanodeCopiesBlockingStub stub(int seconds) {

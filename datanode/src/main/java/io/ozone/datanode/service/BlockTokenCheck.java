@@ -1,5 +1,6 @@
 package io.ozone.datanode.service;
 
+import io.ozone.wire.datanode.FindLaneRequest;
 import com.google.protobuf.ByteString;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
@@ -73,7 +74,7 @@ public final class BlockTokenCheck implements ServerInterceptor {
             require(request.getToken(), request.getBlock().getId(), false);
         } else if (message instanceof DamageReport request) {
             require(request.getToken(), request.getBlock(), false);
-        } else if (!(message instanceof EchoRequest)) {
+        } else if (!(message instanceof EchoRequest || message instanceof FindLaneRequest)) {
             throw ErrorCode.PERMISSION_DENIED.failure(
                     "%s has no rule for its token", message.getClass().getSimpleName());
         }

@@ -1,5 +1,7 @@
 package io.ozone.datanode.service;
 
+import io.ozone.server.lane.CallData;
+import io.ozone.common.lane.SharedBuffer;
 import com.google.protobuf.ByteString;
 import io.ozone.common.checksum.Checksums;
 import io.ozone.common.error.ErrorCode;
@@ -33,16 +35,17 @@ final class ChunkWriter {
      * @return the reply once a majority has stored the chunk
      */
     CompletableFuture<WriteReply> write(WriteRequest request, Runnable admitted) {
+SharedBuffer data = CallData.take(request);
         try {
-            check(request);
+            check(request, data);
         } catch (OzoneException e) {
             return CompletableFuture.failedFuture(e);
         }
-        long bytes = request.getData().size();
+        long bytes = data.length();
         CompletableFuture<WriteReply> reply = new CompletableFuture<>();
         long start = System.nanoTime();
         budget.acquire(bytes, () -> {
-            pipelines.write(request).whenComplete((index, failure) -> {
+            pipelines.write(request, data).whenComplete((index, failure) -> {
                 budget.release(bytes);
                 if (failure != null) {
                     reply.completeExceptionally(failure);
@@ -60,9 +63,9 @@ final class ChunkWriter {
         return reply;
     }
 
-    private static void check(WriteRequest request) {
+    private static void check(WriteRequest request, SharedBuffer data) {
         BlockId block = request.getBlock();
-        ByteString data = request.getData();
+        
         if (block.getContainerId() <= 0 || block.getLocalId() <= 0) {
             throw ErrorCode.INVALID_ARGUMENT.failure(
                     "There is no block %d/%d: ids are above 0", block.getContainerId(), block.getLocalId());
@@ -70,18 +73,18 @@ final class ChunkWriter {
         if (request.getOffset() < 0) {
             throw ErrorCode.INVALID_ARGUMENT.failure("A chunk can't start at offset %d", request.getOffset());
         }
-        if (data.isEmpty() && !request.getEndOfBlock()) {
+        if (data.length() == 0 && !request.getEndOfBlock()) {
             throw ErrorCode.INVALID_ARGUMENT.failure("A chunk without data must end its block");
         }
-        if (data.size() > MAX_CHUNK_BYTES) {
+        if (data.length() > MAX_CHUNK_BYTES) {
             throw ErrorCode.ENTITY_TOO_LARGE.failure(
                     "A chunk of %d bytes is too large; send up to %d at a time (messages go up to %d)",
-                    data.size(), MAX_CHUNK_BYTES, Channels.MAX_MESSAGE_BYTES);
+                    data.length(), MAX_CHUNK_BYTES, Channels.MAX_MESSAGE_BYTES);
         }
-        if (!data.isEmpty()) {
+        if (data.length() > 0) {
             Checksums.verify(
                     request.getChecksum(),
-                    data.asReadOnlyByteBuffer(),
+                    data.bytes(),
                     "block " + block.getContainerId() + "/" + block.getLocalId() + " at offset " + request.getOffset());
         }
     }

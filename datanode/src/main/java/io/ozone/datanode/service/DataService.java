@@ -120,7 +120,7 @@ public final class DataService extends DatanodeDataGrpc.DatanodeDataImplBase {
     public void read(ReadRequest request, StreamObserver<ReadReply> replies) {
         try {
             ReadCall.start(
-                    container(request.getBlock()), request, (ServerCallStreamObserver<ReadReply>) replies, delay);
+                    container(request.getBlock()), request, (ServerCallStreamObserver<ReadReply>) replies, delay, backend().suspects);
         } catch (OzoneException e) {
             Rpc.fail(replies, e);
         }

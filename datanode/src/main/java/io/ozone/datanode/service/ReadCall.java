@@ -1,5 +1,8 @@
 package io.ozone.datanode.service;
 
+import io.ozone.server.lane.CallData;
+import java.util.function.LongConsumer;
+import io.ozone.common.lane.SharedBuffer;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.ozone.common.checksum.Checksums;
@@ -29,12 +32,16 @@ import java.nio.ByteBuffer;
 final class ReadCall {
     private static final int RUN_BYTES = 1 << 20;
 
+/** A shorter run is cheaper to copy: it then takes one system call together with its message. */
+private static final int LEAST_FILE_BYTES = 16 << 10;
+
     private final Container container;
     private final BlockRow block;
     private final long end;
     private final ServerCallStreamObserver<ReadReply> client;
     private final String name;
     private final ClientDelay delay;
+private final LongConsumer suspects;
     private long position;
     private int chunkIndex;
     private boolean closed;
@@ -46,7 +53,7 @@ final class ReadCall {
             long end,
             ServerCallStreamObserver<ReadReply> client,
             String name,
-            ClientDelay delay) {
+            ClientDelay delay, LongConsumer suspects) {
         this.container = container;
         this.block = block;
         this.position = start;
@@ -54,10 +61,11 @@ final class ReadCall {
         this.client = client;
         this.name = name;
         this.delay = delay;
+this.suspects = suspects;
     }
 
     static void start(
-            Container container, ReadRequest request, ServerCallStreamObserver<ReadReply> client, ClientDelay delay) {
+            Container container, ReadRequest request, ServerCallStreamObserver<ReadReply> client, ClientDelay delay, LongConsumer suspects) {
         BlockRow block =
                 container.block(request.getBlock().getId(), request.getBlock().getBcsid());
         String name = request.getBlock().getId().getContainerId() + "/"
@@ -68,7 +76,7 @@ final class ReadCall {
                     "Block %s has %d bytes; %d bytes at %d are not in it",
                     name, block.getLength(), request.getLength(), request.getOffset());
         }
-        ReadCall call = new ReadCall(container, block, request.getOffset(), end, client, name, delay);
+        ReadCall call = new ReadCall(container, block, request.getOffset(), end, client, name, delay, suspects);
         client.setOnReadyHandler(call::send);
         client.setOnCancelHandler(call::cancelled);
         call.send();
@@ -77,7 +85,7 @@ final class ReadCall {
     private synchronized void send() {
         try {
             while (!closed && position < end && client.isReady()) {
-                client.onNext(next());
+                sendRun();
             }
             if (!closed && position >= end) {
                 closed = true;
@@ -93,7 +101,7 @@ final class ReadCall {
         closed = true;
     }
 
-    private ReadReply next() {
+    private void sendRun() {
         ChunkRow chunk = chunkAt(position);
         int length = Math.toIntExact(chunk.getExtent().getLength());
         int window = chunk.getChecksum().getType() == ChecksumType.CHECKSUM_NONE
@@ -105,30 +113,35 @@ final class ReadCall {
         int from = wantedFrom / window * window;
         int run = Math.max(1, RUN_BYTES / window) * window;
         int to = Math.min(Math.min(length, from + run), (wantedTo + window - 1) / window * window);
-        ByteBuffer data;
         container.volume().noticeClient();
-        long start = System.nanoTime();
-        try {
-            data = container.data().read(chunk.getExtent().getPosition() + from, to - from);
-        } catch (IOException e) {
-            // The client then reads another replica and reports this one.
-            ErrorCode code = DataFile.showsDamage(e) ? ErrorCode.CHECKSUM_MISMATCH : ErrorCode.IO_ERROR;
-            throw code.failure("Block %s can't be read at offset %d: %s", name, position, e);
-        }
-        delay.read(System.nanoTime() - start);
-        Checksum checksum = Checksums.slice(chunk.getChecksum(), from / window, (to - from + window - 1) / window);
-        if (container.isDamaged()) {
-            verifyDamaged(data, checksum);
-        }
-        position = Math.min(end, chunk.getOffset() + to);
-        return ReadReply.newBuilder()
-                .setOffset(chunk.getOffset() + from)
-                .setChecksum(checksum)
-                .setData(UnsafeByteOperations.unsafeWrap(data))
-                .build();
-    }
+ReadReply reply = ReadReply.newBuilder().setOffset(chunk.getOffset() + from)
+.setChecksum(Checksums.slice(chunk.getChecksum(), from / window, (to - from + window - 1) / window)).build();
+try {
+send(reply, chunk.getExtent().getPosition() + from, to - from);
+} catch (IOException e) {
+// The client then reads another replica and reports this one.
+ErrorCode code = DataFile.showsDamage(e) ? ErrorCode.CHECKSUM_MISMATCH : ErrorCode.IO_ERROR;
+throw code.failure("Block %s can't be read at offset %d: %s", name, position, e);
+}
+position = Math.min(end, chunk.getOffset() + to);
+}
 
-    private void verifyDamaged(ByteBuffer data, Checksum checksum) {
+private void send(ReadReply reply, long at, int length) throws IOException {
+if (length >= LEAST_FILE_BYTES && CallData.takesFiles() && !container.isDamaged() && at + length <= container.data().size()) {
+SentRange range = new SentRange(container, at, length, suspects);
+CallData.send(client, reply, range);
+delay.read(range.diskNanos());
+return;
+}
+SharedBuffer data = CallData.allocate(length);
+long start = System.nanoTime();
+container.data().read(at, data.bytes());
+delay.read(System.nanoTime() - start);
+if (container.isDamaged()) { verifyDamaged(data.bytes(), reply.getChecksum()); }
+CallData.send(client, reply, data);
+}
+
+private void verifyDamaged(ByteBuffer data, Checksum checksum) {
         if (checksum.getType() == ChecksumType.CHECKSUM_NONE) {
             throw ErrorCode.CONTAINER_UNHEALTHY.failure(
                     "Container %d is damaged here, and no checksum says whether block %s is whole; read another"

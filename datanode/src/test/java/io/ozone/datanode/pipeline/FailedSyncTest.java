@@ -1,5 +1,7 @@
 package io.ozone.datanode.pipeline;
 
+import io.ozone.common.rpc.Channels;
+import io.ozone.common.lane.SharedBuffer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -89,8 +91,7 @@ class FailedSyncTest implements PipelineEvents {
                 volumes,
                 containers,
                 this,
-                Clock.SYSTEM,
-                null);
+                Clock.SYSTEM, new Channels().lanes(), null);
         pipelines.create(pipeline);
         Awaitility.await().until(() -> pipelines.leads(pipeline.getId()));
     }
@@ -123,8 +124,7 @@ class FailedSyncTest implements PipelineEvents {
                                 16 << 10,
                                 data(local, length).asReadOnlyByteBuffer()))
                         .setEndOfBlock(true)
-                        .setData(data(local, length))
-                        .build())
+                        .build(), SharedBuffer.wrap(data(local, length)))
                 .join();
     }
 

@@ -58,7 +58,8 @@ final class Rules {
         on(CommandCase.DELETE_BUCKET_CONFIGURATION, bucket(WRITE_ACL));
 
         on(CommandCase.CREATE_KEY, stored(WRITE, "key"));
-        on(CommandCase.ALLOCATE_BLOCK, session());
+        on(CommandCase.LEASE_BLOCKS, bucket(WRITE));
+on(CommandCase.ALLOCATE_BLOCK, session());
         on(CommandCase.SYNC_FILE, session());
         on(CommandCase.COMMIT_KEY, session());
         on(CommandCase.ABORT_KEY, session());
@@ -88,7 +89,8 @@ final class Rules {
         on(CommandCase.SET_READ_ONLY, Who.ADMINISTRATORS);
 
         on(CommandCase.DELETE_OPEN_KEYS, Who.OM_ITSELF);
-        on(CommandCase.EXPIRE_KEYS, Who.OM_ITSELF);
+        on(CommandCase.END_BLOCK_LEASES, Who.OM_ITSELF);
+on(CommandCase.EXPIRE_KEYS, Who.OM_ITSELF);
         on(CommandCase.EXPIRE_VERSIONS, Who.OM_ITSELF);
         on(CommandCase.PURGE_KEYS, Who.OM_ITSELF);
         on(CommandCase.PURGE_DIRECTORIES, Who.OM_ITSELF);

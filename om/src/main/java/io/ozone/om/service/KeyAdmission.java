@@ -1,5 +1,6 @@
 package io.ozone.om.service;
 
+import io.ozone.wire.om.LeaseBlocksCommand;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Reader;
 import io.ozone.om.block.BlockSource;
@@ -40,7 +41,10 @@ public final class KeyAdmission {
     /** S3's limit for one call; it keeps a log entry near a megabyte. */
     static final int MAX_DELETED_KEYS = 1000;
 
-    private static final long MAX_BLOCK_BYTES = 1L << 40;
+    /** Each commit writes the row of its lease again. */
+private static final int MAX_LEASED_BLOCKS = 256;
+
+private static final long MAX_BLOCK_BYTES = 1L << 40;
 
     private final Names names;
     private final Limits limits;
@@ -94,7 +98,22 @@ public final class KeyAdmission {
         });
     }
 
-    CompletableFuture<Prepared> allocateBlock(OmCommand command) {
+    CompletableFuture<Prepared> leaseBlocks(OmCommand command) {
+LeaseBlocksCommand request = command.getLeaseBlocks();
+names.checkVolume(request.getVolume());
+names.checkBucket(request.getBucket());
+if (request.getCount() < 1 || request.getCount() > MAX_LEASED_BLOCKS) {
+throw new Refusal(ErrorCode.INVALID_ARGUMENT, "A lease has 1 to " + MAX_LEASED_BLOCKS + " blocks, not " + request.getCount());
+}
+Replication replication = request.hasReplication() ? checked(request.getReplication()) : defaultOf(request.getVolume(), request.getBucket());
+return blocks.take(replication, request.getCount(), Exclusions.NONE).thenApply(taken -> {
+LeaseBlocksCommand.Builder ready = request.toBuilder().setReplication(replication).setBlockSize(blocks.blockSize()).clearBlocks();
+taken.forEach(location -> ready.addBlocks(location.getBlock()));
+return new Prepared(command.toBuilder().setLeaseBlocks(ready).build(), taken);
+});
+}
+
+CompletableFuture<Prepared> allocateBlock(OmCommand command) {
         AllocateBlockCommand request = command.getAllocateBlock();
         checkNames(request.getVolume(), request.getBucket(), request.getKey());
         String row = Rows.openKey(request.getVolume(), request.getBucket(), request.getKey(), request.getSession());

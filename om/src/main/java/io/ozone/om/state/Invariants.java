@@ -1,5 +1,6 @@
 package io.ozone.om.state;
 
+import io.ozone.wire.om.BlockLease;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Table;
@@ -367,6 +368,9 @@ public final class Invariants {
                     row);
             own(OmTables.OPEN_KEYS, row, key.getBlocksList());
         });
+try (Cursor<Long, BlockLease> leases = reader.scan(OmTables.BLOCK_LEASES, null, null)) {
+while (leases.next()) { own(OmTables.BLOCK_LEASES, leases.key().toString(), leases.value().getBlocksList()); }
+}
     }
 
     private void checkDeleted() {
@@ -378,7 +382,7 @@ public final class Invariants {
         own(OmTables.DELETED, row, deleted.getBlocksList());
     }
 
-    private void own(Table<String, ?> table, String row, List<Block> owned) {
+    private void own(Table<?, ?> table, String row, List<Block> owned) {
         for (Block block : owned) {
             String here = table.name() + " " + row;
             String other = blocks.put(block.getId(), here);

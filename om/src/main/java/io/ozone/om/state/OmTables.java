@@ -1,5 +1,6 @@
 package io.ozone.om.state;
 
+import io.ozone.wire.om.BlockLease;
 import io.ozone.kv.Codec;
 import io.ozone.kv.Schema;
 import io.ozone.kv.Table;
@@ -53,7 +54,10 @@ public final class OmTables {
     public static final Table<String, Key> OPEN_KEYS =
             new Table<>("openKeyTable", Codec.TEXT, Codec.message(Key.parser()));
 
-    /** /volume/bucket/key U+0000 upload id → a multipart upload that was neither completed nor aborted. */
+    /** Log index → blocks that a client may write before it names their keys. */
+public static final Table<Long, BlockLease> BLOCK_LEASES = new Table<>("blockLeaseTable", Codec.LONG, Codec.message(BlockLease.parser()));
+
+/** /volume/bucket/key U+0000 upload id → a multipart upload that was neither completed nor aborted. */
     public static final Table<String, Upload> UPLOADS =
             new Table<>("multipartInfoTable", Codec.TEXT, Codec.message(Upload.parser()));
 
@@ -111,8 +115,7 @@ public final class OmTables {
                     BUCKET_CONFIGURATIONS,
                     KEYS,
                     VERSIONS,
-                    OPEN_KEYS,
-                    UPLOADS,
+                    OPEN_KEYS, BLOCK_LEASES, UPLOADS,
                     PARTS,
                     DELETED,
                     DELETED_DIRECTORIES,

@@ -357,7 +357,7 @@ public final class OzoneObjectStore implements ObjectStore {
     private record StreamReader(KeyInputStream stream) implements Reader {
         @Override
         public ByteBuffer next() throws IOException {
-            return stream.next();
+            return stream.borrow();
         }
 
         @Override

@@ -24,7 +24,7 @@ import io.ozone.wire.om.Upload;
 
 /**
  * Opens a write session on a key or on a part of an upload. Replies with the session's number and first blocks. The
- * same command can commit what has no data.
+ * same command can commit what has no data, or has it in leased blocks.
  *
  * <p>Several sessions may write the same key or part; the last commit wins. Quotas are checked early against the length
  * that the client expects, and again at the commit.
@@ -66,6 +66,7 @@ public final class CreateKey {
             open.setEncryption(command.getEncryption());
         }
         if (command.hasCommit()) {
+if (command.getLease() != 0) { open.addAllBlocks(BlockLeases.take(tx, whole.getCaller(), command)); }
             return CommitKey.apply(tx, stamp, whole.getCaller(), command.getCommit(), bucket, open.build());
         }
         String row = Rows.openKey(command.getVolume(), command.getBucket(), command.getKey(), stamp.index());

@@ -1,4 +1,4 @@
-package io.ozone.client;
+package io.ozone.common.lane;
 
 import io.ozone.common.error.ErrorCode;
 import java.util.concurrent.BlockingQueue;

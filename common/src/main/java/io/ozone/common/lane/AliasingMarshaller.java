@@ -1,4 +1,4 @@
-package io.ozone.client;
+package io.ozone.common.lane;
 
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;

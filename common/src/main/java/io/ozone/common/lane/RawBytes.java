@@ -1,4 +1,4 @@
-package io.ozone.client;
+package io.ozone.common.lane;
 
 import com.google.protobuf.ByteOutput;
 import com.google.protobuf.ByteString;
@@ -10,14 +10,14 @@ import java.nio.ByteBuffer;
  * Gets the array of a ByteString without copying it. {@link ByteString#asReadOnlyByteBuffer} hides the array, and the
  * checksum of a buffer without an accessible array is computed over copies of 4 KB pieces.
  */
-final class RawBytes extends ByteOutput {
+public final class RawBytes extends ByteOutput {
     private ByteBuffer found;
     private boolean inPieces;
 
     private RawBytes() {}
 
     /** Must not be written to. */
-    static ByteBuffer of(ByteString bytes) {
+    public static ByteBuffer of(ByteString bytes) {
         RawBytes raw = new RawBytes();
         try {
             UnsafeByteOperations.unsafeWriteTo(bytes, raw);

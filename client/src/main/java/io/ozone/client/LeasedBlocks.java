@@ -1,0 +1,117 @@
+package io.ozone.client;
+
+import java.util.ArrayDeque;
+import io.ozone.wire.BlockLocation;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import java.time.Duration;
+import io.ozone.wire.om.LeaseBlocksCommand;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.OpenedKey;
+import java.util.Optional;
+import io.ozone.common.error.OzoneException;
+import java.util.Queue;
+import io.ozone.wire.Replication;
+/**
+ * Blocks that this client has leased from OM for small keys. Thread-safe. It leases about as many as it has just written
+ * to the bucket, so a quiet bucket has no lease and few blocks stay unused. Nobody waits for another's lease: without a
+ * block, a key is written in a session.
+ */
+final class LeasedBlocks {
+    private static final Logger LOG = LoggerFactory.getLogger(LeasedBlocks.class);
+
+    /** Far below a lease's life at OM. Older blocks may lie in containers that have closed. */
+    private static final Duration FRESH = Duration.ofSeconds(5);
+
+    private static final int FEWEST = 8;
+    private static final int MOST_BUCKETS = 10_000;
+
+    /** @param size most bytes */
+    record Leased(long lease, BlockLocation location, long size) {}
+
+    private final int most;
+
+    /** By the command that leases more, without its count. */
+    private final Cache<LeaseBlocksCommand, Stock> stocks = Caffeine.newBuilder().maximumSize(MOST_BUCKETS).build();
+
+    /** @param most blocks of a lease; 0 = no leases */
+    LeasedBlocks(int most) {
+        this.most = most;
+    }
+
+    /** @param replication null = the bucket's */
+    Stock of(String volume, String bucket, Replication replication) {
+        LeaseBlocksCommand.Builder command = LeaseBlocksCommand.newBuilder().setVolume(volume).setBucket(bucket);
+        if (replication != null) {
+            command.setReplication(replication);
+        }
+        return stocks.get(command.build(), Stock::new);
+    }
+
+    /** The blocks for one bucket and replication. */
+    final class Stock {
+        private final LeaseBlocksCommand command;
+
+        // Guarded by this.
+        private final Queue<Leased> blocks = new ArrayDeque<>();
+        private long sinceNanos = System.nanoTime();
+        private int asked;
+        private boolean leasing;
+
+        private Stock(LeaseBlocksCommand command) {
+            this.command = command;
+        }
+
+        Optional<Leased> take(OmCalls om) {
+            int count = wanted();
+            if (count > 0) {
+                lease(om, count);
+            }
+            synchronized (this) {
+                return Optional.ofNullable(blocks.poll());
+            }
+        }
+
+        /** Counts a write, and returns how many blocks its thread is to lease. */
+        private synchronized int wanted() {
+            if (System.nanoTime() - sinceNanos > FRESH.toNanos()) {
+                discard();
+            }
+            asked = Math.min(asked + 1, Math.max(FEWEST, most));
+            int count = Math.min(asked, most);
+            if (leasing || asked < FEWEST || blocks.size() > count / 2) {
+                return 0;
+            }
+            leasing = count > 0;
+            return count;
+        }
+
+        private void lease(OmCalls om, int count) {
+            try {
+                add(om.submitBriefly(OmCommand.newBuilder().setLeaseBlocks(command.toBuilder().setCount(count))).getOpenedKey());
+            } catch (OzoneException e) {
+                // A session says what is wrong, or works, as with an OM of an earlier release.
+                LOG.debug("No blocks are leased: {}", e.getMessage());
+                discard();
+            } finally {
+                synchronized (this) {
+                    leasing = false;
+                }
+            }
+        }
+
+        private synchronized void add(OpenedKey lease) {
+            sinceNanos = System.nanoTime();
+            lease.getBlocksList().forEach(block -> blocks.add(new Leased(lease.getSession(), block, lease.getBlockSize())));
+        }
+
+        /** One of the blocks was of no use, and the others are like it. */
+        synchronized void discard() {
+            blocks.clear();
+            asked = 0;
+            sinceNanos = System.nanoTime();
+        }
+    }
+}

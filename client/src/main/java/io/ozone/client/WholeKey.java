@@ -1,0 +1,36 @@
+package io.ozone.client;
+
+import com.google.protobuf.ByteString;
+import io.ozone.common.error.ErrorCode;
+import java.util.Optional;
+import io.ozone.common.error.OzoneException;
+/** Writes a key whose value is in memory. A gateway writes a small one to a leased block, which saves a commit at OM. */
+record WholeKey(OmCalls om, Datanodes datanodes, String volume, String bucket, String key, PutOptions options) {
+    KeyInfo write(ByteString data) {
+        WriteOptions limits = datanodes.writeOptions();
+        // OM checks the rights of other clients, and should do so before they write.
+        if (!om.isGateway() || data.isEmpty() || data.size() > Math.min(limits.chunkSize(), limits.blockLimit())) {
+            return inSession(data);
+        }
+        LeasedBlocks.Stock stock = datanodes.leased().of(volume, bucket, options.replication());
+        Optional<LeasedBlocks.Leased> block = stock.take(om).filter(leased -> data.size() <= leased.size());
+        if (block.isEmpty()) {
+            return inSession(data);
+        }
+        KeySession session = KeySession.open(om, volume, bucket, key, options, true);
+        session.beginWith(block.get(), stock::discard);
+        try {
+            return KeyOutputStream.writeWhole(session, datanodes, data);
+        } catch (OzoneException e) {
+            if (e.code() != ErrorCode.SESSION_NOT_FOUND) {
+                throw e;
+            }
+            stock.discard();
+            return inSession(data);
+        }
+    }
+
+    private KeyInfo inSession(ByteString data) {
+        return KeyOutputStream.writeWhole(KeySession.open(om, volume, bucket, key, options, data.isEmpty()), datanodes, data);
+    }
+}

@@ -1,0 +1,65 @@
+package io.ozone.common.lane;
+
+import java.util.concurrent.atomic.AtomicLong;
+import java.nio.ByteBuffer;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Deque;
+import java.util.Map;
+import java.lang.ref.Cleaner;
+import java.lang.ref.WeakReference;
+import java.util.concurrent.ConcurrentLinkedDeque;
+
+/**
+ * Direct buffers that sockets and O_DIRECT use without a copy, within a limit. Thread-safe.
+ *
+ * <p>Only the garbage collector frees them. So a buffer that is never given back is no leak, and idle ones, which the
+ * pool holds weakly, return to the system by themselves.
+ */
+final class BufferPool {
+    static final int SHORTEST = 128 << 10;
+    static final int LONGEST = 4 << 20;
+
+    private static final int ALIGNMENT = 4096;
+    private static final Cleaner CLEANER = Cleaner.create();
+
+    private final long limit;
+    private final AtomicLong allocated = new AtomicLong();
+
+    /** By capacity, a power of two. The one used last comes first, as it may still be in the processor's cache. */
+    private final Map<Integer, Deque<WeakReference<ByteBuffer>>> idle = new ConcurrentHashMap<>();
+
+    /** @param limit bytes, in use or idle */
+    BufferPool(long limit) {
+        this.limit = limit;
+    }
+
+    /** A buffer with any content; null when the limit is reached, or the length is none for this pool. */
+    ByteBuffer take(int length) {
+        if (length <= SHORTEST / 2 || length > LONGEST) {
+            return null;
+        }
+        int capacity = Integer.highestOneBit(length - 1) << 1;
+        Deque<WeakReference<ByteBuffer>> buffers = idleOf(capacity);
+        for (WeakReference<ByteBuffer> next = buffers.poll(); next != null; next = buffers.poll()) {
+            ByteBuffer buffer = next.get();
+            if (buffer != null) {
+                return buffer;
+            }
+        }
+        if (allocated.addAndGet(capacity) > limit) {
+            allocated.addAndGet(-capacity);
+            return null;
+        }
+        ByteBuffer memory = ByteBuffer.allocateDirect(capacity + ALIGNMENT);
+        CLEANER.register(memory, () -> allocated.addAndGet(-capacity));
+        return memory.alignedSlice(ALIGNMENT).slice(0, capacity);
+    }
+
+    void giveBack(ByteBuffer buffer) {
+        idleOf(buffer.capacity()).push(new WeakReference<>(buffer));
+    }
+
+    private Deque<WeakReference<ByteBuffer>> idleOf(int capacity) {
+        return idle.computeIfAbsent(capacity, any -> new ConcurrentLinkedDeque<>());
+    }
+}

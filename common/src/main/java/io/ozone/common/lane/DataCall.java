@@ -1,0 +1,80 @@
+package io.ozone.common.lane;
+
+import java.time.Duration;
+import io.ozone.common.error.ErrorCode;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import io.ozone.common.error.OzoneException;
+import com.google.protobuf.Message;
+
+/**
+ * A call to a datanode, on the lane or by gRPC. One thread at a time uses it. All failures are OzoneExceptions that name
+ * the datanode, or come from it.
+ */
+public abstract class DataCall<Q extends Message, A extends Message> implements AutoCloseable {
+    /** The end follows the last reply at once. */
+    private static final Patience FOR_THE_END = Patience.of(Duration.ofMillis(200));
+
+    private static final Logger LOG = LoggerFactory.getLogger(DataCall.class);
+
+    final String address;
+    final Patience patience;
+
+    /** @param data the receiver's own */
+    public record Reply<A>(A message, SharedBuffer data) {}
+
+    DataCall(String address, Patience patience) {
+        this.address = address;
+        this.patience = patience;
+    }
+
+    /** Sends a request, and waits while the datanode takes no more. The data is not used after the call. */
+    public abstract void send(Q request, SharedBuffer data, boolean last);
+
+    /** Sends the only request. */
+    public final void send(Q request) {
+        send(request, SharedBuffer.EMPTY, true);
+    }
+
+    /** Whether {@link #take} has a reply or the call's end. It waits for up to so long. */
+    public abstract boolean arrives(long nanos);
+
+    /** After {@link #arrives}; null = the call has ended well. */
+    abstract Reply<A> next();
+
+    /** Called when the patience has ended without a reply. */
+void silent() {}
+
+/** Waits for the next reply, which must come. */
+    public final Reply<A> take() {
+        if (!patience.await(this::arrives)) {
+            silent();
+throw timeout("sent");
+        }
+        Reply<A> reply = next();
+        if (reply == null) {
+            throw ErrorCode.IO_ERROR.failure("Datanode %s ended the call too early", address);
+        }
+        return reply;
+    }
+
+    /** Closes a call whose last reply was taken, so that its connection can serve the next. */
+    public final void finish() {
+        try {
+            if (FOR_THE_END.await(this::arrives)) {
+                next();
+            }
+        } catch (OzoneException e) {
+            LOG.debug("A call failed after its last reply", e);
+        }
+        close();
+    }
+
+    /** Cancels the call, unless it has ended. */
+    @Override
+    public abstract void close();
+
+    final OzoneException timeout(String verb) {
+        return ErrorCode.TIMEOUT.failure("Datanode %s %s nothing for %d ms", address, verb, patience.limit().toMillis());
+    }
+}

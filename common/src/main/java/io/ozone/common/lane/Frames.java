@@ -1,0 +1,176 @@
+package io.ozone.common.lane;
+
+import java.nio.ByteBuffer;
+import io.ozone.common.rpc.Channels;
+import java.io.IOException;
+import java.util.List;
+import com.google.protobuf.MessageLite;
+import java.util.Optional;
+import java.net.ProtocolException;
+
+/**
+ * The lane's format. A frame is a byte for its kind, the lengths of its message and of its data in four bytes each,
+ * big-endian, then the message and the data. The rules of {@link Link} for threads hold.
+ */
+public final class Frames {
+    private static final int HEADER_BYTES = 9;
+
+    /** A small call's frames take one system call together. */
+    private static final int BUFFER_BYTES = 16 << 10;
+
+    private static final int FIRST_HEAP_BYTES = 64 << 10;
+    private static final int GROWTH = 4;
+
+    /** With the byte that stands for it. */
+    public enum Kind {
+        /** A LaneOffer. The client begins with the one it has got; the server repeats it, or closes the connection. */
+        HELLO('H'),
+        /** A LaneCallStart. */
+        CALL('C'),
+        /** A request or a reply. The frame's data stands for the message's field {@code data}. */
+        MESSAGE('M'),
+        /** A call's last request. */
+        LAST('L'),
+        /** An ErrorDetail, whose code is empty after a success. The next call may follow. */
+        END('E');
+
+        private static final List<Kind> ALL = List.of(values());
+
+        private final byte code;
+
+        Kind(char code) {
+            this.code = (byte) code;
+        }
+
+        private static Kind of(byte code) throws ProtocolException {
+            for (Kind kind : ALL) {
+                if (kind.code == code) {
+                    return kind;
+                }
+            }
+            throw new ProtocolException("it does not speak the lane's protocol");
+        }
+    }
+
+    public record Frame(Kind kind, ByteBuffer message, SharedBuffer data) {}
+
+    private final Link link;
+    private final ByteBuffer in = ByteBuffer.allocateDirect(BUFFER_BYTES).flip();
+    private final ByteBuffer out = ByteBuffer.allocateDirect(BUFFER_BYTES);
+
+    public Frames(Link link) {
+        this.link = link;
+    }
+
+    public Link link() {
+        return link;
+    }
+
+    /** Whether a frame begins to arrive within the time. It may give up earlier. */
+    boolean arrives(long nanos) throws IOException {
+        return in.hasRemaining() || fill() || link.awaitBytes(nanos) && fill();
+    }
+
+    /** Whether a frame begins to arrive before the patience ends. */
+    public boolean arrives(Patience patience) throws IOException {
+        return patience.await(this::arrives);
+    }
+
+    private boolean fill() throws IOException {
+        boolean any = link.read(in.compact());
+        in.flip();
+        return any;
+    }
+
+    public Frame read(Patience patience) throws IOException {
+        while (in.remaining() < HEADER_BYTES) {
+            if (!fill()) {
+                link.awaitBytes(patience);
+            }
+        }
+        Kind kind = Kind.of(in.get());
+        int messageLength = in.getInt();
+        int dataLength = in.getInt();
+        if (messageLength < 0 || dataLength < 0 || (long) messageLength + dataLength > Channels.MAX_MESSAGE_BYTES) {
+            throw new ProtocolException("it sends a frame of more than " + Channels.MAX_MESSAGE_BYTES + " bytes");
+        }
+        return new Frame(kind, readToHeap(messageLength, patience), readData(dataLength, patience));
+    }
+
+    private SharedBuffer readData(int length, Patience patience) throws IOException {
+        Optional<SharedBuffer> pooled = SharedBuffer.pooled(length);
+        if (pooled.isEmpty()) {
+            return length == 0 ? SharedBuffer.EMPTY : SharedBuffer.wrap(readToHeap(length, patience));
+        }
+        readAll(pooled.get().bytes(), patience);
+        return pooled.get();
+    }
+
+    /** The memory grows with what arrives, and not with what a peer announces. */
+    private ByteBuffer readToHeap(int length, Patience patience) throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(Math.min(length, FIRST_HEAP_BYTES));
+        readAll(bytes, patience);
+        while (bytes.position() < length) {
+            bytes = ByteBuffer.allocate(Math.min(length, GROWTH * bytes.position())).put(bytes.flip());
+            readAll(bytes, patience);
+        }
+        return bytes.flip();
+    }
+
+    private void readAll(ByteBuffer into, Patience patience) throws IOException {
+        move(in, into);
+        while (into.hasRemaining()) {
+            if (!link.read(into)) {
+                link.awaitBytes(patience);
+            }
+        }
+    }
+
+    static void move(ByteBuffer from, ByteBuffer into) {
+        int count = Math.min(from.remaining(), into.remaining());
+        into.put(into.position(), from, from.position(), count).position(into.position() + count);
+        from.position(from.position() + count);
+    }
+
+    /** A small frame waits for {@link #flush}. The data is not used after the call. */
+    public void write(Kind kind, MessageLite message, SharedBuffer data, Patience patience) throws IOException {
+        begin(kind, message, data.length(), patience);
+        put(data.bytes(), patience);
+    }
+
+    /** Whether {@link #write(MessageLite, FileRange, Patience)} can be used. */
+    public boolean takesFiles() {
+        return link.takesFiles();
+    }
+
+    public void write(MessageLite message, FileRange data, Patience patience) throws IOException {
+        begin(Kind.MESSAGE, message, data.length(), patience);
+        flush(patience);
+        link.write(data, patience);
+    }
+
+    private void begin(Kind kind, MessageLite message, int dataLength, Patience patience) throws IOException {
+        if (out.remaining() < HEADER_BYTES) {
+            flush(patience);
+        }
+        byte[] encoded = message.toByteArray();
+        out.put(kind.code).putInt(encoded.length).putInt(dataLength);
+        put(ByteBuffer.wrap(encoded), patience);
+    }
+
+    private void put(ByteBuffer bytes, Patience patience) throws IOException {
+        if (bytes.remaining() <= out.remaining()) {
+            out.put(bytes);
+        } else {
+            flush(patience);
+            link.write(bytes, patience);
+        }
+    }
+
+    public void flush(Patience patience) throws IOException {
+        if (out.position() > 0) {
+            link.write(out.flip(), patience);
+            out.clear();
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package io.ozone.common.lane;
+
+import io.ozone.common.rpc.Channels;
+import java.util.concurrent.ConcurrentHashMap;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import java.util.Map;
+import io.grpc.MethodDescriptor;
+import java.util.Optional;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import com.google.protobuf.Message;
+import java.util.concurrent.SynchronousQueue;
+
+/** Makes calls to datanodes: on their lanes where it can, else by gRPC. Thread-safe. */
+public final class Lanes implements AutoCloseable {
+    /** How long clients keep an idle connection. Servers keep it longer, so that none is closed under a new call. */
+    public static final Duration KEPT = Duration.ofSeconds(10);
+
+    /** A call of so many bytes waits for a new connection. */
+    private static final long LONG_CALL_BYTES = 2 << 20;
+
+    /** About the most data in a reply. */
+    private static final long REPLY_BYTES = 1 << 20;
+
+    private static final Executor BACKGROUND = new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), task -> {
+        Thread thread = new Thread(task, "lane-connect");
+        thread.setDaemon(true);
+        return thread;
+    });
+
+    private final Channels channels;
+    private final SslContext tls;
+    private final Map<String, PeerLane> peers = new ConcurrentHashMap<>();
+
+    /** @param tls null = connections are plain */
+    public Lanes(Channels channels, SslContext tls) {
+        this.channels = channels;
+        this.tls = tls;
+    }
+
+    /**
+     * @param address of the datanode's gRPC service
+     * @param window about how many bytes of the call will be under way at a time
+     */
+    public <Q extends Message, A extends Message> DataCall<Q, A> call(String address, MethodDescriptor<Q, A> method, long window, Patience patience) {
+        PeerLane peer = peer(address);
+        Frames frames = peer.take(window >= LONG_CALL_BYTES);
+        return frames != null
+                ? new LaneCall<>(address, peer, frames, method, patience)
+                : new GrpcCall<>(address, channels.to(address), method, patience, (int) Math.max(2, window / REPLY_BYTES));
+    }
+
+    /** A long call that is of use only on the lane; empty when there is none now. */
+    public <Q extends Message, A extends Message> Optional<LaneCall<Q, A>> onLane(String address, MethodDescriptor<Q, A> method, Patience patience) {
+        PeerLane peer = peer(address);
+        return Optional.ofNullable(peer.take(true)).map(frames -> new LaneCall<>(address, peer, frames, method, patience));
+    }
+
+    private PeerLane peer(String address) {
+        return peers.computeIfAbsent(address, any -> new PeerLane(address, channels, tls, BACKGROUND));
+    }
+
+    @Override
+    public void close() {
+        peers.values().forEach(PeerLane::close);
+    }
+}

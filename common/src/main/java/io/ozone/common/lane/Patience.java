@@ -1,0 +1,40 @@
+package io.ozone.common.lane;
+
+import java.util.function.Consumer;
+import java.time.Duration;
+import io.ozone.common.rpc.WaitNotices;
+/**
+ * How long a peer may make no progress.
+ *
+ * @param waiting is told about once a second for how long it has made none; it may throw, which ends the wait
+ */
+public record Patience(Duration limit, Consumer<Duration> waiting) {
+    public static final Patience NONE = of(Duration.ZERO);
+
+    /** TCP's keep-alive still finds a peer that has vanished. */
+    public static final Patience ENDLESS = of(Duration.ofNanos(Long.MAX_VALUE));
+
+    /** One part of a wait. */
+    interface Step<E extends Exception> {
+        /** Returns whether there was progress. It may return early. */
+        boolean await(long nanos) throws E;
+    }
+
+    public static Patience of(Duration limit) {
+        return new Patience(limit, waited -> {});
+    }
+
+    /** Repeats the step until it makes progress. Returns false at the limit. */
+    <E extends Exception> boolean await(Step<E> step) throws E {
+        long start = System.nanoTime();
+        long waited = 0;
+        while (!step.await(Math.min(limit.toNanos() - waited, WaitNotices.QUIET.toNanos()))) {
+            waited = System.nanoTime() - start;
+            if (waited >= limit.toNanos()) {
+                return false;
+            }
+            waiting.accept(Duration.ofNanos(waited));
+        }
+        return true;
+    }
+}

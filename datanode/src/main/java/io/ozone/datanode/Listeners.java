@@ -1,0 +1,100 @@
+package io.ozone.datanode;
+
+import io.grpc.BindableService;
+import io.ozone.server.DaemonThreads;
+import io.ozone.server.GrpcServer;
+import java.util.function.IntFunction;
+import io.ozone.server.lane.LaneServer;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import io.ozone.server.Metrics;
+import java.util.Objects;
+import java.util.Optional;
+import io.ozone.common.error.OzoneException;
+import io.grpc.ServerInterceptor;
+import io.ozone.server.security.ServerSecurity;
+import io.ozone.common.settings.Setting;
+import io.ozone.common.settings.Settings;
+import java.util.stream.Stream;
+import java.util.concurrent.ThreadPoolExecutor;
+/** The ports at which a datanode moves data: gRPC for clients, gRPC for copies, and the lane, which serves both. */
+final class Listeners {
+    private static final Logger LOG = LoggerFactory.getLogger(Listeners.class);
+
+    private final Settings settings;
+    private final ThreadPoolExecutor dataThreads;
+    private final ThreadPoolExecutor copyThreads;
+    private Optional<LaneServer> lane = Optional.empty();
+    private GrpcServer data;
+    private GrpcServer copies;
+
+    /** A service, and what its calls pass besides the checks of the caller. */
+    record Served(BindableService service, List<ServerInterceptor> interceptors) {}
+
+    /** @throws OzoneException CONFIGURATION when a port is taken */
+    Listeners(Settings settings, String host, int dataPort, Served forClients, Served forCopies, ServerSecurity security, Metrics metrics) {
+        this.settings = settings;
+        this.dataThreads = DaemonThreads.pool("datanode-service", settings.get(DatanodeSettings.HANDLERS));
+        this.copyThreads = DaemonThreads.pool("container-export", settings.get(DatanodeSettings.REPLICATION_STREAMS));
+        try {
+            if (settings.get(DatanodeSettings.LANE_ENABLED)) {
+                lane = Optional.of(atPort(DatanodeSettings.LANE_PORT, port -> LaneServer.open("datanode's lane (" + DatanodeSettings.LANE_PORT.name() + ")", host, port, settings.get(DatanodeSettings.LANE_CONNECTIONS), security, metrics)));
+            }
+            serveOnLane(forClients);
+            serveOnLane(forCopies);
+            data = GrpcServer.open("datanode's data service (" + DatanodeSettings.DATA_PORT.name() + ")", host, dataPort, dataThreads, withLane(forClients), forClients.interceptors(), security);
+            copies = atPort(DatanodeSettings.REPLICATION_PORT, port -> GrpcServer.open("datanode's service for copies (" + DatanodeSettings.REPLICATION_PORT.name() + ")", host, port, copyThreads, withLane(forCopies), forCopies.interceptors(), security));
+        } catch (RuntimeException e) {
+            kill();
+            throw e;
+        }
+    }
+
+    /** Several datanodes on one host need not each be given this port. */
+    private <T> T atPort(Setting<Integer> port, IntFunction<T> open) {
+        try {
+            return open.apply(settings.get(port));
+        } catch (OzoneException e) {
+            if (settings.isSet(port)) {
+                throw e;
+            }
+            LOG.info("{}; any free port is taken", e.getMessage());
+            return open.apply(0);
+        }
+    }
+
+    private List<BindableService> withLane(Served served) {
+        return Stream.concat(Stream.of(served.service()), lane.stream()).toList();
+    }
+
+    void serveOnLane(Served served) {
+        lane.ifPresent(server -> server.serve(served.service(), served.interceptors()));
+    }
+
+    GrpcServer data() {
+        return data;
+    }
+
+    GrpcServer copies() {
+        return copies;
+    }
+
+    /** Gives the calls of clients a short time to finish. */
+    void close() {
+        copies.kill();
+        data.close();
+        lane.ifPresent(LaneServer::close);
+    }
+
+    void kill() {
+        Stream.of(copies, data).filter(Objects::nonNull).forEach(GrpcServer::kill);
+        lane.ifPresent(LaneServer::kill);
+    }
+
+    /** After the last callback of a call. */
+    void endThreads() {
+        dataThreads.shutdown();
+        copyThreads.shutdown();
+    }
+}

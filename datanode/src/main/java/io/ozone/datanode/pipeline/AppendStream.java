@@ -1,0 +1,186 @@
+package io.ozone.datanode.pipeline;
+
+import io.ozone.wire.datanode.AppendReply;
+import io.ozone.wire.datanode.AppendRequest;
+import java.util.ArrayList;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.time.Duration;
+import io.ozone.common.error.ErrorCode;
+import java.io.IOException;
+import io.ozone.common.lane.LaneCall;
+import java.util.List;
+import java.util.Queue;
+import io.ozone.common.lane.SharedBuffer;
+import java.util.concurrent.TimeUnit;
+import com.google.protobuf.UnsafeByteOperations;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
+import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.FollowerInfo;
+
+/**
+ * Carries entries to a follower on the lane, from the first one that it lacks, until anything is amiss. One thread sends
+ * them and reads the replies. Small entries that come while a request is under way travel together.
+ */
+final class AppendStream {
+    /** Longest time for which small entries wait for the reply to those before them. */
+    private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+
+    private static final int BATCH_BYTES = 1 << 20;
+
+    /** Under way at most, and so in the follower's memory. */
+    private static final long WINDOW_BYTES = 32 << 20;
+
+    private static final int WINDOW_REQUESTS = 256;
+    private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** A stream without entries gives its connection and threads up. */
+    private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private record Sent(long lastIndex, long bytes) {}
+
+    private final LaneAppender appender;
+    private final FollowerInfo follower;
+    private final LaneCall<AppendRequest, AppendReply> call;
+    private final PipelineData data;
+    private final Duration timeout;
+    private final Queue<Sent> unanswered = new ConcurrentLinkedQueue<>();
+    private long unansweredBytes;
+    private long gatherUntilNanos;
+    private long progressNanos = System.nanoTime();
+
+    /** The next entry to send. */
+    private volatile long next;
+
+    /** Whether the thread waits for an entry. */
+    private volatile boolean hungry;
+
+    AppendStream(LaneAppender appender, LaneCall<AppendRequest, AppendReply> call, PipelineData data, Duration timeout) {
+        this.appender = appender;
+        this.follower = appender.getFollower();
+        this.call = call;
+        this.data = data;
+        this.timeout = timeout;
+    }
+
+    boolean awaitsReplies() {
+        return !unanswered.isEmpty();
+    }
+
+    /** For any thread: the log may have grown. */
+    void notice() {
+        if (hungry && hasEntries()) {
+            call.wake();
+        }
+    }
+
+    private boolean hasEntries() {
+        return next < appender.getRaftLog().getNextIndex();
+    }
+
+    /** Afterwards the follower's next entry is at most the first one that it has not confirmed. */
+    void run() throws IOException {
+        next = follower.getMatchIndex() + 1;
+        try {
+            // Ratis moves the index back when a heartbeat shows that the follower lacks entries.
+            while (appender.isRunning() && follower.getNextIndex() == next && !isIdle()) {
+                step();
+            }
+        } finally {
+            follower.computeNextIndex(index -> Math.min(index, follower.getMatchIndex() + 1));
+        }
+    }
+
+    private boolean isIdle() {
+        return !awaitsReplies() && System.nanoTime() - progressNanos > IDLE_NANOS;
+    }
+
+    private void step() throws IOException {
+        long wait = nanosUntilNextRequest();
+        hungry = wait <= 0;
+        boolean due = hungry && hasEntries();
+        boolean replied = due ? awaitsReplies() && call.arrives(0) : call.arrives(hungry ? CHECK_NANOS : wait);
+        hungry = false;
+        if (replied) {
+            confirm(AppendEntriesReplyProto.parseFrom(call.take().message().getRaft().toByteArray()));
+        } else if (awaitsReplies() && System.nanoTime() - progressNanos > timeout.toNanos()) {
+            throw ErrorCode.TIMEOUT.failure("it has not answered for %d ms", timeout.toMillis());
+        } else if (due) {
+            send();
+        }
+    }
+
+    private long nanosUntilNextRequest() {
+        if (unansweredBytes >= WINDOW_BYTES || unanswered.size() >= WINDOW_REQUESTS) {
+            return CHECK_NANOS;
+        }
+        return awaitsReplies() ? gatherUntilNanos - System.nanoTime() : 0;
+    }
+
+    private void send() throws IOException {
+        TermIndex previous = inLog(appender.getPrevious(next));
+        List<LogEntryProto> entries = nextEntries();
+        LogEntryProto last = entries.get(entries.size() - 1);
+        SharedBuffer chunk = LogProtoUtils.isStateMachineDataEmpty(last) ? data.bytesOf(last) : SharedBuffer.EMPTY;
+        byte[] request = appender.getLeaderState().newAppendEntriesRequestProto(follower, entries, previous, next).toByteArray();
+        appender.requireLeader();
+
+        long now = System.nanoTime();
+        progressNanos = awaitsReplies() ? progressNanos : now;
+        gatherUntilNanos = chunk.length() > 0 || request.length >= BATCH_BYTES ? now : now + GATHER_NANOS;
+        Sent sent = new Sent(last.getIndex(), (long) request.length + chunk.length());
+        unanswered.add(sent);
+        unansweredBytes += sent.bytes();
+        follower.computeNextIndex(index -> index == next ? last.getIndex() + 1 : index);
+        next = last.getIndex() + 1;
+        follower.updateLastRpcSendTime(false);
+        call.send(AppendRequest.newBuilder().setRaft(UnsafeByteOperations.unsafeWrap(request)).build(), chunk, false);
+        chunk.release();
+        data.forgetSent();
+    }
+
+    /** At least one; a large chunk is the last. */
+    private List<LogEntryProto> nextEntries() throws IOException {
+        List<LogEntryProto> entries = new ArrayList<>();
+        long end = appender.getRaftLog().getNextIndex();
+        long bytes = 0;
+        LogEntryProto entry;
+        do {
+            entry = inLog(appender.getRaftLog().get(next + entries.size()));
+            entries.add(entry);
+            bytes += entry.getSerializedSize();
+        } while (entry.getIndex() + 1 < end && bytes < BATCH_BYTES && !LogProtoUtils.isStateMachineDataEmpty(entry));
+        return entries;
+    }
+
+    private <T> T inLog(T found) throws IOException {
+        if (found == null) {
+            throw new IOException("the log does not have entry " + next + " and those around it");
+        }
+        return found;
+    }
+
+    private void confirm(AppendEntriesReplyProto reply) throws IOException {
+        Sent sent = unanswered.element();
+        if (reply.getResult() != AppendEntriesReplyProto.AppendResult.SUCCESS || reply.getMatchIndex() != sent.lastIndex()) {
+            throw new IOException("it has answered entry " + sent.lastIndex() + " with " + reply.getResult());
+        }
+        unanswered.remove();
+        unansweredBytes -= sent.bytes();
+        progressNanos = System.nanoTime();
+        follower.updateLastRpcResponseTime();
+        appender.getLeaderState().onFollowerCommitIndex(follower, reply.getFollowerCommit());
+        if (follower.updateMatchIndex(sent.lastIndex())) {
+            appender.getLeaderState().onFollowerSuccessAppendEntries(follower);
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package io.ozone.datanode.pipeline;
+
+import io.ozone.wire.datanode.AppendReply;
+import io.ozone.wire.datanode.AppendRequest;
+import java.util.concurrent.atomic.AtomicBoolean;
+import io.ozone.server.DaemonThreads;
+import io.ozone.wire.datanode.DatanodePipelinesGrpc;
+import java.time.Duration;
+import java.io.IOException;
+import io.ozone.common.lane.LaneCall;
+import io.ozone.common.lane.Lanes;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import io.ozone.common.error.OzoneException;
+import io.ozone.common.lane.Patience;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
+import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.FollowerInfo;
+
+/**
+ * Sends a pipeline's log to one follower. While the follower takes entry after entry, an {@link AppendStream} carries
+ * them on the lane. Ratis' own appender does all the rest: heartbeats, finding where the logs agree, and the entries
+ * whenever the stream has ended for any reason. So a follower without a lane is served as well.
+ */
+final class LaneAppender extends GrpcLogAppender {
+    private static final Logger EVENTS = LoggerFactory.getLogger(LaneAppender.class);
+    private static final ThreadFactory THREADS = DaemonThreads.factory("pipeline-append");
+
+    /** Between two attempts to use the lane. */
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** Longest time for which no entries are sent because the stream waits for the replies to those of Ratis. */
+    private static final long TAKE_OVER_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    private final Lanes lanes;
+    private final PipelineData data;
+    private final Patience patience;
+    private final AtomicBoolean attempting = new AtomicBoolean();
+    private final Object turn = new Object();
+    private volatile long nextAttemptNanos = System.nanoTime();
+
+    /** Null = Ratis sends the entries. It is set under {@link #turn}. */
+    private volatile AppendStream stream;
+
+    /** The last entry that Ratis has taken to send. */
+    private volatile long lastOfRatis = -1;
+
+    LaneAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower, Lanes lanes) {
+        super(division, leader, follower);
+        this.lanes = lanes;
+        this.data = (PipelineData) division.getStateMachine().data();
+        long timeout = RaftServerConfigKeys.Rpc.requestTimeout(division.getRaftServer().getProperties()).toLong(TimeUnit.MILLISECONDS);
+        this.patience = new Patience(Duration.ofMillis(timeout), waited -> requireLeader());
+    }
+
+    /** A member that leads no more may have entries of another leader in its log. */
+    void requireLeader() {
+        if (!isRunning()) {
+            throw OzoneException.notLeader("this member leads no more", null);
+        }
+    }
+
+    @Override
+    public AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat) throws RaftLogIOException {
+        synchronized (turn) {
+            if (stream != null) {
+                return getHeartbeatWaitTimeMs() <= 0 ? super.newAppendEntriesRequest(callId, true) : null;
+            }
+            AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
+            if (request != null && request.getEntriesCount() > 0) {
+                lastOfRatis = request.getEntries(request.getEntriesCount() - 1).getIndex();
+                attemptLane();
+            }
+            return request;
+        }
+    }
+
+    @Override
+    public boolean shouldSendAppendEntries() {
+        return stream == null ? super.shouldSendAppendEntries() : getHeartbeatWaitTimeMs() <= 0;
+    }
+
+    /** A heartbeat then names no previous entry, since it may overtake that. */
+    @Override
+    public boolean hasPendingDataRequests() {
+        AppendStream current = stream;
+        return super.hasPendingDataRequests() || current != null && current.awaitsReplies();
+    }
+
+    @Override
+    public void notifyLogAppender() {
+        AppendStream current = stream;
+        if (current == null) {
+            getEventAwaitForSignal().signal();
+        } else {
+            current.notice();
+        }
+    }
+
+    @Override
+    public void triggerHeartbeat() {
+        super.triggerHeartbeat();
+        getEventAwaitForSignal().signal();
+    }
+
+    private void attemptLane() {
+        if (System.nanoTime() - nextAttemptNanos >= 0 && attempting.compareAndSet(false, true)) {
+            THREADS.newThread(this::useLane).start();
+        }
+    }
+
+    private void useLane() {
+        try {
+            lanes.onLane(getFollower().getPeer().getClientAddress(), DatanodePipelinesGrpc.getAppendMethod(), patience).ifPresent(this::carry);
+        } finally {
+            nextAttemptNanos = System.nanoTime() + PAUSE_NANOS;
+            attempting.set(false);
+        }
+    }
+
+    private void carry(LaneCall<AppendRequest, AppendReply> call) {
+        try (call) {
+            synchronized (turn) {
+                stream = new AppendStream(this, call, data, patience.limit());
+            }
+            if (ratisFinishes()) {
+                stream.run();
+            }
+        } catch (IOException | RuntimeException e) {
+            EVENTS.info("Entries for {} leave the lane: {}", getFollower().getName(), e.getMessage());
+        } finally {
+            stream = null;
+            getEventAwaitForSignal().signal();
+        }
+    }
+
+    private boolean ratisFinishes() {
+        long start = System.nanoTime();
+        while (getFollower().getMatchIndex() < lastOfRatis) {
+            long waited = System.nanoTime() - start;
+// Without a request under way, the follower has refused them.
+if (waited > TAKE_OVER_NANOS || waited > 2 * POLL_NANOS && !super.hasPendingDataRequests()) {
+                return false;
+            }
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+        return true;
+    }
+}

@@ -1,0 +1,53 @@
+package io.ozone.om.background;
+
+import io.ozone.wire.om.BlockLease;
+import io.ozone.kv.Cursor;
+import java.time.Duration;
+import io.ozone.wire.om.EndBlockLeasesCommand;
+import java.util.function.LongSupplier;
+import io.ozone.wire.om.OmCommand;
+import io.ozone.om.state.OmTables;
+import io.ozone.server.PeriodicTasks;
+import io.ozone.kv.Snapshot;
+/**
+ * Ends old leases of blocks. Clients never give one back, so one that was killed leaves nothing that another would not.
+ * A wrong clock loses nothing here: a client whose lease has ended writes its key again.
+ */
+public final class LeaseCleanup implements PeriodicTasks.Task {
+    private static final int BATCH = 1_000;
+
+    private final Proposals proposals;
+    private final LongSupplier millis;
+    private final Duration lifetime;
+
+    /** @param millis the time with which rows are stamped */
+    public LeaseCleanup(Proposals proposals, LongSupplier millis, Duration lifetime) {
+        this.proposals = proposals;
+        this.millis = millis;
+        this.lifetime = lifetime;
+    }
+
+    @Override
+    public void run() throws InterruptedException {
+        while (proposals.isLeader()) {
+            EndBlockLeasesCommand old = oldest();
+            if (old.getLeasesCount() == 0) {
+                return;
+            }
+            proposals.propose(OmCommand.newBuilder().setEndBlockLeases(old).build());
+        }
+    }
+
+    private EndBlockLeasesCommand oldest() {
+        long before = millis.getAsLong() - lifetime.toMillis();
+        EndBlockLeasesCommand.Builder batch = EndBlockLeasesCommand.newBuilder();
+        try (Snapshot rows = proposals.rows(); Cursor<Long, BlockLease> leases = rows.scan(OmTables.BLOCK_LEASES, null, null)) {
+            while (batch.getLeasesCount() < BATCH && leases.next()) {
+                if (leases.value().getCreatedMillis() < before) {
+                    batch.addLeases(leases.key());
+                }
+            }
+        }
+        return batch.build();
+    }
+}

@@ -1,0 +1,135 @@
+package io.ozone.server.lane;
+
+import io.grpc.Attributes;
+import java.time.Duration;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.wire.ErrorDetail;
+import io.ozone.common.lane.Frames;
+import java.util.function.Function;
+import java.io.IOException;
+import io.ozone.wire.datanode.LaneCallStart;
+import io.ozone.wire.datanode.LaneOffer;
+import io.ozone.common.lane.Lanes;
+import io.ozone.common.lane.Link;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import com.google.protobuf.MessageLite;
+import io.grpc.Metadata;
+import io.ozone.common.lane.Patience;
+import io.ozone.common.rpc.RequestTrace;
+import io.ozone.common.lane.SharedBuffer;
+import io.grpc.ServerMethodDefinition;
+import java.net.ProtocolException;
+
+/** Reads the calls of one connection, and runs their services in its own thread. */
+final class LaneConnection {
+    private static final Logger LOG = LoggerFactory.getLogger(LaneConnection.class);
+
+    private static final Patience GREETING = Patience.of(Duration.ofSeconds(10));
+    private static final Patience WITHIN_FRAME = Patience.of(Duration.ofMinutes(1));
+    private static final Patience BETWEEN_FRAMES = Patience.of(Lanes.KEPT.multipliedBy(2));
+
+    private final Frames frames;
+    private final LaneOffer offer;
+    private final Function<String, ServerMethodDefinition<?, ?>> methods;
+
+    /** The latest; null before the first. */
+    private volatile ServedCall<?, ?> call;
+
+    /** @param methods by their full names; null = unknown */
+    LaneConnection(Link link, LaneOffer offer, Function<String, ServerMethodDefinition<?, ?>> methods) {
+        this.frames = new Frames(link);
+        this.offer = offer;
+        this.methods = methods;
+    }
+
+    /** Returns when the connection has ended. */
+    void serve() {
+        try (Link link = frames.link()) {
+            greet();
+            Attributes peer = link.attributes();
+            while (awaitFrame()) {
+                handle(frames.read(WITHIN_FRAME), peer);
+            }
+        } catch (IOException e) {
+            LOG.debug("A connection of the lane has ended: {}", e.toString());
+        } finally {
+            if (call != null) {
+                call.leave();
+            }
+        }
+    }
+
+    private void greet() throws IOException {
+        frames.link().begin(GREETING);
+        Frames.Frame hello = frames.read(GREETING);
+        if (hello.kind() != Frames.Kind.HELLO || !LaneOffer.parseFrom(hello.message()).equals(offer)) {
+            throw new ProtocolException("the client expects another server");
+        }
+        write(Frames.Kind.HELLO, offer);
+    }
+
+    /** A call may pause for as long as it likes. Returns false when there has been none for long. */
+    private boolean awaitFrame() throws IOException {
+        boolean calling;
+        do {
+            calling = call != null && call.awaitDemand();
+            if (frames.arrives(BETWEEN_FRAMES)) {
+                return true;
+            }
+        } while (calling);
+        return false;
+    }
+
+    private void handle(Frames.Frame frame, Attributes peer) throws IOException {
+        switch (frame.kind()) {
+            case CALL -> start(LaneCallStart.parseFrom(frame.message()), peer);
+            case MESSAGE, LAST -> {
+                if (call != null) {
+                    call.receive(frame);
+                }
+            }
+            case HELLO, END -> throw new ProtocolException("the client sent " + frame.kind());
+        }
+    }
+
+    private void start(LaneCallStart start, Attributes peer) throws IOException {
+        ServedCall<?, ?> last = call;
+        call = null;
+        if (last != null && !last.leave()) {
+            throw new ProtocolException("the client began a call within another");
+        }
+        ServerMethodDefinition<?, ?> method = methods.apply(start.getMethod());
+        if (method == null) {
+            write(Frames.Kind.END, ErrorDetail.newBuilder().setCode(ErrorCode.NOT_IMPLEMENTED.name()).setMessage("This datanode's release does not serve the call").build());
+            return;
+        }
+        Metadata headers = new Metadata();
+        if (!start.getRequestId().isEmpty()) {
+            new RequestTrace(start.getRequestId(), start.getTraceParent()).addTo(headers);
+        }
+        call = new ServedCall<>(frames, method, peer);
+        call.start(headers);
+    }
+
+    private void write(Frames.Kind kind, MessageLite message) throws IOException {
+        frames.write(kind, message, SharedBuffer.EMPTY, GREETING);
+        frames.flush(GREETING);
+    }
+
+    void awaitShortCall(long deadlineNanos) {
+        ServedCall<?, ?> current = call;
+        if (current != null && current.getMethodDescriptor().getType().clientSendsOneMessage()) {
+            current.awaitEnd(deadlineNanos);
+        }
+    }
+
+    /** For any thread. */
+    void cut() {
+        frames.link().cut();
+        ServedCall<?, ?> current = call;
+        if (current != null) {
+            current.cancel();
+        }
+    }
+}

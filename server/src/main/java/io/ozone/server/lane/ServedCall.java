@@ -1,0 +1,245 @@
+package io.ozone.server.lane;
+
+import io.grpc.Attributes;
+import java.util.concurrent.CountDownLatch;
+import io.ozone.common.lane.DataField;
+import io.ozone.wire.ErrorDetail;
+import io.ozone.common.lane.FileRange;
+import io.ozone.common.lane.Frames;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import com.google.protobuf.MessageLite;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.ozone.common.lane.Patience;
+import io.ozone.common.rpc.Rpc;
+import io.grpc.ServerCall;
+import io.ozone.common.lane.SharedBuffer;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.util.concurrent.TimeUnit;
+import io.grpc.Context;
+import io.grpc.ServerMethodDefinition;
+import java.net.ProtocolException;
+
+/**
+ * A call on the lane, as gRPC's interceptors and services see it. The connection's thread runs their callbacks.
+ *
+ * <p>Only that thread waits for a client, and only in calls of one request. Replies of other threads, such as the one
+ * that applies a log, are a few bytes. A client that lets so many lie that the socket takes no more loses its connection.
+ */
+final class ServedCall<Q, A> extends ServerCall<Q, A> {
+    static final Context.Key<ServedCall<?, ?>> CURRENT = Context.key("lane-call");
+
+    private static final Logger LOG = LoggerFactory.getLogger(ServedCall.class);
+
+    private final Frames frames;
+    private final ServerMethodDefinition<Q, A> method;
+    private final Attributes peer;
+    private final Thread owner = Thread.currentThread();
+    private final Context context = Context.ROOT.withValue(CURRENT, this);
+    private final CountDownLatch over = new CountDownLatch(1);
+
+    // Of the connection's thread.
+    private Listener<Q> listener = new Listener<>() {};
+    private boolean halfClosed;
+    private SharedBuffer requestData = SharedBuffer.EMPTY;
+    private SharedBuffer replyData = SharedBuffer.EMPTY;
+    private FileRange replyFile;
+
+    /** Requests that the service is ready for. Guarded by this, as are all writes. */
+    private long demand;
+
+    private volatile boolean cancelled;
+
+    private interface Write {
+        void run(Patience patience) throws IOException;
+    }
+
+    ServedCall(Frames frames, ServerMethodDefinition<Q, A> method, Attributes peer) {
+        this.frames = frames;
+        this.method = method;
+        this.peer = peer;
+    }
+
+    void start(Metadata headers) {
+        run(() -> listener = method.getServerCallHandler().startCall(this, headers));
+    }
+
+    /** Waits until the service takes another request, or has all. Returns whether the call goes on. */
+    synchronized boolean awaitDemand() throws InterruptedIOException {
+        try {
+            while (demand == 0 && !halfClosed && !isOver()) {
+                wait();
+            }
+            return !isOver();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException();
+        }
+    }
+
+    void receive(Frames.Frame frame) throws IOException {
+        synchronized (this) {
+            if (isOver()) {
+                // The client sent it before it heard of the end.
+                frame.data().release();
+                return;
+            }
+            demand--;
+        }
+        if (halfClosed) {
+            throw new ProtocolException("the client sent a request after its last one");
+        }
+        Q request = DataField.parser(getMethodDescriptor().getRequestMarshaller()).parseFrom(frame.message());
+        requestData = frame.data();
+        halfClosed = frame.kind() == Frames.Kind.LAST;
+        run(() -> {
+            listener.onMessage(request);
+            if (halfClosed && !isOver()) {
+                listener.onHalfClose();
+            }
+        });
+    }
+
+    private void run(Runnable callback) {
+        try {
+            context.run(callback);
+        } catch (RuntimeException e) {
+            if (!isOver()) {
+                StatusRuntimeException failure = Rpc.toStatus(e);
+                close(failure.getStatus(), failure.getTrailers());
+                context.run(listener::onCancel);
+            }
+        }
+        write(frames::flush);
+    }
+
+    /** The connection is done with this call. Returns whether it had ended in order; otherwise it is cancelled. */
+    boolean leave() {
+        synchronized (this) {
+            if (!isOver()) {
+                cancel();
+            }
+        }
+        context.run(cancelled ? listener::onCancel : listener::onComplete);
+        return !cancelled;
+    }
+
+    synchronized void cancel() {
+        cancelled |= !isOver();
+        end();
+    }
+
+    private void end() {
+        over.countDown();
+        notifyAll();
+    }
+
+    private boolean isOver() {
+        return over.getCount() == 0;
+    }
+
+    void awaitEnd(long deadlineNanos) {
+        try {
+            if (!over.await(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+                LOG.debug("A call of {} is cut off", getMethodDescriptor().getFullMethodName());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    SharedBuffer takeRequestData() {
+        SharedBuffer data = requestData;
+        requestData = SharedBuffer.EMPTY;
+        return data;
+    }
+
+    boolean takesFiles() {
+        return frames.takesFiles();
+    }
+
+    /** Runs what sends a reply, which then has the data or, unless that is null, the file. */
+    void replyWith(SharedBuffer data, FileRange file, Runnable reply) {
+        replyData = data;
+        replyFile = file;
+        try {
+            reply.run();
+        } finally {
+            replyData = SharedBuffer.EMPTY;
+            replyFile = null;
+        }
+    }
+
+    @Override
+    public synchronized void request(int count) {
+        demand += count;
+        notifyAll();
+    }
+
+    @Override
+    public void sendHeaders(Metadata headers) {}
+
+    @Override
+    public void sendMessage(A reply) {
+        write(patience -> {
+            if (replyFile != null) {
+                frames.write((MessageLite) reply, replyFile, patience);
+            } else {
+                frames.write(Frames.Kind.MESSAGE, (MessageLite) reply, replyData, patience);
+            }
+            // Otherwise it goes out with the end of the call, or after the callback.
+            if (Thread.currentThread() != owner && !getMethodDescriptor().getType().serverSendsOneMessage()) {
+                frames.flush(patience);
+            }
+        });
+    }
+
+    @Override
+    public void close(Status status, Metadata trailers) {
+        ErrorDetail result = status.isOk() ? ErrorDetail.getDefaultInstance() : Rpc.detail(status, trailers);
+        write(patience -> {
+            frames.write(Frames.Kind.END, result, SharedBuffer.EMPTY, patience);
+            frames.flush(patience);
+            end();
+        });
+    }
+
+    private synchronized void write(Write write) {
+        if (isOver()) {
+            return;
+        }
+        boolean mayWait = Thread.currentThread() == owner && getMethodDescriptor().getType().clientSendsOneMessage();
+        try {
+            write.run(mayWait ? Patience.ENDLESS : Patience.NONE);
+        } catch (IOException | RuntimeException e) {
+            // A part of a frame may have been sent, so nothing can follow.
+            LOG.debug("A reply of {} can't be sent", getMethodDescriptor().getFullMethodName(), e);
+            frames.link().cut();
+            cancel();
+        }
+    }
+
+    @Override
+    public boolean isReady() {
+        return !isOver();
+    }
+
+    @Override
+    public boolean isCancelled() {
+        return cancelled;
+    }
+
+    @Override
+    public Attributes getAttributes() {
+        return peer;
+    }
+
+    @Override
+    public MethodDescriptor<Q, A> getMethodDescriptor() {
+        return method.getMethodDescriptor();
+    }
+}
