@@ -45,6 +45,9 @@ prepare_launch() {
     flock --shared 9
   fi
   check_options "$own_opts_name" "$own_opts"
+  # The optimizing compiler inlines less than by default. A write runs through so much code that it would else take most
+  # of a small machine for minutes.
+  common+=(-XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=800)
   # An idle daemon collects garbage every five minutes, so its heap shrinks after a burst of requests.
   split_words "-Xms64m -Xmx1g $(collector -XX:+UseG1GC "$own_opts") -XX:G1PeriodicGCInterval=300000 \
 -XX:+HeapDumpOnOutOfMemoryError -XX:+ExitOnOutOfMemoryError $(native_trim) $own_opts"

@@ -127,7 +127,7 @@ return new GrpcLogAppender(division, leader, follower);
     private CompletableFuture<AppendEntriesReplyProto> append(
             AppendEntriesRequestProto request, RaftServer.Division division, long deadline) throws IOException {
         TermIndex last = TermIndex.valueOf(request.getEntries(request.getEntriesCount() - 1));
-        return server.appendEntriesAsync(request).thenCompose(reply -> {
+        return appendEntries(request, division).thenCompose(reply -> {
             if (reply.getResult() != AppendResult.SUCCESS || isDurable(division.getRaftLog(), last)) {
                 return CompletableFuture.completedFuture(reply);
             }
@@ -144,7 +144,12 @@ return new GrpcLogAppender(division, leader, follower);
         });
     }
 
-    /** Whether this server has stopped, so that appends are not retried. */
+    /** Gives a request with entries to Ratis. */
+protected CompletableFuture<AppendEntriesReplyProto> appendEntries(AppendEntriesRequestProto request, RaftServer.Division division) throws IOException {
+return server.appendEntriesAsync(request);
+}
+
+/** Whether this server has stopped, so that appends are not retried. */
     boolean hasFailed() {
         return false;
     }

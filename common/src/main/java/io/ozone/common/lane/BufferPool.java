@@ -6,14 +6,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.Deque;
 import java.util.Map;
 import java.lang.ref.Cleaner;
-import java.lang.ref.WeakReference;
+import java.lang.ref.SoftReference;
 import java.util.concurrent.ConcurrentLinkedDeque;
 
 /**
  * Direct buffers that sockets and O_DIRECT use without a copy, within a limit. Thread-safe.
  *
  * <p>Only the garbage collector frees them. So a buffer that is never given back is no leak, and idle ones, which the
- * pool holds weakly, return to the system by themselves.
+ * pool holds softly, return to the system by themselves.
  */
 final class BufferPool {
     static final int SHORTEST = 128 << 10;
@@ -26,7 +26,7 @@ final class BufferPool {
     private final AtomicLong allocated = new AtomicLong();
 
     /** By capacity, a power of two. The one used last comes first, as it may still be in the processor's cache. */
-    private final Map<Integer, Deque<WeakReference<ByteBuffer>>> idle = new ConcurrentHashMap<>();
+    private final Map<Integer, Deque<SoftReference<ByteBuffer>>> idle = new ConcurrentHashMap<>();
 
     /** @param limit bytes, in use or idle */
     BufferPool(long limit) {
@@ -39,8 +39,8 @@ final class BufferPool {
             return null;
         }
         int capacity = Integer.highestOneBit(length - 1) << 1;
-        Deque<WeakReference<ByteBuffer>> buffers = idleOf(capacity);
-        for (WeakReference<ByteBuffer> next = buffers.poll(); next != null; next = buffers.poll()) {
+        Deque<SoftReference<ByteBuffer>> buffers = idleOf(capacity);
+        for (SoftReference<ByteBuffer> next = buffers.poll(); next != null; next = buffers.poll()) {
             ByteBuffer buffer = next.get();
             if (buffer != null) {
                 return buffer;
@@ -48,7 +48,9 @@ final class BufferPool {
         }
         if (allocated.addAndGet(capacity) > limit) {
             allocated.addAndGet(-capacity);
-            return null;
+// Other sizes are in demand now.
+idle.values().forEach(Deque::clear);
+return null;
         }
         ByteBuffer memory = ByteBuffer.allocateDirect(capacity + ALIGNMENT);
         CLEANER.register(memory, () -> allocated.addAndGet(-capacity));
@@ -56,10 +58,10 @@ final class BufferPool {
     }
 
     void giveBack(ByteBuffer buffer) {
-        idleOf(buffer.capacity()).push(new WeakReference<>(buffer));
+        idleOf(buffer.capacity()).push(new SoftReference<>(buffer));
     }
 
-    private Deque<WeakReference<ByteBuffer>> idleOf(int capacity) {
+    private Deque<SoftReference<ByteBuffer>> idleOf(int capacity) {
         return idle.computeIfAbsent(capacity, any -> new ConcurrentLinkedDeque<>());
     }
 }

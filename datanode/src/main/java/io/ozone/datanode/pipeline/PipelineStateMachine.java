@@ -73,7 +73,10 @@ final class PipelineStateMachine extends BaseStateMachine {
 
     private static final ThreadFactory SNAPSHOTS = DaemonThreads.factory("pipeline-snapshot");
 
-    private final String pipelineId;
+    /** Held while entries of a leader are appended. */
+final Object appending = new Object();
+
+private final String pipelineId;
     private final Volumes volumes;
     private final Containers containers;
     private final PipelineEvents events;

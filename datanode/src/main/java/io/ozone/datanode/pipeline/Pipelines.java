@@ -89,11 +89,7 @@ private final DurableReplies replies;
         this.containers = containers;
         this.clock = clock;
         this.options = PipelineOptions.of(settings);
-        this.replies = new DurableReplies() {
-@Override
-protected LogAppender appender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
-return new LaneAppender(division, leader, follower, lanes);
-}};
+        this.replies = new PipelineRpc(lanes);
 this.server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(selfId))
                 .setProperties(RaftTuning.properties(settings, self.getHost(), self.getRatisPort(), directory))
