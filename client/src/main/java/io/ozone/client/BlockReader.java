@@ -1,5 +1,6 @@
 package io.ozone.client;
 
+import io.ozone.common.erasure.Schemes;
 import io.ozone.common.lane.DataCall;
 import io.ozone.wire.datanode.DatanodeDataGrpc;
 import io.ozone.common.lane.SharedBuffer;
@@ -22,9 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads a range of one block from one replica at a time, and returns only bytes whose checksums match. After a failure
- * the reader continues with the next replica, behind the last good byte. When all replicas have failed, it asks OM for
- * the block's current replicas and tries those, a limited number of times.
+ * Reads a range of one block. When the known replicas have failed, it asks OM for the current ones and goes on with
+ * those, a limited number of times.
  *
  * <p>Used by one thread at a time.
  */
@@ -42,14 +42,11 @@ final class BlockReader {
     private final long end;
 
     private BlockLocation location;
-    private final Deque<Datanode> untried = new ArrayDeque<>();
-    private Datanode replica;
-    /** Null between two attempts. */
-    private DataCall<ReadRequest, ReadReply> attempt;
+    
+/** Null until it is needed. */
+private RangeReader reader;
 
-/** Of the bytes returned last. */
-private SharedBuffer lent = SharedBuffer.EMPTY;
-    /** Offset in the block of the next byte to return. */
+/** Offset in the block of the next byte to return. */
     private long position;
 
     private int timesLocated;
@@ -77,146 +74,50 @@ private SharedBuffer lent = SharedBuffer.EMPTY;
         this.position = start;
         this.end = end;
         this.relocate = relocate;
-        listReplicas();
     }
 
     /** The next bytes, at least one; null at the end of the range. They are valid until the next call, or {@link #close}. */
 ByteBuffer next() {
-lend(SharedBuffer.EMPTY);
-        stuckSinceNanos = System.nanoTime();
-        while (position < end) {
-            try {
-                if (attempt == null) {
-                    open();
-                }
-                DataCall.Reply<ReadReply> reply = attempt.take();
-lend(reply.data());
-ByteBuffer bytes = check(reply.message(), lent.bytes());
-                position += bytes.remaining();
-                timesLocated = 0;
-                if (position == end) { attempt.finish(); attempt = null;
-                }
-                return bytes;
-            } catch (OzoneException e) {
-                handleFailure(e);
-            }
-        }
-        return null;
-    }
-
-    void close() { cancelAttempt(); lend(SharedBuffer.EMPTY); }
-
-private void lend(SharedBuffer next) {
-lent.release();
-lent = next;
+stuckSinceNanos = System.nanoTime();
+while (position < end) {
+try {
+if (reader == null) {
+reader = Schemes.isStriped(location.getPipeline().getReplication()) ? new StripeReader(datanodes, location, position, end, this::notice, this::refresh) : new ReplicaReader(datanodes, location, 0, position, end, this::notice);
+}
+ByteBuffer bytes = reader.next();
+position += bytes.remaining();
+timesLocated = 0;
+return bytes;
+} catch (OzoneException e) { locateAgain(e); }
+}
+return null;
 }
 
-    private void open() {
-        replica = untried.poll();
-        if (replica == null) {
-            throw ErrorCode.BLOCK_NOT_FOUND.failure("Block %s has no replicas", blockName());
-        }
-        String address = Datanodes.address(replica);
-        long wanted = end - position;
-        ReadRequest request = ReadRequest.newBuilder()
-                .setBlock(location.getBlock())
-                .setOffset(position)
-                .setLength(wanted)
-                .setToken(location.getToken())
-                .build();
-        attempt = datanodes.call(address, DatanodeDataGrpc.getReadMethod(), Math.min(options.readAhead(), wanted), options.timeout(), "has sent nothing yet");
-attempt.send(request);
+void close() {
+if (reader != null) { reader.close(); reader = null; }
 }
 
-/** Verifies the checksums of a reply and returns the part of it that lies in the range. */
-    private ByteBuffer check(ReadReply reply, ByteBuffer data) {
-        long from = reply.getOffset();
-        long to = from + data.remaining();
-        if (from > position || to <= position) {
-            throw ErrorCode.CHECKSUM_MISMATCH.failure(
-                    "Datanode %s sent bytes %d to %d of block %s where byte %d was next",
-                    Datanodes.address(replica), from, to, blockName(), position);
-        }
-        
-        if (options.verify()) {
-            Checksums.verify(
-                    reply.getChecksum(),
-                    data,
-                    "block " + blockName() + " at offset " + from + " from datanode " + Datanodes.address(replica));
-        }
-        int skip = (int) (position - from);
-        int count = (int) (Math.min(to, end) - position);
-        return data.slice(data.position() + skip, count);
-    }
+private void notice(OzoneException failure) {
+datanodes.notices().waiting(Duration.ofNanos(System.nanoTime() - stuckSinceNanos), failure);
+catchingUp |= failure.code() == ErrorCode.BLOCK_NOT_COMMITTED;
+}
 
-    private void handleFailure(OzoneException failure) {
-        cancelAttempt();
-        if (Thread.currentThread().isInterrupted()) {
-            throw failure;
-        }
-        OzoneException named = replica == null ? failure : new DatanodeException(Datanodes.address(replica), failure);
-        datanodes.notices().waiting(Duration.ofNanos(System.nanoTime() - stuckSinceNanos), named);
-        if (failure.code() == ErrorCode.PERMISSION_DENIED) {
-            throw named;
-        }
-        if (failure.code() == ErrorCode.BLOCK_TOKEN_EXPIRED) {
-            untried.clear();
-        } else if (replica != null) {
-            recordFailure(failure);
-        }
-        if (!untried.isEmpty()) {
-            return;
-        }
-        boolean patient = catchingUp && System.nanoTime() - stuckSinceNanos < CATCH_UP_NANOS;
-        if (timesLocated > options.maxRetries() && !patient) {
-            throw named;
-        }
-        catchingUp = false;
-        if (timesLocated > 0) {
-            LockSupport.parkNanos(
-                    TimeUnit.MILLISECONDS.toNanos(options.retryInterval().toMillis()));
-        }
-        timesLocated++;
-        location = relocate.apply(location);
-        listReplicas();
-    }
+/** Degraded reads succeed, so OM would else keep naming a lost replica long after its repair. */
+private void refresh() {
+if (datanodes.isRefreshDue(location.getBlock().getId().getContainerId())) {
+try { location = relocate.apply(location); } catch (OzoneException e) {
+LOG.debug("Block {} keeps its known replicas: {}", Datanodes.name(location), e.getMessage());
+}}}
 
-    private void recordFailure(OzoneException failure) {
-        long container = location.getBlock().getId().getContainerId();
-        LOG.info(
-                "Block {} can't be read from {} ({}: {})",
-                blockName(),
-                Datanodes.address(replica),
-                failure.code(),
-                failure.getMessage());
-        switch (failure.code()) {
-            case UNREACHABLE, TIMEOUT -> datanodes.markUnreachable(Datanodes.address(replica));
-            case CHECKSUM_MISMATCH, CORRUPT -> {
-                datanodes.markBadReplica(replica, container);
-                datanodes.reportDamage(replica, location);
-            }
-            case CONTAINER_UNHEALTHY -> datanodes.markBadReplica(replica, container);
-            case BLOCK_NOT_COMMITTED -> catchingUp = true;
-            default -> LOG.debug("This failure may be temporary", failure);
-        }
-    }
+private void locateAgain(OzoneException failure) {
+close();
+notice(failure);
+boolean patient = catchingUp && System.nanoTime() - stuckSinceNanos < CATCH_UP_NANOS;
+if (Thread.currentThread().isInterrupted() || failure.code() == ErrorCode.PERMISSION_DENIED || timesLocated > options.maxRetries() && !patient) { throw failure; }
+catchingUp = false;
+if (timesLocated > 0) { LockSupport.parkNanos(options.retryInterval().toNanos()); }
+timesLocated++;
+location = relocate.apply(location);
+}
 
-    private void listReplicas() {
-        BlockId id = location.getBlock().getId();
-        untried.clear();
-        untried.addAll(datanodes.readOrder(location.getPipeline(), id.getContainerId(), id.getLocalId()));
-        replica = null;
-    }
-
-    private void cancelAttempt() {
-        if (attempt != null) {
-            attempt.close();
-            attempt = null;
-        }
-    }
-
-    private String blockName() {
-        return location.getBlock().getId().getContainerId() + "/"
-                + location.getBlock().getId().getLocalId();
-    }
 }

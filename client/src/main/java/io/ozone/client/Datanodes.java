@@ -1,5 +1,10 @@
 package io.ozone.client;
 
+import io.ozone.wire.BlockId;
+import io.ozone.wire.datanode.ReadReply;
+import io.ozone.wire.datanode.ReadRequest;
+import io.ozone.wire.datanode.WriteReply;
+import io.ozone.wire.datanode.WriteRequest;
 import io.ozone.common.lane.DataCall;
 import io.ozone.common.error.ErrorCode;
 import io.grpc.MethodDescriptor;
@@ -53,7 +58,8 @@ private final LeasedBlocks leased;
             .maximumSize(MAX_HINTS)
             .expireAfterWrite(UNREACHABLE_FOR)
             .build();
-    private final Cache<Replica, Boolean> badReplicas;
+    private final Cache<Long, Boolean> refreshed = Caffeine.newBuilder().maximumSize(MAX_HINTS).expireAfterWrite(UNREACHABLE_FOR).build();
+private final Cache<Replica, Boolean> badReplicas;
 
     private record Replica(String datanode, long container) {}
 
@@ -101,12 +107,21 @@ WriteMemory memory() {
         return channels.to(address);
     }
 
-    /**
+    /** @param whole whether the call has just one chunk, of so many bytes */
+DataCall<WriteRequest, WriteReply> write(String address, boolean whole, long bytes) {
+return call(address, whole ? DatanodeDataGrpc.getWriteMethod() : DatanodeDataGrpc.getWriteStreamMethod(), whole ? bytes : writeOptions.window(), writeOptions.timeout(), "has not acknowledged the data yet");
+}
+
+DataCall<ReadRequest, ReadReply> read(String address, long bytes) {
+return call(address, DatanodeDataGrpc.getReadMethod(), Math.min(readOptions.readAhead(), bytes), readOptions.timeout(), "has sent nothing yet");
+}
+
+/**
  * @param window about how many bytes of the call will be under way at a time
  * @param timeout longest time without progress
  * @param lack for notices: what a silent datanode has not done
  */
-<Q extends Message, A extends Message> DataCall<Q, A> call(String address, MethodDescriptor<Q, A> method, long window, Duration timeout, String lack) {
+private <Q extends Message, A extends Message> DataCall<Q, A> call(String address, MethodDescriptor<Q, A> method, long window, Duration timeout, String lack) {
 return channels.lanes().call(address, method, window, new Patience(timeout, waited -> notices.waiting(waited, ErrorCode.TIMEOUT.failure("Datanode %s %s", address, lack))));
 }
 
@@ -174,7 +189,31 @@ return channels.lanes().call(address, method, window, new Patience(timeout, wait
         return leads ? 0 : 1;
     }
 
-    void markUnreachable(String address) {
+    /**
+ * The replicas of a block that have an index, in the order to try.
+ *
+ * @param index 0 = the block is not erasure-coded
+ */
+List<Datanode> readOrder(BlockLocation block, int index) {
+Pipeline pipeline = block.getPipeline();
+BlockId id = block.getBlock().getId();
+List<Datanode> order = readOrder(pipeline, id.getContainerId(), id.getLocalId());
+order.removeIf(member -> index > 0 && pipeline.getReplicaIndexes(pipeline.getMembersList().indexOf(member)) != index);
+return order;
+}
+
+/** Whether SCM or this client has found something wrong with a replica of the block. */
+boolean isDoubtful(Datanode member, BlockLocation block) {
+Pipeline pipeline = block.getPipeline();
+return pipeline.getReliable() > 0 && pipeline.getMembersList().indexOf(member) >= pipeline.getReliable() || rank(member, pipeline, block.getBlock().getId().getContainerId(), null) >= DOUBTFUL;
+}
+
+/** Whether it is time to have OM look again where the replicas of a container are. */
+boolean isRefreshDue(long containerId) { return refreshed.asMap().putIfAbsent(containerId, true) == null; }
+
+static String name(BlockLocation block) { return block.getBlock().getId().getContainerId() + "/" + block.getBlock().getId().getLocalId(); }
+
+void markUnreachable(String address) {
         unreachable.put(address, true);
     }
 

@@ -96,8 +96,7 @@ public final class KeyOutputStream extends OutputStream {
         BlockWriter writer = null;
         try {
             writer = new BlockWriter(session, datanodes);
-            SharedBuffer bytes = SharedBuffer.wrap(data);
-writer.add(bytes, checksum(options, bytes.bytes()), true);
+            writer.add(SharedBuffer.wrap(data), true);
             return session.commit(List.of(writer.commit()), null, null);
         } catch (OzoneException e) {
             if (writer != null) {
@@ -244,10 +243,9 @@ writer.add(bytes, checksum(options, bytes.bytes()), true);
             closedByWriter = true;
             return;
         }
-        if (closed) {
-            return;
-        }
-        sealBlock();
+        if (closed) { return; }
+if (failure == null && length > 0 && length == filled) { session.knowLength(length); }
+sealBlock();
         try {
             info = session.commit(committed, etag, metadata);
             closed = true;
@@ -351,7 +349,7 @@ blockMemory += buffer.length();
 bufferMemory -= buffer.length();
 buffer = null;
 filled = 0;
-block.add(chunk, checksum(options, chunk.bytes()), last);
+block.add(chunk,  last);
 if (last) {
             finishing.add(new Finishing(block, blockMemory));
             block = null;
@@ -423,7 +421,4 @@ if (buffer != null) { buffer.release(); }
         return session.blockSize() > 0 ? Math.min(session.blockSize(), options.blockLimit()) : options.blockLimit();
     }
 
-    private static Checksum checksum(WriteOptions options, ByteBuffer bytes) {
-        return Checksums.compute(options.checksumType(), options.bytesPerChecksum(), bytes);
     }
-}

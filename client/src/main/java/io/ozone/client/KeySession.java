@@ -1,5 +1,7 @@
 package io.ozone.client;
 
+import io.ozone.common.erasure.Schemes;
+import io.ozone.wire.datanode.WriteRequest;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.wire.Block;
@@ -38,13 +40,14 @@ final class KeySession {
     private final String bucket;
     private final String key;
     private final PutOptions options;
-    private final CreateKeyCommand creation;
+    private CreateKeyCommand creation;
     private final Queue<BlockLocation> blocks = new ArrayDeque<>();
     /** Null until the first block is needed. What has no data needs no session. */
     private OpenedKey opened;
 
     private final Set<String> failedPipelines = new LinkedHashSet<>();
-    private final Set<Long> failedContainers = new LinkedHashSet<>();
+    private final Set<String> failedDatanodes = new LinkedHashSet<>();
+private final Set<Long> failedContainers = new LinkedHashSet<>();
 
     private String checksum = "";
 
@@ -175,26 +178,47 @@ blocks.add(block.location());
         return opened == null ? 0 : opened.getBlockSize();
     }
 
-    Caller caller() {
-        return om.caller();
-    }
+    /** What all chunks of the block have in common. */
+WriteRequest.Builder request(BlockLocation block) {
+return WriteRequest.newBuilder().setPipelineId(block.getPipeline().getId()).setBlock(block.getBlock().getId()).setToken(block.getToken()).setCaller(om.caller());
+}
 
-    /**
+/** Tells the key's whole length before its first block is taken, so that OM can keep a short one out of stripes. */
+void knowLength(long length) {
+if (opened != null && !synced && length < opened.getLeastStripedLength()) {
+abort();
+opened = null;
+blocks.clear();
+}
+creation = creation.toBuilder().setLength(length).build();
+}
+
+/**
      * An unused block outside the pipelines and containers that failed.
      *
      * @param reuseFailed whether to allow those again when OM has no other block
      */
-    BlockLocation nextBlock(boolean reuseFailed) { if (opened == null && blocks.isEmpty()) { leaseFailed.run();
+    BlockLocation nextBlock(boolean reuseFailed) {
+BlockLocation block = anyBlock(reuseFailed);
+// The reply to a repeated call names the replicas that there are by then.
+while (Schemes.isStriped(block.getPipeline().getReplication()) && block.getPipeline().getId().isEmpty()) {
+excludeContainer(block.getBlock().getId().getContainerId());
+block = anyBlock(reuseFailed);
+}
+return block;
+}
+
+private BlockLocation anyBlock(boolean reuseFailed) { if (opened == null && blocks.isEmpty()) { leaseFailed.run();
             open();
         }
         while (!blocks.isEmpty()) {
             BlockLocation block = blocks.remove();
             if (!failedPipelines.contains(block.getPipeline().getId())
-                    && !failedContainers.contains(block.getBlock().getId().getContainerId())) {
+                    && block.getPipeline().getMembersList().stream().noneMatch(member -> failedDatanodes.contains(member.getUuid())) && !failedContainers.contains(block.getBlock().getId().getContainerId())) {
                 return block;
             }
         }
-        if (failedPipelines.isEmpty() && failedContainers.isEmpty()) {
+        if (failedPipelines.isEmpty() && failedDatanodes.isEmpty() && failedContainers.isEmpty()) {
             return om.submit(allocate()).getBlock();
         }
         try {
@@ -204,7 +228,7 @@ blocks.add(block.location());
                 throw e;
             }
             // OM has no other pipeline or container. The first that failed may have recovered meanwhile.
-            failedPipelines.clear();
+            failedPipelines.clear(); failedDatanodes.clear();
             failedContainers.clear();
             return om.submit(allocate()).getBlock();
         }
@@ -214,7 +238,9 @@ blocks.add(block.location());
         failedPipelines.add(pipelineId);
     }
 
-    void excludeContainer(long containerId) {
+    void excludeDatanode(String uuid) { failedDatanodes.add(uuid); }
+
+void excludeContainer(long containerId) {
         failedContainers.add(containerId);
     }
 
@@ -303,7 +329,7 @@ blocks.add(block.location());
                         .setBucket(bucket)
                         .setKey(key)
                         .setSession(opened.getSession())
-                        .addAllExcludePipelines(failedPipelines)
+                        .addAllExcludePipelines(failedPipelines).addAllExcludeDatanodes(failedDatanodes)
                         .addAllExcludeContainers(failedContainers));
     }
 }

@@ -1,5 +1,6 @@
 package io.ozone.datanode;
 
+import io.ozone.datanode.copy.DiskBalancer;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;
@@ -132,7 +133,7 @@ try {
                     .setDataPort(listeners.data().port())
                     .setRatisPort(ratisPort)
                     .setReplicationPort(listeners.copies().port())
-                    .setLocation(settings.get(DatanodeSettings.LOCATION))
+                    .setErasureCoding(true).setLocation(settings.get(DatanodeSettings.LOCATION))
                     .build();
             console = console(security.http(settings));
         } catch (RuntimeException e) {
@@ -218,7 +219,7 @@ listeners.serveOnLane(new Listeners.Served(pipelines.appendService(), List.of())
             scrubber = scrubber();
             dataService.serve(containers, pipelines, scrubber::suspect);
             exports.serve(containers);
-            background = background();
+            background = background(detachment);
             long full = (long)
                     (settings.get(DatanodeSettings.CONTAINER_SIZE) * settings.get(DatanodeSettings.CLOSE_THRESHOLD));
             heartbeats = Heartbeats.start(
@@ -255,7 +256,7 @@ listeners.serveOnLane(new Listeners.Served(pipelines.appendService(), List.of())
         return started;
     }
 
-    private PeriodicTasks background() {
+    private PeriodicTasks background(Detachment detachment) {
         PeriodicTasks tasks = new PeriodicTasks("datanode", TASK_THREADS, clock, metrics);
         security.schedule(tasks, metrics);
         Snapshots snapshots = new Snapshots(
@@ -269,7 +270,12 @@ listeners.serveOnLane(new Listeners.Served(pipelines.appendService(), List.of())
                 new Reclaimer(volumes, containers, pipelines, settings.get(DatanodeSettings.DELETING_LIMIT));
         tasks.add("reclaim", settings.get(DatanodeSettings.DELETING_INTERVAL), reclaimer::run);
         
-        DiskWatch disks = new DiskWatch(
+        if (settings.get(DatanodeSettings.DISK_BALANCER)) {
+DiskBalancer balancer = new DiskBalancer(volumes, containers, detachment, new DiskPace((long) settings.get(DatanodeSettings.DISK_BALANCER_MEGABYTES) << 20, clientDelay, clock), settings.get(DatanodeSettings.DISK_BALANCER_THRESHOLD) / 100);
+tasks.add("balance", settings.get(DatanodeSettings.DISK_BALANCER_INTERVAL), balancer);
+metrics.gauge("ozone_datanode_balanced_bytes", "Bytes that were moved between the datanode's disks", balancer::movedBytes);
+}
+DiskWatch disks = new DiskWatch(
                 volumes.working(),
                 new DiskCheck(),
                 DaemonThreads.pool("disk-check", roots.size()),

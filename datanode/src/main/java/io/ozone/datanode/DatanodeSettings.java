@@ -166,7 +166,11 @@ public static final Setting<Integer> HANDLERS = Setting.integer(
             0,
             65535,
             "Port at which other datanodes fetch copies of containers; 0 = any free port, also when it is unset and taken");
-    public static final Setting<Integer> REPLICATION_STREAMS = Setting.integer(
+    public static final Setting<Boolean> DISK_BALANCER = Setting.flag("hdds.datanode.disk.balancer.enabled", true, "Whether the datanode moves closed containers from its full disks to its empty ones");
+public static final Setting<Double> DISK_BALANCER_THRESHOLD = Setting.decimal("hdds.datanode.disk.balancer.volume.density.threshold.percent", 10, 0.1, 100, "By how many percentage points the usage of a disk may differ from that of all disks of its datanode");
+public static final Setting<Integer> DISK_BALANCER_MEGABYTES = Setting.integer("hdds.datanode.disk.balancer.max.disk.throughputInMBPerSec", 100, 0, 100_000, "Most megabytes a second that move between disks, less while clients are delayed; 0 = no limit");
+public static final Setting<Duration> DISK_BALANCER_INTERVAL = Setting.duration("hdds.datanode.disk.balancer.service.interval", "60s", "How often the datanode compares the usage of its disks");
+public static final Setting<Integer> REPLICATION_STREAMS = Setting.integer(
             "hdds.datanode.replication.streams.limit",
             10,
             1,
@@ -262,7 +266,7 @@ public static final Setting<Integer> HANDLERS = Setting.integer(
             SNAPSHOT_INTERVAL,
             LOG_KEPT_ENTRIES,
             LOG_KEPT_BYTES,
-            REPLICATION_PORT,
+            REPLICATION_PORT, DISK_BALANCER, DISK_BALANCER_THRESHOLD, DISK_BALANCER_MEGABYTES, DISK_BALANCER_INTERVAL,
             REPLICATION_STREAMS,
             REPLICATION_QUEUE,
             REPLICATION_BANDWIDTH,

@@ -1,5 +1,7 @@
 package io.ozone.filesystem;
 
+import io.ozone.wire.Replication;
+import io.ozone.common.erasure.Schemes;
 import io.ozone.client.FileEntry;
 import org.apache.hadoop.fs.EtagSource;
 import org.apache.hadoop.fs.FileStatus;
@@ -11,13 +13,14 @@ final class EntryStatus extends FileStatus implements EtagSource {
     private static final long serialVersionUID = 1L;
 
     private final String etag;
+private final long storedBytes;
 
     /** @param blockSize bytes that one task of a job should read */
     EntryStatus(Path path, FileEntry entry, long blockSize) {
         super(
                 entry.length(),
                 entry.isDirectory(),
-                entry.isDirectory() ? 0 : entry.replication().getFactor(),
+                entry.isDirectory() ? 0 : copies(entry.replication()),
                 entry.isDirectory() ? 0 : blockSize,
                 entry.modifiedMillis(),
                 entry.modifiedMillis(),
@@ -26,7 +29,14 @@ final class EntryStatus extends FileStatus implements EtagSource {
                 entry.owner(),
                 path);
         this.etag = entry.isDirectory() ? null : etag(entry);
-    }
+this.storedBytes = entry.isDirectory() ? 0 : Schemes.storedBytes(entry.length(), entry.replication());
+}
+
+/** HDFS, too, says 1 for an erasure-coded file. */
+private static int copies(Replication replication) { return Schemes.isStriped(replication) ? 1 : replication.getFactor(); }
+
+/** With copies or parity. */
+long storedBytes() { return storedBytes; }
 
     /** Files have an ETag only if their writer gave one; the generation changes with each write just as well. */
     private static String etag(FileEntry entry) {

@@ -133,7 +133,7 @@ public final class OmServer implements AutoCloseable {
     }
 
     private OmServer(Settings settings, Consumer<Throwable> onFailure, Consumer<String> onWait) {
-        Replications replications = new Replications(OmSettings.defaultReplication(settings));
+        Replications replications = new Replications(OmSettings.defaultReplication(settings), settings.get(OmSettings.LEAST_STRIPED));
         Limits limits = limits(settings);
         Names names = new Names(settings.get(OmSettings.STRICT_NAMES));
         NotificationTargets targets = new NotificationTargets(

@@ -54,7 +54,7 @@ final class SimulatedOm {
         KeyAdmission keys = new KeyAdmission(
                 names,
                 limits,
-                new Replications(Commands.THREE),
+                new Replications(Commands.THREE, 0),
                 blocks,
                 () -> peer.store().reader());
         this.service = new OmService(

@@ -1,5 +1,7 @@
 package io.ozone.scm;
 
+import io.ozone.scm.balance.Balancer;
+import io.ozone.scm.block.StripedPipelines;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
 import io.ozone.raft.LeaderListener;
@@ -110,13 +112,14 @@ public final class ScmComponents {
         // Background
         PipelineCreation creation =
                 new PipelineCreation(space, nodes, watch, safeMode, placement, pipelineLimits(settings), random);
-        PipelineReconciler reconciler = new PipelineReconciler(
+        StripedPipelines striped = new StripedPipelines(space, nodes, pipelines, placement, settings.get(ScmSettings.EC_PIPELINES), random, () -> tasks.trigger(ScmTasks.PIPELINES));
+PipelineReconciler reconciler = new PipelineReconciler(
                 space,
                 nodes,
                 watch,
                 commands,
                 pipelines,
-                creation,
+                creation, striped,
                 clock,
                 settings.get(ScmSettings.PIPELINE_ALLOCATED_TIMEOUT),
                 settings.get(ScmSettings.PIPELINE_DESTROY_TIMEOUT));
@@ -132,7 +135,8 @@ public final class ScmComponents {
                 settings.get(ScmSettings.BLOCK_DELETING_INTERVAL),
                 settings.get(ScmSettings.DELETIONS_IN_MEMORY),
                 repairs.containers::isCopied);
-        RepairStart repairStart = new RepairStart(safeMode, nodes, clock, settings.get(ScmSettings.SAFE_MODE_WAIT));
+        Balancer balancer = new Balancer(settings, space, nodes, repairs.moves, clock);
+RepairStart repairStart = new RepairStart(safeMode, nodes, clock, settings.get(ScmSettings.SAFE_MODE_WAIT));
         ScmTasks background = new ScmTasks(
                 tasks,
                 gate,
@@ -143,8 +147,7 @@ public final class ScmComponents {
                 closer,
                 containers,
                 deletion,
-                repairs,
-                repairStart,
+                repairs, balancer, repairStart,
                 commands);
         background.schedule(settings);
         background.scheduleLookups(lookups, racks);
@@ -152,7 +155,7 @@ public final class ScmComponents {
                 gate, space, ids, containers, pipelines, watch, safeMode, deletion, commands, background::begin);
 
         // Services
-        BlockAllocator allocator = new BlockAllocator(pipelines, containers, ids, nodes, factor -> {
+        BlockAllocator allocator = new BlockAllocator(pipelines, striped, containers, ids, nodes, factor -> {
             creation.wanted(factor);
             tasks.trigger(ScmTasks.PIPELINES);
         });
@@ -161,10 +164,10 @@ public final class ScmComponents {
                 space,
                 nodes,
                 pipelines,
-                new PipelineChanges(space, nodes, creation, pipelines),
+                new PipelineChanges(space, nodes, creation, striped, pipelines),
                 safeMode,
                 closer,
-                repairs,
+                repairs, balancer,
                 deletion,
                 background,
                 this::info);

@@ -1,5 +1,6 @@
 package io.ozone.scm;
 
+import io.ozone.scm.balance.Balancer;
 import io.ozone.common.settings.Settings;
 import io.ozone.scm.background.BlockDeletion;
 import io.ozone.scm.background.ContainerCloser;
@@ -44,6 +45,7 @@ final class ScmTasks implements DatanodeService.Reports, AdminService.Background
     private final OpenContainers openContainers;
     private final BlockDeletion deletion;
     private final Repairs repairs;
+private final Balancer balancer;
     private final RepairStart repairStart;
     private final CommandQueues commands;
 
@@ -57,7 +59,7 @@ final class ScmTasks implements DatanodeService.Reports, AdminService.Background
             ContainerCloser containers,
             OpenContainers openContainers,
             BlockDeletion deletion,
-            Repairs repairs,
+            Repairs repairs, Balancer balancer,
             RepairStart repairStart,
             CommandQueues commands) {
         this.tasks = tasks;
@@ -69,7 +71,7 @@ final class ScmTasks implements DatanodeService.Reports, AdminService.Background
         this.containers = containers;
         this.openContainers = openContainers;
         this.deletion = deletion;
-        this.repairs = repairs;
+        this.repairs = repairs; this.balancer = balancer;
         this.repairStart = repairStart;
         this.commands = commands;
     }
@@ -101,7 +103,7 @@ final class ScmTasks implements DatanodeService.Reports, AdminService.Background
     /** Called when this SCM begins to lead: no task has acted yet on what datanodes reported to the follower. */
     void begin() {
         containers.begin();
-        repairs.containers.begin();
+        repairs.containers.begin(); balancer.begin();
         runSoon();
     }
 
@@ -161,7 +163,7 @@ final class ScmTasks implements DatanodeService.Reports, AdminService.Background
     private void repair() {
         repairs.datanodes.run();
         boolean more = repairs.containers.run(repairStart.isOpen());
-        repairs.service.run();
+        repairs.service.run(); balancer.run();
         if (more) {
             tasks.trigger(REPAIR);
         }

@@ -70,7 +70,7 @@ public final class StartTime {
             Containers containers = Containers.load(volumes, Clock.SYSTEM);
             ByteString data = ByteString.copyFrom(new byte[BLOCK_BYTES]);
             for (int id = 1; id <= count; id++) {
-                Container container = containers.getOrCreate(id, uuid);
+                Container container = containers.getOrCreate(id, uuid, 0);
                 container.write(0, data.asReadOnlyByteBuffer());
                 BlockChanges.addChunk(
                         container,

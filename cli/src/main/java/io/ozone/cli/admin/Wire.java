@@ -1,5 +1,6 @@
 package io.ozone.cli.admin;
 
+import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Units;
 import io.ozone.wire.Datanode;
@@ -15,7 +16,7 @@ final class Wire {
 
     /** {@code RATIS/3}. */
     static String replication(Replication replication) {
-        return replication.getType().name() + "/" + replication.getFactor();
+        return Schemes.name(replication);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.ozone.cli.debug;
 
+import io.ozone.wire.scm.BalancerRow;
 import io.ozone.wire.om.BlockLease;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -85,7 +86,8 @@ Map.entry("multipartInfoTable", Upload.getDefaultInstance()),
             Map.entry("containers", ContainerRow.getDefaultInstance()),
             Map.entry("sequenceId", Sequence.getDefaultInstance()),
             Map.entry("deletedBlocks", DeletedBlocksTx.getDefaultInstance()),
-            Map.entry("nodes", NodeRow.getDefaultInstance()),
+            Map.entry("statefulServiceConfig", BalancerRow.getDefaultInstance()),
+Map.entry("nodes", NodeRow.getDefaultInstance()),
             Map.entry("directorySumTable", DirectoryRow.getDefaultInstance()),
             Map.entry("totalTable", Amount.getDefaultInstance()),
             Map.entry("copyProgressTable", CopyProgress.getDefaultInstance()),

@@ -1,5 +1,6 @@
 package io.ozone.cli.freon;
 
+import io.ozone.cli.ReplicationOptions;
 import io.ozone.cli.Connection;
 import io.ozone.cli.sh.LayoutText;
 import io.ozone.cli.sh.Recursion;
@@ -191,21 +192,8 @@ final class RandomKeys extends LoadAction {
     }
 
     private Replication replication() {
-        if (type != null && !type.equalsIgnoreCase("RATIS")) {
-            throw ErrorCode.NOT_IMPLEMENTED.failure("'%s' is no replication type of this release; use RATIS", type);
-        }
-        if (factor == null) {
-            return null;
-        }
-        int copies = switch (factor.toUpperCase(Locale.ROOT)) {
-            case "1", "ONE" -> 1;
-            case "3", "THREE" -> 3;
-            default ->
-                throw ErrorCode.INVALID_ARGUMENT.failure("'%s' is not a number of copies; use ONE or THREE", factor);
-        };
-        return Replication.newBuilder()
-                .setType(ReplicationType.RATIS)
-                .setFactor(copies)
-                .build();
-    }
+        // RATIS alone leaves the number of copies to the bucket.
+return factor == null && "RATIS".equalsIgnoreCase(type) ? null : ReplicationOptions.of(type, factor);
+}
+
 }

@@ -1,5 +1,6 @@
 package io.ozone.cli.sh;
 
+import io.ozone.common.erasure.Schemes;
 import io.ozone.cli.Size;
 import io.ozone.client.BucketInfo;
 import io.ozone.client.KeyInfo;
@@ -90,7 +91,7 @@ final class Show {
     static String replication(Replication replication) {
         return replication == null || replication.getFactor() == 0
                 ? null
-                : replication.getType().name() + "/" + replication.getFactor();
+                : Schemes.name(replication);
     }
 
     static Instant time(long millis) {

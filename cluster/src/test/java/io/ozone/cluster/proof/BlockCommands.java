@@ -61,7 +61,7 @@ final class BlockCommands {
     }
 
     private void datanodes(String host) {
-        run("printTopology", BlockProof.SMALL_RACK);
+        run("printTopology", Redundancy.SMALL_RACK);
         run("datanode usageinfo", host);
         for (String leave : List.of("maintenance", "decommission")) {
             run("datanode " + leave + " " + host, host);

@@ -32,38 +32,51 @@ final class BlockNemesis {
     private static final Pattern SCANNED = Pattern.compile("scannedMillis: (\\d+)");
 
     private final ProcessCluster cluster;
-    private final Groups groups;
+    private final Redundancy redundancy;
+private final Groups groups;
     private final BlockSpace space;
     private final Churn churn;
     private final Random random;
     private final EventLog log;
     private final Deque<Harm> next = new ArrayDeque<>();
 
-    BlockNemesis(ProcessCluster cluster, Groups groups, BlockSpace space, Churn churn, Random random, EventLog log) {
+    BlockNemesis(ProcessCluster cluster, Redundancy redundancy, Groups groups, BlockSpace space, Churn churn, Random random, EventLog log) {
         this.cluster = cluster;
-        this.groups = groups;
+        this.redundancy = redundancy;
+this.groups = groups;
         this.space = space;
         this.churn = churn;
         this.random = random;
         this.log = log;
     }
 
-    void round() {
-        Harm harm = draw();
-        List<Daemon> datanodes = new ArrayList<>(cluster.all(Role.DATANODE));
-        Collections.shuffle(datanodes, random);
-        Daemon victim = datanodes.stream()
-                .filter(datanode -> harm != Harm.CORRUPT || !closed(datanode).isEmpty())
-                .findFirst()
-                .orElse(datanodes.get(0));
-        log.note("%s: %s", victim.host(), harm);
-        Runnable end = begin(harm, victim);
-        Runnable leaderBack = random.nextDouble() < LEADER_CHANGES ? killLeader() : () -> {};
-        awaitAnswers(harm);
-        log.note("%s: end of %s", victim.host(), harm);
-        end.run();
-        leaderBack.run();
-        churn.whileIdle(space::awaitHealthy);
+    /** @param whileHarmed runs when clients were served, before the harm ends */
+void round(Runnable whileHarmed) {
+List<Harm> harms = new ArrayList<>(List.of(draw()));
+// The rack has as many datanodes as may be lost.
+while (harms.size() < redundancy.victims && harms.get(0) != Harm.KILL_RACK) {
+Harm other = draw();
+harms.add(other == Harm.KILL_RACK ? Harm.REPLACE_DISK : other);
+}
+List<Daemon> spared = new ArrayList<>(cluster.all(Role.DATANODE));
+Collections.shuffle(spared, random);
+List<Runnable> ends = new ArrayList<>();
+for (Harm harm : harms) {
+Daemon victim = spared.stream().filter(datanode -> harm != Harm.CORRUPT || !closed(datanode).isEmpty()).findFirst().orElse(spared.get(0));
+spared.remove(victim);
+log.note("%s: %s", victim.host(), harm);
+// The end of a corruption waits for repair, which may need the other datanode.
+ends.add(harm == Harm.CORRUPT ? ends.size() : 0, begin(harm, victim));
+}
+Runnable leaderBack = random.nextDouble() < LEADER_CHANGES ? killLeader() : () -> {};
+awaitAnswers(harms);
+whileHarmed.run();
+log.note("end of %s", harms);
+ends.forEach(Runnable::run);
+leaderBack.run();
+if (redundancy.victims > 1) { churn.whileIdle(() -> space.awaitReports(cluster.all(Role.DATANODE))); } 
+
+churn.whileIdle(space::awaitHealthy);
         log.note("every container is healthy");
     }
 
@@ -108,7 +121,7 @@ final class BlockNemesis {
             case KILL_RACK -> {
                 List<Daemon> rack = cluster.all(Role.DATANODE).stream()
                         .filter(datanode ->
-                                BlockProof.RACKS.get(datanode.host().name()).equals(BlockProof.SMALL_RACK))
+                                redundancy.rack(datanode.host()).equals(Redundancy.SMALL_RACK))
                         .toList();
                 rack.forEach(Daemon::kill);
                 return () -> {
@@ -214,10 +227,10 @@ final class BlockNemesis {
         }
     }
 
-    private void awaitAnswers(Harm harm) {
+    private void awaitAnswers(List<Harm> harms) {
         long goal = churn.answers() + ANSWERS;
-        Awaitility.await("clients are served in spite of " + harm)
-                .atMost(LONGEST_OUTAGE)
+        Awaitility.await("clients are served in spite of " + harms)
+                .atMost(LONGEST_OUTAGE.multipliedBy(redundancy.victims))
                 .pollInterval(Duration.ofMillis(20))
                 .until(() -> churn.answers() >= goal);
     }

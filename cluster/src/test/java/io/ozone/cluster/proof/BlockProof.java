@@ -1,5 +1,6 @@
 package io.ozone.cluster.proof;
 
+import io.ozone.common.erasure.Schemes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.client.BucketOptions;
@@ -23,18 +24,13 @@ import org.awaitility.Awaitility;
  */
 final class BlockProof implements AutoCloseable {
     static final List<String> DISKS = List.of("disk1", "disk2");
-    /** Without it there are still three datanodes. */
-    static final String SMALL_RACK = "/rack1";
-
-    static final Map<String, String> RACKS =
-            Map.of("dn1", SMALL_RACK, "dn2", SMALL_RACK, "dn3", "/rack2", "dn4", "/rack2", "dn5", "/rack2");
-    private static final Shape SHAPE = new Shape(1, 3, 5, 0);
     private static final int CLIENTS = 3;
     private static final long CONTAINER_BYTES = 16 << 20;
     private static final Duration LONGEST_DELETION = Duration.ofMinutes(3);
 
     private final Path directory;
     private final long seed;
+private final Redundancy redundancy;
     private final EventLog log;
     private final Surprises surprises;
     private final ProcessCluster cluster;
@@ -43,7 +39,8 @@ final class BlockProof implements AutoCloseable {
     private boolean proven;
 
     /** @param name of the directory below target/proof */
-    BlockProof(String name, long seed) throws Exception {
+    BlockProof(String name, long seed, Redundancy redundancy) throws Exception {
+this.redundancy = redundancy;
         this.directory = Path.of("target", "proof", name).toAbsolutePath();
         this.seed = seed;
         Daemon.delete(directory);
@@ -52,7 +49,7 @@ final class BlockProof implements AutoCloseable {
         surprises = new Surprises(log);
         log.note("seed %d", seed);
         cluster = ProcessCluster.in(directory)
-                .shape(SHAPE)
+                .shape(new Shape(1, 3, redundancy.datanodes(), 0)).with("ozone.om.ec.min.key.size", "0")
                 .with("ozone.scm.container.size", Long.toString(CONTAINER_BYTES))
                 .with("ozone.scm.datanode.pipeline.limit", "2")
                 .with("ozone.block.deleting.unused.delay", "30s")
@@ -70,7 +67,7 @@ final class BlockProof implements AutoCloseable {
                                         .map(disk -> host.data().resolve(disk).toString())
                                         .collect(Collectors.joining(",")),
                                 "ozone.datanode.location",
-                                RACKS.get(host.name()))
+                                redundancy.rack(host))
                         : Map.of())
                 .start();
         groups = new Groups(cluster);
@@ -82,21 +79,25 @@ final class BlockProof implements AutoCloseable {
     void run(BooleanSupplier enough) {
         try (OzoneClient client = cluster.client()) {
             client.createVolume("v1", VolumeOptions.DEFAULT);
-            client.createBucket("v1", "b1", BucketOptions.DEFAULT);
+            client.createBucket("v1", "b1", BucketOptions.DEFAULT.withReplication(Schemes.parse(redundancy.scheme)));
         }
         List<BucketClient> clients =
                 Stream.generate(this::client).limit(CLIENTS).toList();
         try (Churn churn = new Churn(clients, seed)) {
-            BlockNemesis nemesis = new BlockNemesis(cluster, groups, space, churn, new Random(seed), log);
+            BlockNemesis nemesis = new BlockNemesis(cluster, redundancy, groups, space, churn, new Random(seed), log);
             do {
-                nemesis.round();
+                nemesis.round(() -> {
+if (redundancy == Redundancy.STRIPES) {
+// These reads are degraded.
+churn.whileIdle(() -> readBack(churn));
+}});
             } while (!enough.getAsBoolean());
             churn.end();
             log.note("%d calls were answered", churn.answers());
             space.awaitHealthy();
             awaitFreed(readBack(churn));
-            BlockCommands.runAll(cluster, space);
-            log.note("each command has worked");
+            if (redundancy == Redundancy.COPIES) { BlockCommands.runAll(cluster, space);
+            log.note("each command has worked"); }
             // Nothing that is still needed was freed.
             readBack(churn);
         }
@@ -121,13 +122,16 @@ final class BlockProof implements AutoCloseable {
         Awaitility.await("deleted blocks are gone")
                 .atMost(LONGEST_DELETION)
                 .pollInterval(Duration.ofSeconds(1))
-                .untilAsserted(() -> assertThat(space.usedBytes()).isEqualTo(bytes));
+                .untilAsserted(() -> {
+assertThat(space.usedBytes()).isEqualTo(bytes);
+assertThat(space.containers()).as("containers whose replicas have different numbers of blocks").noneMatch(container -> container.getReplicasList().stream().map(replica -> replica.getReport().getKeyCount()).distinct().count() > 1);
+});
         space.awaitHealthy();
-        long pipelines = 2L * SHAPE.datanodes();
+        long pipelines = 2L * redundancy.datanodes();
         Awaitility.await("the disks have space again")
                 .atMost(LONGEST_DELETION)
                 .pollInterval(Duration.ofSeconds(1))
-                .untilAsserted(() -> assertThat(allocatedBytes()).isLessThan(3 * bytes + pipelines * CONTAINER_BYTES));
+                .untilAsserted(() -> assertThat(allocatedBytes()).isLessThan(Schemes.storedBytes(bytes, Schemes.parse(redundancy.scheme)) + pipelines * CONTAINER_BYTES));
         log.note("%d bytes in keys, %d on disks", bytes, allocatedBytes());
     }
 

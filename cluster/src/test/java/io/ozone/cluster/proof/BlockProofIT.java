@@ -14,7 +14,7 @@ final class BlockProofIT {
 
     @Test
     void everyBlockSurvivesAndHasAllCopiesAgainWhateverHappensToOneDatanode() throws Exception {
-        try (BlockProof proof = new BlockProof("blocks", SEED)) {
+        try (BlockProof proof = new BlockProof("blocks", SEED, Redundancy.COPIES)) {
             long end = System.nanoTime() + DURATION.toNanos();
             proof.run(() -> System.nanoTime() > end);
         }

@@ -1,5 +1,7 @@
 package io.ozone.cluster.proof;
 
+import java.util.stream.Collectors;
+import io.ozone.wire.scm.ContainerReport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.common.rpc.Channels;
@@ -83,18 +85,21 @@ final class BlockSpace implements AutoCloseable {
         return all;
     }
 
-    /** Bytes of blocks, of one replica of each container. */
-    long usedBytes() {
-        return containers().stream()
-                .mapToLong(container -> container.getReplicasList().stream()
-                        .map(ReplicaInfo::getReport)
-                        .mapToLong(report -> report.getUsedBytes())
-                        .max()
-                        .orElse(0))
-                .sum();
-    }
+    /** Bytes of blocks: of one copy of each container, or of one replica of each of its indexes with data. */
+long usedBytes() {
+return containers().stream().flatMap(container -> container.getReplicasList().stream().map(ReplicaInfo::getReport)
+.filter(report -> report.getReplicaIndex() <= container.getRow().getReplication().getCode().getData())
+.collect(Collectors.toMap(ContainerReport::getReplicaIndex, ContainerReport::getUsedBytes, Math::max)).values().stream()).mapToLong(bytes -> bytes).sum();
+}
 
-    DatanodeInfo datanode(Daemon daemon) {
+/** Waits until SCM has heard twice from each datanode, so that its verdicts are of what they have now. */
+void awaitReports(List<Daemon> datanodes) {
+for (int i = 0; i < 2; i++) {
+long now = System.currentTimeMillis();
+Awaitility.await("datanodes report").atMost(LONGEST_REPAIR).pollInterval(Duration.ofMillis(200)).ignoreExceptions().until(() -> datanodes.stream().allMatch(daemon -> datanode(daemon).getLastHeartbeatMillis() > now));
+}}
+
+DatanodeInfo datanode(Daemon daemon) {
         return scm().listDatanodes(ListDatanodesRequest.getDefaultInstance()).getDatanodesList().stream()
                 .filter(info ->
                         info.getDatanode().getHost().equals(daemon.host().address()))

@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
  * <p>Only the garbage collector frees them. So a buffer that is never given back is no leak, and idle ones, which the
  * pool holds softly, return to the system by themselves.
  */
-final class BufferPool {
+public final class BufferPool {
     static final int SHORTEST = 128 << 10;
     static final int LONGEST = 4 << 20;
 
@@ -29,7 +29,7 @@ final class BufferPool {
     private final Map<Integer, Deque<SoftReference<ByteBuffer>>> idle = new ConcurrentHashMap<>();
 
     /** @param limit bytes, in use or idle */
-    BufferPool(long limit) {
+    public BufferPool(long limit) {
         this.limit = limit;
     }
 

@@ -21,9 +21,12 @@ public final class SharedBuffer {
     private final int length;
 
     /** Null = not of the pool. */
-    private final AtomicInteger holders;
+    private final BufferPool pool;
 
-    private SharedBuffer(ByteBuffer memory, int length, AtomicInteger holders) {
+private final AtomicInteger holders;
+
+    private SharedBuffer(ByteBuffer memory, int length, BufferPool pool, AtomicInteger holders) {
+this.pool = pool;
         this.memory = memory;
         this.length = length;
         this.holders = holders;
@@ -31,16 +34,22 @@ public final class SharedBuffer {
 
     /** With any content. It is on the heap when it is small, or the pool is used up. */
     public static SharedBuffer allocate(int length) {
-        return pooled(length).orElseGet(() -> wrap(ByteBuffer.allocate(length)));
-    }
+        return allocate(POOL, length);
+}
 
-    static Optional<SharedBuffer> pooled(int length) {
-        return Optional.ofNullable(POOL.take(length)).map(memory -> new SharedBuffer(memory, length, new AtomicInteger(1)));
-    }
+public static SharedBuffer allocate(BufferPool pool, int length) {
+return pooled(pool, length).orElseGet(() -> wrap(ByteBuffer.allocate(length)));
+}
 
-    /** @param bytes whose remaining ones nobody else changes any more */
+static Optional<SharedBuffer> pooled(int length) { return pooled(POOL, length); }
+
+private static Optional<SharedBuffer> pooled(BufferPool pool, int length) {
+return Optional.ofNullable(pool.take(length)).map(memory -> new SharedBuffer(memory, length, pool, new AtomicInteger(1)));
+}
+
+/** @param bytes whose remaining ones nobody else changes any more */
     public static SharedBuffer wrap(ByteBuffer bytes) {
-        return new SharedBuffer(bytes.slice(), bytes.remaining(), null);
+        return new SharedBuffer(bytes.slice(), bytes.remaining(), null, null);
     }
 
     public static SharedBuffer wrap(ByteString bytes) {
@@ -53,7 +62,7 @@ public final class SharedBuffer {
 
     /** The first bytes. It takes the place of this one: only one of the two is released. */
     public SharedBuffer first(int count) {
-        return new SharedBuffer(memory, Objects.checkIndex(count, length + 1), holders);
+        return new SharedBuffer(memory, Objects.checkIndex(count, length + 1), pool, holders);
     }
 
     /** A view with a position of its own, valid until {@link #release}. */
@@ -77,7 +86,7 @@ public final class SharedBuffer {
     public void release() {
         int left = holders == null ? 1 : holders.decrementAndGet();
         if (left == 0) {
-            POOL.giveBack(memory);
+            pool.giveBack(memory);
         } else if (left < 0) {
             throw new IllegalStateException("the buffer was released twice");
         }

@@ -102,7 +102,8 @@ public final class BlockChanges {
         }
         BlockRow.Builder committed =
                 BlockRow.newBuilder().setLength(length + added).setBcsid(index);
-        committed.addAllChunks(open.remove(batch, block.getLocalId()));
+        if (chunk.hasStripes()) { committed.setStripes(chunk.getStripes()); }
+committed.addAllChunks(open.remove(batch, block.getLocalId()));
         // A client may end a block with an empty chunk, when it learns of the end after the last data.
         if (added > 0) {
             committed.addChunks(row);
@@ -141,11 +142,12 @@ public final class BlockChanges {
      * every member of the pipeline has applied {@code index}.
      *
      * @param applied null when the deletion does not come from the pipeline's log
-     * @return false when an earlier deletion is missing here; nothing is deleted then
+     * @return false when an earlier deletion is missing here, or the replica is gone; nothing is deleted then
      */
     public static boolean delete(
             Container container, BlockDeletion deletion, String pipelineId, long index, AppliedIndex applied) {
         synchronized (container) {
+if (container.isDeleted()) { return false; }
             Batch batch = container.volume().store().batch();
             if (applied != null) {
                 batch.put(VolumeTables.APPLIED, pipelineId, applied);

@@ -1,5 +1,6 @@
 package io.ozone.datanode.container;
 
+import io.ozone.wire.datanode.ExportedReplica;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.datanode.volume.RowKey;
@@ -128,7 +129,19 @@ public final class Container {
         return pipelineId().equals(pipeline);
     }
 
-    public Provenance provenance() {
+    /** Of an erasure-coded container; else 0. */
+public int replicaIndex() { return descriptor.replicaIndex(); }
+
+/**
+ * Call it after rows were read. A replica that is deleted or moved loses its rows, and must not pass for one with fewer.
+ *
+ * @throws OzoneException CONTAINER_NOT_FOUND
+ */
+public void requirePresent() {
+if (isDeleted()) { throw ErrorCode.CONTAINER_NOT_FOUND.failure("The replica of container %d has just been deleted or moved", id); }
+}
+
+public Provenance provenance() {
         return descriptor.provenance();
     }
 
@@ -285,7 +298,8 @@ public final class Container {
             throw ErrorCode.CONTAINER_UNHEALTHY.failure(
                     "Container %d is damaged here and lacks block %d; read another replica", id, block.getLocalId());
         }
-        if (row.isPresent() || bcsid > applied || open) {
+        // The commit id of a shard does not tell whether a restart has still to apply it from the log.
+if (row.isPresent() || bcsid > applied || open || replicaIndex() > 0 && isOpen()) {
             throw ErrorCode.BLOCK_NOT_COMMITTED.failure(
                     "Block %d/%d at commit %d has not reached this replica, which is at %d; read another one",
                     id, block.getLocalId(), bcsid, applied);
@@ -392,7 +406,13 @@ public final class Container {
         }
     }
 
-    public ContainerReport report() {
+    /** What a copy of it takes over. */
+public ExportedReplica describe() {
+Provenance from = provenance();
+return ExportedReplica.newBuilder().setState(state()).setPipelineId(pipelineId()).setCreatedMillis(createdMillis()).setOrigin(from.origin()).setIncomplete(from.incomplete()).setLogTerm(from.logTerm()).setLogIndex(from.logIndex()).setReplicaIndex(replicaIndex()).setStats(stats).build();
+}
+
+public ContainerReport report() {
         ContainerStats now = stats;
         Provenance provenance = descriptor.provenance();
         return ContainerReport.newBuilder()
@@ -407,7 +427,7 @@ public final class Container {
                 .setIncomplete(provenance.incomplete())
                 .setLogTerm(provenance.logTerm())
                 .setLogIndex(provenance.logIndex())
-                .setSlow(volume.isSlow())
+                .setReplicaIndex(replicaIndex()).setSlow(volume.isSlow())
                 .setDataChecksum(isDamaged() ? 0 : now.getDataChecksum())
                 .build();
     }

@@ -143,7 +143,20 @@ public final class Containers {
                 : ErrorCode.NOT_READY.failure("This datanode has not found container %d yet; it is starting", id));
     }
 
-    public Collection<Container> all() {
+    /**
+ * As {@link #get(long)}, for a caller that expects a replica index. This datanode may have got another one since.
+ *
+ * @param replicaIndex 0 = the caller expects a whole copy
+ */
+public Container get(long id, int replicaIndex) {
+Container container = get(id);
+if (container.replicaIndex() != replicaIndex) {
+throw ErrorCode.CONTAINER_NOT_FOUND.failure("This datanode has index %d of container %d, not index %d%s", container.replicaIndex(), id, replicaIndex, replicaIndex == 0 ? ": it is erasure-coded, which takes a newer client" : "");
+}
+return container;
+}
+
+public Collection<Container> all() {
         return containers.values();
     }
 
@@ -167,9 +180,9 @@ public final class Containers {
      *
      * @throws OzoneException CONTAINER_NOT_OPEN while a copy of it is being received
      */
-    public Container getOrCreate(long id, String pipelineId) {
+    public Container getOrCreate(long id, String pipelineId, int replicaIndex) {
         Container known = containers.get(id);
-        return known != null ? known : create(id, pipelineId);
+        return known != null ? known : create(id, pipelineId, replicaIndex);
     }
 
     /** Whether this datanode has, or is receiving, a replica that the pipeline does not write. */
@@ -191,7 +204,17 @@ public final class Containers {
                 throw ErrorCode.INVALID_STATE.failure("Container %d is on this datanode already", id);
             }
         }
-        try {
+        return prepare(volume, id, bytes);
+}
+
+/** As {@link #receive}, for a copy of one of this datanode's replicas on another volume. */
+IncomingReplica receiveOwn(Container replica, Volume volume) {
+if (volume == replica.volume() || !incoming.add(replica.id())) { throw ErrorCode.INVALID_STATE.failure("Container %d can't be moved to %s now", replica.id(), volume); }
+return prepare(volume, replica.id(), replica.stats().getUsedBytes());
+}
+
+private IncomingReplica prepare(Volume volume, long id, long bytes) {
+try {
             return new IncomingReplica(this, volume, id, bytes);
         } catch (RuntimeException e) {
             incoming.remove(id);
@@ -212,7 +235,7 @@ public final class Containers {
         }
     }
 
-    private synchronized Container create(long id, String pipelineId) {
+    private synchronized Container create(long id, String pipelineId, int replicaIndex) {
         Container known = containers.get(id);
         if (known != null) {
             return known;
@@ -222,7 +245,7 @@ public final class Containers {
         }
         Volume volume = volumes.choose();
         Path directory = directory(volume, id);
-        Descriptor descriptor = new Descriptor(id, ContainerState.CONTAINER_OPEN, pipelineId, clock.millis());
+        Descriptor descriptor = new Descriptor(id, ContainerState.CONTAINER_OPEN, pipelineId, clock.millis(), 0, Provenance.UNKNOWN, replicaIndex);
         try {
             DurableFiles.createDirectories(directory);
             Path data = DataFile.pathIn(directory, id);
@@ -293,7 +316,11 @@ public final class Containers {
             return;
         }
         synchronized (container) {
-            if (onlyIfEmpty && (container.isOpen() || container.hasBlocks())) {
+if (container.isDeleted()) {
+// It has just been moved. SCM asks again.
+return;
+}
+if (onlyIfEmpty && (container.isOpen() || container.hasBlocks())) {
                 LOG.warn("Container {} is not deleted, because it is not empty", id);
                 changed(id);
                 return;
@@ -301,7 +328,13 @@ public final class Containers {
             containers.remove(id, container);
             container.markDeleted();
         }
-        Volume volume = container.volume();
+        erase(container);
+}
+
+/** Deletes the files and rows of a replica that is not used any more. */
+void erase(Container container) {
+long id = container.id();
+Volume volume = container.volume();
         if (volume.isFailed()) {
             LOG.info("Container {} is given up with its disk {}", id, volume);
             changed(id);
@@ -318,7 +351,8 @@ public final class Containers {
             } else {
                 dropRows(volume, id);
             }
-            LOG.info("Container {} is deleted", id);
+            volume.spaceChanged();
+LOG.info("Container {} is deleted from {}", id, volume);
         } catch (IOException e) {
             throw new OzoneException(ErrorCode.IO_ERROR, "Container " + id + " can't be deleted: " + e, e);
         }

@@ -17,6 +17,7 @@ import java.util.zip.CRC32C;
  *
  * @param pipelineId the pipeline that writes, or wrote, the container
  * @param scannedMillis when all its data was last read and found whole; 0 = never
+ * @param replicaIndex of an erasure-coded container; else 0
  */
 record Descriptor(
         long containerId,
@@ -24,12 +25,14 @@ record Descriptor(
         String pipelineId,
         long createdMillis,
         long scannedMillis,
-        Provenance provenance) {
-    private static final int FORMAT_VERSION = 1;
+        Provenance provenance, int replicaIndex) {
+    /** Only one with a replica index has it. Earlier releases then refuse it, and serve no shard as if it were a block. */
+private static final int FORMAT_VERSION = 2;
+
     private static final String CHECKSUM = "checksum: ";
 
     Descriptor(long containerId, ContainerState state, String pipelineId, long createdMillis) {
-        this(containerId, state, pipelineId, createdMillis, 0, Provenance.UNKNOWN);
+        this(containerId, state, pipelineId, createdMillis, 0, Provenance.UNKNOWN, 0);
     }
 
     static Path pathIn(Path directory, long containerId) {
@@ -72,7 +75,7 @@ record Descriptor(
                             values.getOrDefault("origin", ""),
                             Boolean.parseBoolean(values.get("incomplete")),
                             Long.parseLong(values.getOrDefault("logTerm", "0")),
-                            Long.parseLong(values.getOrDefault("logIndex", "0"))));
+                            Long.parseLong(values.getOrDefault("logIndex", "0"))), Integer.parseInt(values.getOrDefault("replicaIndex", "0")));
         } catch (IllegalArgumentException | NullPointerException e) {
             throw ErrorCode.CORRUPT.failure("%s lacks a value: %s", file, e.getMessage());
         }
@@ -80,9 +83,10 @@ record Descriptor(
 
     /** Replaces the file atomically. The new one is on stable storage when this returns. */
     void write(Path file) throws IOException {
-        String text = "formatVersion: " + FORMAT_VERSION + "\ncontainerId: " + containerId + "\nstate: " + state
+        String text = "formatVersion: " + (replicaIndex == 0 ? 1 : FORMAT_VERSION) + "\ncontainerId: " + containerId + "\nstate: " + state
                 + "\npipelineId: " + pipelineId + "\ncreatedMillis: " + createdMillis + "\n"
-                + (scannedMillis == 0 ? "" : "scannedMillis: " + scannedMillis + "\n")
+                + (replicaIndex == 0 ? "" : "replicaIndex: " + replicaIndex + "\n")
++ (scannedMillis == 0 ? "" : "scannedMillis: " + scannedMillis + "\n")
                 + (provenance.equals(Provenance.UNKNOWN) ? "" : provenanceLines());
         DurableFiles.replace(file, (text + CHECKSUM + checksum(text) + "\n").getBytes(StandardCharsets.UTF_8));
     }
@@ -93,11 +97,11 @@ record Descriptor(
     }
 
     Descriptor with(ContainerState next, Provenance from) {
-        return new Descriptor(containerId, next, pipelineId, createdMillis, scannedMillis, from);
+        return new Descriptor(containerId, next, pipelineId, createdMillis, scannedMillis, from, replicaIndex);
     }
 
     Descriptor scanned(long millis) {
-        return new Descriptor(containerId, state, pipelineId, createdMillis, millis, provenance);
+        return new Descriptor(containerId, state, pipelineId, createdMillis, millis, provenance, replicaIndex);
     }
 
     private static String checksum(String text) {

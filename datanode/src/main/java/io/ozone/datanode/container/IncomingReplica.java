@@ -1,5 +1,7 @@
 package io.ozone.datanode.container;
 
+import io.ozone.wire.Checksum;
+import java.util.List;
 import io.ozone.common.checksum.Checksums;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -137,7 +139,28 @@ public final class IncomingReplica implements AutoCloseable {
         volume.store().write(batch);
     }
 
-    /** The next stream sends the block that has arrived in part again. */
+    /** Stores a chunk that was computed here, and returns its row. It counts with {@link #addBlock}. */
+public ChunkRow addChunk(long offset, Checksum checksum, ByteBuffer data) {
+long start = DataFile.aligned(position);
+position = start + data.remaining();
+write(data, start);
+return ChunkRow.newBuilder().setOffset(offset).setChecksum(checksum).setExtent(Extent.newBuilder().setPosition(start).setLength(data.remaining())).build();
+}
+
+/** Takes back the latest chunks of {@link #addChunk}. */
+public void dropChunks(List<ChunkRow> chunks) {
+if (!chunks.isEmpty()) { position = ChunkRun.position(chunks.get(0)); }
+}
+
+public void addBlock(long localId, BlockRow row) {
+Batch batch = volume.store().batch();
+batch.put(VolumeTables.BLOCKS, RowKey.of(id, localId), row);
+volume.store().write(batch);
+usedBytes += row.getLength();
+blocks++;
+}
+
+/** The next stream sends the block that has arrived in part again. */
     private void dropPartial() {
         if (partial != null) {
             position = partialPosition;
@@ -145,7 +168,8 @@ public final class IncomingReplica implements AutoCloseable {
         }
     }
 
-    private void begin(ExportedReplica replica) {
+    /** Before the blocks of a source. */
+public void begin(ExportedReplica replica) {
         dropPartial();
         long deleted = replica.getStats().getDeletedTransaction();
         if (source == null) {
@@ -221,6 +245,11 @@ public final class IncomingReplica implements AutoCloseable {
 
     /** Makes the replica durable and visible. */
     public void finish() {
+containers.received(id, complete());
+}
+
+/** Makes the replica durable; the caller makes it visible, or else erases it. */
+Container complete() {
         if (source == null || partial != null) {
             throw corrupt("the stream ended too early");
         }
@@ -237,10 +266,14 @@ public final class IncomingReplica implements AutoCloseable {
                 "",
                 source.getCreatedMillis(),
                 0,
-                new Provenance(source.getOrigin(), source.getIncomplete(), source.getLogTerm(), source.getLogIndex()));
+                new Provenance(source.getOrigin(), source.getIncomplete(), source.getLogTerm(), source.getLogIndex()), source.getReplicaIndex());
         Path target = Containers.directory(volume, id);
         try {
             file.truncate(position);
+if (file.size() < position) {
+// The last reply had no bytes, and nothing has filled the last block.
+file.write(position - 1, ByteBuffer.allocate(1));
+}
             file.sync();
             file.close();
             Batch batch = volume.store().batch();
@@ -256,8 +289,9 @@ public final class IncomingReplica implements AutoCloseable {
         }
         finished = true;
         expect(0);
-        containers.received(id, new Container(descriptor, volume, target, containers.dataFile(volume, target, id)));
+volume.spaceChanged();
         LOG.info("Container {} is copied: {} bytes in {} blocks", id, usedBytes, blocks);
+return new Container(descriptor, volume, target, containers.dataFile(volume, target, id));
     }
 
     /** Removes an unfinished copy. */

@@ -1,5 +1,6 @@
 package io.ozone.datanode.copy;
 
+import io.ozone.datanode.erasure.Reconstruction;
 import io.ozone.common.lane.DataCall;
 import java.time.Duration;
 import io.ozone.common.lane.Patience;
@@ -34,7 +35,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches copies of containers from other datanodes. A few run at a time; the urgent ones go first. A broken stream
+ * Fetches copies of containers from other datanodes, or computes lost indexes of erasure-coded ones.
+ * A few run at a time; the urgent ones go first. A broken stream
  * goes on where it ended, at the same source or the next one.
  */
 public final class ContainerCopies implements AutoCloseable {
@@ -84,6 +86,8 @@ private static final long WINDOW_BYTES = 2 << 20;
         void cancel() {
             cancelled = true;
             }
+
+Patience patience() { return new Patience(SILENCE, waited -> requireWanted()); }
 
 void requireWanted() {
 if (cancelled) { throw ErrorCode.INVALID_STATE.failure("the copy is not needed any more"); }
@@ -155,7 +159,11 @@ if (cancelled) { throw ErrorCode.INVALID_STATE.failure("the copy is not needed a
         try (IncomingReplica replica = containers.receive(copy.command.getContainerId(), copy.command.getUsedBytes())) {
             pace.await(
                     LEAST_BYTES, !copy.command.getUrgent() && replica.volume().servesClients());
-            Datanode last = null;
+            if (copy.command.getSourcesCount() == 0) {
+new Reconstruction(copy.command, channels, replica, copy.patience(), bytes -> progress(copy, replica, bytes)).run();
+return null;
+}
+Datanode last = null;
             for (int round = 0; round < ROUNDS; ) {
                 long before = replica.nextLocalId();
                 for (Datanode source : copy.command.getSourcesList()) {
@@ -196,20 +204,24 @@ if (cancelled) { throw ErrorCode.INVALID_STATE.failure("the copy is not needed a
                 .setContainerId(copy.command.getContainerId())
                 .setBcsid(copy.command.getBcsid())
                 .setFromLocalId(replica.nextLocalId())
-                .setUrgent(copy.command.getUrgent())
+                .setUrgent(copy.command.getUrgent()).setReplicaIndex(copy.command.getReplicaIndex())
                 .build();
-        try (DataCall<ExportRequest, ExportReply> call = channels.lanes().call(Units.format(source.getHost(), source.getReplicationPort()), DatanodeCopiesGrpc.getExportMethod(), WINDOW_BYTES, new Patience(SILENCE, waited -> copy.requireWanted()))) {
+        try (DataCall<ExportRequest, ExportReply> call = channels.lanes().call(Units.format(source.getHost(), source.getReplicationPort()), DatanodeCopiesGrpc.getExportMethod(), WINDOW_BYTES, copy.patience())) {
 call.send(request);
 DataCall.Reply<ExportReply> reply;
 do {
 reply = call.take();
 replica.add(reply.message(), reply.data().bytes());
 reply.data().release();
-pace.await(reply.data().length(), !copy.command.getUrgent() && replica.volume().servesClients());
-copy.requireWanted();
+progress(copy, replica, reply.data().length());
 } while (!reply.message().getEnd());
 call.finish();
 }}
+
+private void progress(Copy copy, IncomingReplica replica, long bytes) {
+pace.await(bytes, !copy.command.getUrgent() && replica.volume().servesClients());
+copy.requireWanted();
+}
 
 @Override
     public void close() {

@@ -21,23 +21,15 @@ import io.ozone.wire.datanode.ExportedReplica;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Sends the blocks of a closed replica in the order of their local ids, in replies of about {@link #REPLY_BYTES}, as
- * fast as the receiver takes them.
- */
+/** Sends the blocks of a closed replica, as fast as the receiver takes them. */
 final class ExportCall {
-    private static final int REPLY_BYTES = 1 << 20;
-
-    private final Container container;
+private final Container container;
     private final ExportedReplica replica;
     private final DiskPace pace;
     private final ServerCallStreamObserver<ExportReply> receiver;
     private final ChunkReader reader;
-    private final CommittedBlocks blocks;
+    private final ReplicaPages pages;
     private final ExportRequest request;
-    /** Chunks of the next block that have been sent. */
-    private int sentChunks;
-
     private boolean begun;
     private boolean closed;
 
@@ -51,7 +43,7 @@ final class ExportCall {
         this.container = container;
         this.replica = replica;
         this.request = request;
-        this.blocks = new CommittedBlocks(container, request.getFromLocalId());
+        this.pages = new ReplicaPages(container, request.getFromLocalId(), request.getOneBlock() ? request.getFromLocalId() : Long.MAX_VALUE);
         this.pace = pace;
         this.receiver = receiver;
         this.reader = reader;
@@ -64,7 +56,7 @@ final class ExportCall {
             String selfUuid,
             DiskPace pace,
             ServerCallStreamObserver<ExportReply> receiver) {
-        Container container = containers.get(request.getContainerId());
+        Container container = containers.get(request.getContainerId(), request.getReplicaIndex());
         container.beginExport();
         ExportCall call;
         try {
@@ -99,20 +91,11 @@ final class ExportCall {
                     "Container %d lacks blocks here: it is at commit %d, not %d",
                     container.id(), container.stats().getBcsid(), request.getBcsid());
         }
-        Provenance from = container.provenance();
-        return ExportedReplica.newBuilder()
-                .setState(container.state())
-                .setPipelineId(container.pipelineId())
-                .setCreatedMillis(container.createdMillis())
-                .setOrigin(from.origin().isEmpty() ? selfUuid : from.origin())
-                .setIncomplete(from.incomplete())
-                .setLogTerm(from.logTerm())
-                .setLogIndex(from.logIndex())
-                .setStats(container.stats())
-                .build();
-    }
+        ExportedReplica replica = container.describe();
+return replica.getOrigin().isEmpty() ? replica.toBuilder().setOrigin(selfUuid).build() : replica;
+}
 
-    private synchronized void send() {
+private synchronized void send() {
         try {
             while (!closed && receiver.isReady()) {
                 if (!sendNext()) {
@@ -133,44 +116,19 @@ final class ExportCall {
         }
     }
 
-    private boolean hasNext() {
-        return blocks.hasNext() && (!request.getOneBlock() || blocks.peek().localId() == request.getFromLocalId());
-    }
-
     /** Returns whether more replies follow. */
 private boolean sendNext() {
-        ExportReply.Builder reply = ExportReply.newBuilder();
-        if (!begun) {
-            begun = true;
-            receiver.onNext(reply.setReplica(replica).build());
+if (!begun) {
+begun = true;
+receiver.onNext(ExportReply.newBuilder().setReplica(replica).build());
 return true;
-        }
-        List<ChunkRow> chunks = new ArrayList<>();
-        long bytes = 0;
-        while (bytes < REPLY_BYTES && hasNext()) {
-            CommittedBlocks.Row row = blocks.peek();
-            int first = sentChunks;
-            while (sentChunks < row.block().getChunksCount() && bytes < REPLY_BYTES) {
-                ChunkRow chunk = row.block().getChunks(sentChunks++);
-                chunks.add(chunk);
-                bytes += chunk.getExtent().getLength();
-            }
-            ExportedBlock.Builder block =
-                    ExportedBlock.newBuilder().setLocalId(row.localId()).setChunks(sentChunks - first);
-            if (first == 0) {
-                block.setRow(row.block());
-            }
-            reply.addBlocks(block);
-            if (sentChunks == row.block().getChunksCount()) {
-                blocks.next();
-                sentChunks = 0;
-            }
-        }
-        pace.await(bytes, !request.getUrgent() && container.volume().servesClients());
-        SharedBuffer data = CallData.allocate(Math.toIntExact(bytes));
-reader.read(chunks, data.bytes());
-CallData.send(receiver, reply.setEnd(reply.getBlocksCount() == 0).build(), data);
-return !reply.getEnd();
+}
+ReplicaPages.Page page = pages.next();
+pace.await(page.bytes(), !request.getUrgent() && container.volume().servesClients());
+SharedBuffer data = CallData.allocate(page.bytes());
+reader.read(page.chunks(), data.bytes());
+CallData.send(receiver, page.reply(), data);
+return !page.reply().getEnd();
 }
 
 }

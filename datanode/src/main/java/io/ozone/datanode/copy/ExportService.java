@@ -47,14 +47,18 @@ public final class ExportService extends DatanodeCopiesGrpc.DatanodeCopiesImplBa
     @Override
     public void listBlocks(ListBlocksRequest request, StreamObserver<ListBlocksReply> replies) {
         try {
-            Rpc.reply(replies, list(opened().get(request.getContainerId()), request.getFromLocalId()));
+            Rpc.reply(replies, list(opened().get(request.getContainerId(), request.getReplicaIndex()), request.getFromLocalId()));
         } catch (OzoneException e) {
             Rpc.fail(replies, e);
         }
     }
 
     private static ListBlocksReply list(Container container, long fromLocalId) {
-        if (container.isOpen()) {
+        if (container.isDamaged() && container.replicaIndex() > 0) {
+// A repair would leave out the blocks that it has lost.
+throw ErrorCode.CONTAINER_UNHEALTHY.failure("Container %d is damaged here", container.id());
+}
+if (container.isOpen()) {
             throw ErrorCode.INVALID_STATE.failure("Container %d is open here; close it first", container.id());
         }
         // Before the rows: a block that a deletion has removed here must not look as if it had survived that one.
@@ -69,7 +73,9 @@ public final class ExportService extends DatanodeCopiesGrpc.DatanodeCopiesImplBa
                     .setLocalId(row.localId())
                     .setHash(ContentChecksum.ofBlock(row.localId(), row.block())));
         }
-        return reply.setTruncated(blocks.hasNext()).build();
+        reply.setTruncated(blocks.hasNext());
+container.requirePresent();
+return reply.build();
     }
 
     private Containers opened() {

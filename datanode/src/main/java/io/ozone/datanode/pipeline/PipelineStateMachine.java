@@ -260,7 +260,9 @@ private final String pipelineId;
         return applier.containerOf(containerId);
     }
 
-    private long currentTerm() throws IOException {
+    Optional<Container> containerOf(long containerId, int replicaIndex) { return applier.containerOf(containerId, replicaIndex); }
+
+private long currentTerm() throws IOException {
         return server.getDivision(groupId).getInfo().getCurrentTerm();
     }
 

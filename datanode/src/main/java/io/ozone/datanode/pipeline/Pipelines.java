@@ -191,15 +191,8 @@ return new AppendService(replies);
     /** Joins a pipeline. Does nothing when this datanode is a member already. */
     public void create(Pipeline pipeline) {
         RaftGroupId groupId = groupId(pipeline.getId());
-        List<RaftPeer> peers = new ArrayList<>();
-        for (Datanode member : pipeline.getMembersList()) {
-            peers.add(RaftPeer.newBuilder()
-                    .setId(member.getUuid())
-                    .setAddress(Units.format(member.getHost(), member.getRatisPort()))
-                    .setClientAddress(Units.format(member.getHost(), member.getDataPort()))
-                    .build());
-        }
-        Optional<RaftServer.Division> known = division(pipeline.getId());
+        List<RaftPeer> peers = Members.peers(pipeline, selfId);
+Optional<RaftServer.Division> known = division(pipeline.getId());
         if (known.isPresent()) {
             if (!known.get().getGroup().getPeers().isEmpty()) {
                 return;
@@ -300,10 +293,14 @@ return new AppendService(replies);
     public CompletableFuture<Long> write(WriteRequest request, SharedBuffer data) {
         try {
             RaftServer.Division division = leader(request.getPipelineId());
-            long containerId = request.getBlock().getContainerId();
+            int index = Members.replicaIndex(division);
+if (request.getReplicaIndex() != index || request.hasStripes() != (index > 0 && request.getEndOfBlock())) {
+throw (request.getReplicaIndex() == 0 ? ErrorCode.NOT_IMPLEMENTED : ErrorCode.INVALID_ARGUMENT).failure("This datanode takes the shards of index %d of pipeline %s, and the chunk, of index %d, is none; erasure coding takes a client that knows it", index, request.getPipelineId(), request.getReplicaIndex());
+}
+long containerId = request.getBlock().getContainerId();
             Container container = stateMachines
                     .get(request.getPipelineId())
-                    .containerOf(containerId)
+                    .containerOf(containerId, index)
                     .orElseThrow(() -> ErrorCode.CONTAINER_NOT_OPEN.failure(
                             "Container %d is closed; write to a block of an open one", containerId));
             container.requireOpen(request.getPipelineId());
@@ -317,7 +314,13 @@ return new AppendService(replies);
         }
     }
 
-    /** Closes a container on all members. Fails on a follower. */
+    /** Before an erasure-coded container is closed: a member without a shard of it gets an empty replica, which says so. */
+public void ensureShards(String pipelineId, long containerId) {
+int index = leads(pipelineId) ? Members.replicaIndex(leader(pipelineId)) : 0;
+if (index > 0) { stateMachines.get(pipelineId).containerOf(containerId, index); }
+}
+
+/** Closes a container on all members. Fails on a follower. */
     public CompletableFuture<Long> close(String pipelineId, long containerId) {
         return propose(leader(pipelineId), pipelineId, Proposal.close(containerId, clock.millis()));
     }

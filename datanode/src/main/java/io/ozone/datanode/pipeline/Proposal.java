@@ -50,7 +50,8 @@ this.besideLog = largeChunk == null ? null : RaftBytes.of(largeChunk.bytes());
                 .setOffset(request.getOffset())
                 .setChecksum(request.getChecksum())
                 .setEndOfBlock(request.getEndOfBlock());
-        if (small) {
+        if (request.hasStripes()) { chunk.setStripes(request.getStripes()); }
+if (small) {
             chunk.setData(data.lasting());
 data.release();
         }

@@ -120,7 +120,7 @@ public final class DataService extends DatanodeDataGrpc.DatanodeDataImplBase {
     public void read(ReadRequest request, StreamObserver<ReadReply> replies) {
         try {
             ReadCall.start(
-                    container(request.getBlock()), request, (ServerCallStreamObserver<ReadReply>) replies, delay, backend().suspects);
+                    container(request.getBlock(), request.getReplicaIndex()), request, (ServerCallStreamObserver<ReadReply>) replies, delay, backend().suspects);
         } catch (OzoneException e) {
             Rpc.fail(replies, e);
         }
@@ -133,7 +133,7 @@ public final class DataService extends DatanodeDataGrpc.DatanodeDataImplBase {
             Rpc.reply(
                     replies,
                     GetBlockReply.newBuilder()
-                            .setBlock(container(block).block(block.getId(), block.getBcsid()))
+                            .setBlock(container(block, request.getReplicaIndex()).block(block.getId(), block.getBcsid()))
                             .build());
         } catch (OzoneException e) {
             Rpc.fail(replies, e);
@@ -150,8 +150,8 @@ public final class DataService extends DatanodeDataGrpc.DatanodeDataImplBase {
         }
     }
 
-    private Container container(Block block) {
-        return backend().containers.get(block.getId().getContainerId());
+    private Container container(Block block, int replicaIndex) {
+        return backend().containers.get(block.getId().getContainerId(), replicaIndex);
     }
 
     @Override

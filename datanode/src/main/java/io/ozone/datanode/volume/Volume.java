@@ -222,7 +222,16 @@ public final class Volume implements AutoCloseable {
         }
     }
 
-    /** Reserves space for a copy, or with a negative number releases it. */
+    /** Share of the capacity that is not free. */
+public double usedShare() { return 1 - (double) free() / capacity(); }
+
+/** Bytes, at least 1. */
+public long capacity() { return Math.max(1, space().capacity - guard.reservedBytes()); }
+
+/** A whole replica has come or gone, which the next report is to show. */
+public void spaceChanged() { space = null; }
+
+/** Reserves space for a copy, or with a negative number releases it. */
     public void expect(long bytes) {
         expected.addAndGet(bytes);
     }
@@ -243,7 +252,7 @@ public final class Volume implements AutoCloseable {
     }
 
     /** Whether a new container of this size leaves more free than the soft limit. */
-    boolean hasRoom(long bytes) {
+    public boolean hasRoom(long bytes) {
         Space now = space();
         return free() - bytes >= guard.softLimit(now.capacity);
     }

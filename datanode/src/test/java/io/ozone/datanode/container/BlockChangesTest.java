@@ -50,7 +50,7 @@ class BlockChangesTest {
         volumes = Volumes.open(
                 List.of(directory), CLUSTER, NODE, new SpaceGuard(0, 0, 0, 0), Clock.SYSTEM, new Random(1));
         containers = Containers.load(volumes, Clock.SYSTEM);
-        container = containers.getOrCreate(1, PIPELINE);
+        container = containers.getOrCreate(1, PIPELINE, 0);
     }
 
     @AfterEach

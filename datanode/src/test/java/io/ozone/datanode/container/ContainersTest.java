@@ -31,7 +31,7 @@ class ContainersTest {
     void aDeletedReplicaIsNotBroughtBackByWhoStillHasIt() throws IOException {
         try (Volumes volumes = volumes()) {
             Containers containers = Containers.load(volumes, Clock.SYSTEM);
-            Container container = containers.getOrCreate(1, "5c1a5a0e-93a7-4ac2-9c5e-111111111111");
+            Container container = containers.getOrCreate(1, "5c1a5a0e-93a7-4ac2-9c5e-111111111111", 0);
             containers.delete(1);
             container.scanned(5);
             container.damage("a late reader has found its data missing");

@@ -41,7 +41,7 @@ class ContentChecksumTest {
             Containers containers = Containers.load(volumes, Clock.SYSTEM);
             List<Long> sums = new ArrayList<>();
             for (long replica = 1; replica <= 2; replica++) {
-                Container container = containers.getOrCreate(replica, PIPELINE);
+                Container container = containers.getOrCreate(replica, PIPELINE, 0);
                 Collections.shuffle(ids, random);
                 for (long id : ids) {
                     container.allocate(random.nextInt(100));
@@ -74,7 +74,7 @@ class ContentChecksumTest {
     void aDamagedReplicaReportsNoChecksum() {
         try (Volumes volumes = volumes()) {
             Containers containers = Containers.load(volumes, Clock.SYSTEM);
-            Container container = containers.getOrCreate(1, PIPELINE);
+            Container container = containers.getOrCreate(1, PIPELINE, 0);
             container.change(ReplicaEvent.CLOSE);
             container.updateChecksum();
             assertThat(container.report().getDataChecksum()).isEqualTo(ContentChecksum.EMPTY);

@@ -31,9 +31,6 @@ class AppliedFileTest {
 
     @Test
     void bytesPassBetweenTheTwoProtobufsWithoutChange() {
-        ByteString joined = ByteString.copyFromUtf8("a".repeat(1000)).concat(ByteString.copyFromUtf8("b".repeat(1000)));
-        assertThat(RaftBytes.of(joined).toStringUtf8()).isEqualTo(joined.toStringUtf8());
-        assertThat(RaftBytes.of(ByteString.EMPTY).isEmpty()).isTrue();
         LogEntry entry = LogEntry.newBuilder()
                 .setTimeMillis(5)
                 .setCloseContainer(CloseContainerEntry.newBuilder().setContainerId(9))

@@ -75,7 +75,7 @@ private static final long MAX_BLOCK_BYTES = 1L << 40;
         Replication replication = replicationOf(request);
         CreateKeyCommand.Builder ready = request.toBuilder()
                 .setReplication(replication)
-                .setBlockSize(blocks.blockSize())
+                .setLeastStripedLength(request.getUploadId().isEmpty() ? replications.leastLength(replication) : 0).setBlockSize(blocks.blockSize())
                 .setOwner(command.getCaller().getUser())
                 .clearMetadata()
                 .addAllMetadata(Annotations.normalised("metadata", request.getMetadataList(), limits.metadataBytes()))
@@ -105,9 +105,12 @@ names.checkBucket(request.getBucket());
 if (request.getCount() < 1 || request.getCount() > MAX_LEASED_BLOCKS) {
 throw new Refusal(ErrorCode.INVALID_ARGUMENT, "A lease has 1 to " + MAX_LEASED_BLOCKS + " blocks, not " + request.getCount());
 }
-Replication replication = request.hasReplication() ? checked(request.getReplication()) : defaultOf(request.getVolume(), request.getBucket());
+Replication wanted = request.hasReplication() ? checked(request.getReplication()) : defaultOf(request.getVolume(), request.getBucket());
+// Leases are for the shortest keys.
+Replication replication = replications.forLength(wanted, 1);
+long size = replication.equals(wanted) ? blocks.blockSize() : Math.min(blocks.blockSize(), replications.leastLength(wanted) - 1);
 return blocks.take(replication, request.getCount(), Exclusions.NONE).thenApply(taken -> {
-LeaseBlocksCommand.Builder ready = request.toBuilder().setReplication(replication).setBlockSize(blocks.blockSize()).clearBlocks();
+LeaseBlocksCommand.Builder ready = request.toBuilder().setReplication(replication).setBlockSize(size).clearBlocks();
 taken.forEach(location -> ready.addBlocks(location.getBlock()));
 return new Prepared(command.toBuilder().setLeaseBlocks(ready).build(), taken);
 });
@@ -251,9 +254,7 @@ CompletableFuture<Prepared> allocateBlock(OmCommand command) {
         if (!request.getUploadId().isEmpty() || request.getPartNumber() != 0) {
             return replicationOfPart(request);
         }
-        return request.hasReplication()
-                ? checked(request.getReplication())
-                : defaultOf(request.getVolume(), request.getBucket());
+        return replications.forLength(request.hasReplication() ? checked(request.getReplication()) : defaultOf(request.getVolume(), request.getBucket()), request.getLength());
     }
 
     static Replication checked(Replication replication) {

@@ -1,5 +1,7 @@
 package io.ozone.om.service;
 
+import io.ozone.common.error.OzoneException;
+import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.om.state.Refusal;
 import io.ozone.wire.Replication;
@@ -9,7 +11,11 @@ import io.ozone.wire.ReplicationType;
 public final class Replications {
     private final Replication serverDefault;
 
-    public Replications(Replication serverDefault) {
+    private final long leastStriped;
+
+/** @param leastStriped bytes below which a key is kept in three copies in place of an erasure code */
+public Replications(Replication serverDefault, long leastStriped) {
+this.leastStriped = leastStriped;
         check(serverDefault);
         this.serverDefault = serverDefault;
     }
@@ -18,14 +24,14 @@ public final class Replications {
         return serverDefault;
     }
 
-    static void check(Replication replication) {
-        if (replication.getType() != ReplicationType.RATIS) {
-            throw new Refusal(
-                    ErrorCode.NOT_IMPLEMENTED,
-                    "Replication type " + replication.getType() + " is not served; use RATIS with factor 1 or 3");
-        }
-        if (replication.getFactor() != 1 && replication.getFactor() != 3) {
-            throw new Refusal(ErrorCode.INVALID_ARGUMENT, "RATIS keeps 1 or 3 copies, not " + replication.getFactor());
-        }
-    }
+    /** The length below which a key does not get this replication; 0 = there is none. */
+long leastLength(Replication replication) { return Schemes.isStriped(replication) ? leastStriped : 0; }
+
+/** @param length 0 = not known */
+Replication forLength(Replication wanted, long length) { return length > 0 && length < leastLength(wanted) ? Schemes.THREE_COPIES : wanted; }
+
+static void check(Replication replication) {
+try { Schemes.check(replication); } catch (OzoneException e) { throw new Refusal(e.code(), e.getMessage()); }
+}
+
 }

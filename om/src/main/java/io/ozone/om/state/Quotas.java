@@ -1,5 +1,6 @@
 package io.ozone.om.state;
 
+import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.wire.Replication;
 import io.ozone.wire.om.Bucket;
@@ -9,7 +10,7 @@ import io.ozone.wire.om.Volume;
 /**
  * Counts usage, and checks it against quotas. 0 always means "no quota".
  *
- * <p>A bucket counts its keys, and the bytes of keys and of unfinished uploads' parts, times the number of copies. Both
+ * <p>A bucket counts its keys, and the bytes of keys and of unfinished uploads' parts, with copies or parity. Both
  * are checked when a write session opens and when it commits. Each version counts as a key with its bytes. A delete
  * marker does not count, so a quota never prevents a deletion.
  *
@@ -20,10 +21,10 @@ public final class Quotas {
     private Quotas() {}
 
     public static long replicatedBytes(long length, Replication replication) {
-        return length * Math.max(1, replication.getFactor());
-    }
+        return Schemes.storedBytes(length, replication);
+}
 
-    public static long replicatedBytes(Key key) {
+public static long replicatedBytes(Key key) {
         return replicatedBytes(key.getLength(), key.getReplication());
     }
 

@@ -59,7 +59,7 @@ final class CopyObject {
         boolean newTags = replaces(exchange, TAGGING_DIRECTIVE);
         Kind requested = UploadChecksum.requestedKind(exchange);
         PutOptions options = PutOptions.DEFAULT
-                .withReplication(StorageClass.replication(exchange.header(StorageClass.HEADER)))
+                .withReplication(StorageClass.replication(exchange::header))
                 .withLock(ObjectLocks.requested(exchange.headers()))
                 .withCondition(WriteConditions.toStore(exchange));
         Map<String, String> metadata = ObjectHeaders.toStore(exchange.headers());

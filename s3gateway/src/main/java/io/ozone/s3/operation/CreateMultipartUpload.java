@@ -47,7 +47,7 @@ final class CreateMultipartUpload implements Operation {
         RequestTarget target = exchange.target();
         UploadChecksum checksum = UploadChecksum.requested(exchange);
         UploadOptions options = UploadOptions.DEFAULT
-                .withReplication(StorageClass.replication(exchange.header(StorageClass.HEADER)))
+                .withReplication(StorageClass.replication(exchange::header))
                 .withMetadata(ObjectRights.ofHeaders(exchange, caller, authorizer)
                         .in(ObjectHeaders.toStore(exchange.headers())))
                 .withTags(ObjectTags.ofHeader(exchange))

@@ -1,5 +1,6 @@
 package io.ozone.s3.operation;
 
+import io.ozone.wire.Replication;
 import io.ozone.client.KeyInfo;
 import io.ozone.s3.encryption.ContentKey;
 import io.ozone.s3.http.Exchange;
@@ -113,12 +114,18 @@ final class Download {
 
     private void open() {
         long left = end - position;
-        ahead = left > RUN_BYTES && quickRuns >= RUNS_BEFORE_STREAM && readAhead.tryTake(AHEAD_BYTES);
+        ahead = left > RUN_BYTES && quickRuns >= RUNS_BEFORE_STREAM && readAhead.tryTake(aheadBytes());
         readerEnd = ahead ? end : position + Math.min(left, RUN_BYTES);
         reader = contentKey.read(store, key, position, readerEnd - position);
     }
 
-    private void forget() {
+    /** A degraded read also holds a stripe. */
+private long aheadBytes() {
+Replication replication = key.replication();
+return AHEAD_BYTES + (replication == null ? 0 : Math.min(2 * key.length(), (long) replication.getFactor() * replication.getCode().getCellBytes()));
+}
+
+private void forget() {
         data = NOTHING;
         if (reader != null) {
             reader.close();
@@ -126,7 +133,7 @@ final class Download {
         }
         if (ahead) {
             ahead = false;
-            readAhead.giveBack(AHEAD_BYTES);
+            readAhead.giveBack(aheadBytes());
         }
     }
 }

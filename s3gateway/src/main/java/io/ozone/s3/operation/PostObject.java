@@ -89,7 +89,7 @@ final class PostObject implements Operation {
         HeaderRules.check(FIELDS, headers);
         FormFile file = new FormFile(form, headers, policy.minBytes(), policy.maxBytes());
         PutOptions options = PutOptions.DEFAULT
-                .withReplication(StorageClass.replication(form.field(StorageClass.HEADER)))
+                .withReplication(StorageClass.replication(form::field))
                 .withMetadata(ObjectRights.ofForm(exchange, caller, authorizer).in(ObjectHeaders.toStore(headers)))
                 .withTags(tags(form))
                 .withLock(ObjectLocks.requested(headers));

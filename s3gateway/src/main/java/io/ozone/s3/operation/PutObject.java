@@ -68,7 +68,7 @@ final class PutObject implements Operation {
         RequestTarget target = exchange.target();
         KeyLock lock = ObjectLocks.requested(exchange.headers());
         PutOptions options = PutOptions.DEFAULT
-                .withReplication(StorageClass.replication(exchange.header(StorageClass.HEADER)))
+                .withReplication(StorageClass.replication(exchange::header))
                 .withMetadata(ObjectRights.ofHeaders(exchange, caller, authorizer)
                         .in(ObjectHeaders.toStore(exchange.headers())))
                 .withTags(ObjectTags.ofHeader(exchange))

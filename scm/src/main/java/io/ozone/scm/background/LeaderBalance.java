@@ -1,5 +1,6 @@
 package io.ozone.scm.background;
 
+import io.ozone.common.erasure.Schemes;
 import io.ozone.common.time.Clock;
 import io.ozone.scm.node.CommandQueues;
 import io.ozone.scm.node.Nodes;
@@ -42,7 +43,7 @@ final class LeaderBalance {
         String leader = leader(row).orElseThrow();
         handedOver.values().removeIf(other -> clock.nanos() - other.nanos > REPORTED_NANOS);
         Map<String, Long> led = space.pipelines().stream()
-                .filter(other -> other.getMembersCount() > 1 && !other.getId().equals(row.getId()))
+                .filter(other -> other.getReplication().equals(Schemes.THREE_COPIES) && !other.getId().equals(row.getId()))
                 .flatMap(other -> leader(other).stream())
                 .collect(Collectors.groupingBy(uuid -> uuid, Collectors.counting()));
         String next = row.getMembersList().stream()

@@ -1,5 +1,6 @@
 package io.ozone.scm.background;
 
+import io.ozone.common.erasure.Schemes;
 import io.ozone.scm.node.Nodes;
 import io.ozone.scm.node.PipelineWatch;
 import io.ozone.scm.safemode.SafeMode;
@@ -170,7 +171,7 @@ public final class PipelineCreation {
 
     /** Whether all members are on one rack, and one of them is in more pipelines than it may be. */
     boolean isReplaced(PipelineRow row) {
-        if (isSpread(row)) {
+        if (Schemes.isStriped(row.getReplication()) || isSpread(row)) {
             return false;
         }
         Map<String, Integer> load = load(row.getReplication().getFactor(), other -> true);
@@ -214,7 +215,7 @@ public final class PipelineCreation {
     private Map<String, Integer> load(int factor, Predicate<PipelineRow> counts) {
         Map<String, Integer> load = new HashMap<>();
         space.pipelines().stream()
-                .filter(row -> row.getReplication().getFactor() == factor)
+                .filter(row -> row.getReplication().getFactor() == factor && !Schemes.isStriped(row.getReplication()))
                 .filter(row -> row.getState() != PipelineState.PIPELINE_CLOSED)
                 .filter(row -> row.getState() == PipelineState.PIPELINE_ALLOCATED
                         || !watch.health(row).isToBeReplaced())

@@ -1,5 +1,7 @@
 package io.ozone.scm.background;
 
+import io.ozone.common.erasure.Schemes;
+import io.ozone.scm.block.StripedPipelines;
 import io.ozone.common.time.Clock;
 import io.ozone.scm.block.WritablePipelines;
 import io.ozone.scm.node.CommandQueues;
@@ -31,6 +33,7 @@ import org.slf4j.LoggerFactory;
  *       limits, so a replacement is created once enough datanodes are healthy; then it becomes CLOSED.
  *   <li>OPEN without a majority: becomes CLOSED.
  *   <li>OPEN with all members on one rack: becomes CLOSED when there are new ones on several racks.
+ *   <li>OPEN with an erasure code: needs all members; see {@link StripedPipelines}.
  *   <li>DORMANT: as OPEN. An administrator has taken it out of the choice for new blocks.
  *   <li>CLOSED: its containers are closed through its Raft log. When all are closed, the quorum is lost or the time is
  *       over, members are sent the command to remove it. Its row is deleted when no healthy member reports it and no
@@ -50,6 +53,7 @@ public final class PipelineReconciler {
     private final CommandQueues commands;
     private final WritablePipelines writable;
     private final PipelineCreation creation;
+private final StripedPipelines striped;
     private final Clock clock;
     private final LeaderBalance leaders;
     private final long allocatedTimeoutMillis;
@@ -67,7 +71,7 @@ public final class PipelineReconciler {
             PipelineWatch watch,
             CommandQueues commands,
             WritablePipelines writable,
-            PipelineCreation creation,
+            PipelineCreation creation, StripedPipelines striped,
             Clock clock,
             Duration allocatedTimeout,
             Duration destroyTimeout) {
@@ -76,7 +80,7 @@ public final class PipelineReconciler {
         this.watch = watch;
         this.commands = commands;
         this.writable = writable;
-        this.creation = creation;
+        this.creation = creation; this.striped = striped;
         this.clock = clock;
         this.leaders = new LeaderBalance(space, nodes, commands, clock);
         this.allocatedTimeoutMillis = allocatedTimeout.toMillis();
@@ -93,7 +97,8 @@ public final class PipelineReconciler {
             }
         }
         creation.run().forEach(this::tellMembers);
-        dropUnknown();
+        striped.run().forEach(this::tellMembers);
+dropUnknown();
         writable.refresh();
     }
 
@@ -102,10 +107,10 @@ public final class PipelineReconciler {
         if (health.complete()) {
             space.setPipelineState(row.getId(), PipelineState.PIPELINE_OPEN);
             LOG.info(
-                    "Pipeline {} of factor {} is open",
+                    "Pipeline {} of {} is open",
                     row.getId(),
-                    row.getReplication().getFactor());
-            leaders.opened(row);
+                    Schemes.name(row.getReplication()));
+            if (!Schemes.isStriped(row.getReplication())) { leaders.opened(row); }
             return;
         }
         // In the pipeline's health a member that has not created it yet soon counts as gone, so that can't decide here.
@@ -147,7 +152,9 @@ public final class PipelineReconciler {
                     row,
                     health.gone() + " of " + row.getMembersCount() + " members are gone "
                             + nodes.failures(row.getId()));
-        } else if (health.isToBeReplaced() && hasReplacement(row)) {
+        } else if (Schemes.isStriped(row.getReplication())) {
+striped.findFault(row, health).ifPresent(fault -> close(row, fault));
+} else if (health.isToBeReplaced() && hasReplacement(row)) {
             close(row, "lost a member, or has one that leaves service, and has a replacement");
         } else if (creation.isReplaced(row) && hasReplacement(row)) {
             close(row, "has all members on one rack, and there are new ones on several");
@@ -164,9 +171,9 @@ public final class PipelineReconciler {
 
     private void close(PipelineRow row, String reason) {
         LOG.info(
-                "Pipeline {} of factor {} is closed: it {}",
+                "Pipeline {} of {} is closed: it {}",
                 row.getId(),
-                row.getReplication().getFactor(),
+                Schemes.name(row.getReplication()),
                 reason);
         space.setPipelineState(row.getId(), PipelineState.PIPELINE_CLOSED);
         space.pipeline(row.getId()).ifPresent(this::closed);
@@ -176,7 +183,7 @@ public final class PipelineReconciler {
         finalizeContainers(row);
         long since = closedNanos.computeIfAbsent(row.getId(), id -> clock.nanos());
         boolean containers = !space.containersOf(row.getId()).isEmpty();
-        boolean keep = containers && watch.health(row).quorum() && clock.nanos() - since < destroyNanos;
+        boolean keep = containers && (Schemes.isStriped(row.getReplication()) ? watch.health(row).alive() > 0 : watch.health(row).quorum()) && clock.nanos() - since < destroyNanos;
         if (keep) {
             return;
         }

@@ -1,5 +1,6 @@
 package io.ozone.scm.block;
 
+import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.scm.node.Nodes;
@@ -28,7 +29,8 @@ public final class BlockAllocator {
     private static final int MAX_BLOCKS = 10_000;
 
     private final WritablePipelines pipelines;
-    private final OpenContainers containers;
+    private final StripedPipelines striped;
+private final OpenContainers containers;
     private final SequenceIds ids;
     private final Nodes nodes;
     private final IntConsumer pipelineWanted;
@@ -36,14 +38,14 @@ public final class BlockAllocator {
 
     /** @param pipelineWanted called with the replication factor when a request finds no pipeline */
     public BlockAllocator(
-            WritablePipelines pipelines,
+            WritablePipelines pipelines, StripedPipelines striped,
             OpenContainers containers,
             SequenceIds ids,
             Nodes nodes,
             IntConsumer pipelineWanted) {
         this.pipelines = pipelines;
         this.containers = containers;
-        this.ids = ids;
+        this.ids = ids; this.striped = striped;
         this.nodes = nodes;
         this.pipelineWanted = pipelineWanted;
     }
@@ -53,12 +55,13 @@ public final class BlockAllocator {
      *     expected soon
      */
     public List<BlockLocation> allocate(AllocateBlocksRequest request) {
-        int factor = factor(request.getReplication());
+        Replication replication = request.getReplication();
+Schemes.check(replication);
         int count = request.getCount();
         if (count < 1 || count > MAX_BLOCKS) {
             throw ErrorCode.INVALID_ARGUMENT.failure("%d blocks can't be allocated; 1 to %d can", count, MAX_BLOCKS);
         }
-        List<Pipeline> candidates = candidates(request, factor);
+        List<Pipeline> candidates = Schemes.isStriped(replication) ? striped.candidates(request) : candidates(request, replication);
         Set<Long> excluded =
                 request.getExcludeContainersCount() == 0 ? Set.of() : new HashSet<>(request.getExcludeContainersList());
         List<BlockLocation> blocks = new ArrayList<>(count);
@@ -66,7 +69,7 @@ public final class BlockAllocator {
         for (int i = 0; i < count; i++) {
             BlockLocation.Builder block = place(candidates, request.getOwner(), excluded);
             if (block == null) {
-                throw noPipeline(factor, candidates.size() + " are open but take no new container");
+                throw noPipeline(replication, candidates.size() + " are open but take no new container");
             }
             localId = i == 0 ? ids.take(Sequences.LOCAL_ID, count) : localId + 1;
             block.getBlockBuilder().getIdBuilder().setLocalId(localId);
@@ -90,12 +93,11 @@ public final class BlockAllocator {
         return null;
     }
 
-    private List<Pipeline> candidates(AllocateBlocksRequest request, int factor) {
-        List<Pipeline> all = pipelines.of(factor);
+    private List<Pipeline> candidates(AllocateBlocksRequest request, Replication replication) {
+        List<Pipeline> all = pipelines.of(replication);
         if (all.isEmpty()) {
-            throw noPipeline(
-                    factor,
-                    pipelines.hasDormant(factor)
+            throw noPipeline(replication,
+                    pipelines.hasDormant(replication)
                             ? "'ozone admin pipeline activate --all' opens those that were deactivated"
                             : "none is open yet");
         }
@@ -118,7 +120,7 @@ public final class BlockAllocator {
                         .toList()
                 : best;
         if (usable.isEmpty()) {
-            throw noPipeline(factor, all.size() + " are open, all excluded by the request");
+            throw noPipeline(replication, all.size() + " are open, all excluded by the request");
         }
         return usable;
     }
@@ -130,26 +132,14 @@ public final class BlockAllocator {
                 .count();
     }
 
-    /** @throws OzoneException NOT_IMPLEMENTED or INVALID_ARGUMENT for a replication that pipelines don't have */
-    public static int factor(Replication replication) {
-        if (replication.getType() != ReplicationType.RATIS) {
-            throw ErrorCode.NOT_IMPLEMENTED.failure(
-                    "Replication %s is not served; use RATIS with factor 1 or 3", replication.getType());
-        }
-        if (replication.getFactor() != 1 && replication.getFactor() != 3) {
-            throw ErrorCode.INVALID_ARGUMENT.failure(
-                    "RATIS replication has factor 1 or 3, not %d", replication.getFactor());
-        }
-        return replication.getFactor();
-    }
-
     /** NO_PIPELINE, which clients retry, unless datanodes are missing and none has registered for a while. */
-    private OzoneException noPipeline(int factor, String detail) {
+    private OzoneException noPipeline(Replication replication, String detail) {
+int factor = replication.getFactor();
         pipelineWanted.accept(factor);
-        boolean comes = pipelines.isKept(factor) || nodes.usable().size() >= factor || nodes.awaitsMore();
+        boolean comes = pipelines.isKept(replication) || nodes.usable().size() >= factor || nodes.awaitsMore();
         return comes
                 ? ErrorCode.NO_PIPELINE.failure(
-                        "There is no pipeline for RATIS factor %d (%s): %s",
+                        "There is no pipeline for %s factor %d (%s): %s", replication.getType(),
                         factor, detail, TooFewDatanodes.count(factor, nodes))
                 : TooFewDatanodes.failure(factor, nodes);
     }

@@ -1,5 +1,6 @@
 package io.ozone.scm.block;
 
+import io.ozone.common.erasure.Schemes;
 import io.ozone.scm.node.Nodes;
 import io.ozone.scm.state.BlockSpace;
 import io.ozone.wire.ContainerState;
@@ -62,10 +63,13 @@ public final class Locations {
             Pipeline.Builder pipeline, List<Datanode> members, Map<String, ContainerReport> replicas) {
         Comparator<Datanode> byHealth = Comparator.comparingInt(
                 member -> nodes.health(member.getUuid()).orElse(NodeHealth.DEAD).getNumber());
-        return pipeline.clearMembers()
-                .addAllMembers(members.stream()
-                        .sorted(byHealth.thenComparing(member -> isDoubtful(member, replicas)))
-                        .toList())
+        List<Datanode> sorted = members.stream().sorted(byHealth.thenComparing(member -> isDoubtful(member, replicas))).toList();
+if (Schemes.isStriped(pipeline.getReplication())) {
+boolean open = !pipeline.getId().isEmpty();
+pipeline.clearReplicaIndexes();
+sorted.forEach(member -> pipeline.addReplicaIndexes(open ? members.indexOf(member) + 1 : replicas.get(member.getUuid()).getReplicaIndex()));
+}
+return pipeline.clearMembers().addAllMembers(sorted)
                 .setReliable((int) members.stream()
                         .filter(member -> nodes.healthy(member.getUuid()) && !isDoubtful(member, replicas))
                         .count())

@@ -1,5 +1,8 @@
 package io.ozone.scm.block;
 
+import java.util.stream.IntStream;
+import io.ozone.wire.Replication;
+import io.ozone.common.erasure.Schemes;
 import io.ozone.scm.node.Nodes;
 import io.ozone.scm.node.PipelineWatch;
 import io.ozone.scm.state.BlockSpace;
@@ -14,14 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The pipelines that take new blocks, by replication factor. The lists are immutable and rebuilt by every run of the
+ * The pipelines that take new blocks, by replication. The lists are immutable and rebuilt by every run of the
  * pipeline reconciler, so an allocation needs no search.
  */
 public final class WritablePipelines {
     private final BlockSpace space;
     private final Nodes nodes;
     private final PipelineWatch watch;
-    private volatile Map<Integer, List<Pipeline>> byFactor = Map.of();
+    private volatile Map<Replication, List<Pipeline>> byReplication = Map.of();
 
     public WritablePipelines(BlockSpace space, Nodes nodes, PipelineWatch watch) {
         this.space = space;
@@ -33,45 +36,45 @@ public final class WritablePipelines {
      * The pipelines with all members alive. When there are none, those with a majority alive, so that writes continue
      * while one of three datanodes is down.
      */
-    public List<Pipeline> of(int factor) {
-        return byFactor.getOrDefault(factor, List.of());
+    public List<Pipeline> of(Replication replication) {
+        return byReplication.getOrDefault(replication, List.of());
     }
 
-    /** Whether a pipeline of this factor is open or being created, even if it takes no writes now. */
-    boolean isKept(int factor) {
+    /** Whether a pipeline of this replication is open or being created, even if it takes no writes now. */
+    boolean isKept(Replication replication) {
         return space.pipelines().stream()
                 .anyMatch(row ->
-                        row.getReplication().getFactor() == factor && row.getState() != PipelineState.PIPELINE_CLOSED);
+                        row.getReplication().equals(replication) && row.getState() != PipelineState.PIPELINE_CLOSED);
     }
 
-    /** Whether an administrator has deactivated a pipeline of this factor. */
-    boolean hasDormant(int factor) {
+    /** Whether an administrator has deactivated a pipeline of this replication. */
+    boolean hasDormant(Replication replication) {
         return space.pipelines().stream()
                 .anyMatch(row ->
-                        row.getReplication().getFactor() == factor && row.getState() == PipelineState.PIPELINE_DORMANT);
+                        row.getReplication().equals(replication) && row.getState() == PipelineState.PIPELINE_DORMANT);
     }
 
     public void refresh() {
-        Map<Integer, List<Pipeline>> complete = new HashMap<>();
-        Map<Integer, List<Pipeline>> degraded = new HashMap<>();
+        Map<Replication, List<Pipeline>> complete = new HashMap<>();
+        Map<Replication, List<Pipeline>> degraded = new HashMap<>();
         space.pipelines().stream()
                 .filter(row -> row.getState() == PipelineState.PIPELINE_OPEN)
                 .sorted(Comparator.comparing(PipelineRow::getId))
                 .forEach(row -> {
                     PipelineWatch.Health health = watch.health(row);
                     if (health.quorum()) {
-                        Map<Integer, List<Pipeline>> target = health.complete() ? complete : degraded;
-                        target.computeIfAbsent(row.getReplication().getFactor(), factor -> new ArrayList<>())
+                        Map<Replication, List<Pipeline>> target = health.complete() ? complete : degraded;
+                        target.computeIfAbsent(row.getReplication(), any -> new ArrayList<>())
                                 .add(describe(row));
                     }
                 });
         degraded.forEach(complete::putIfAbsent);
-        complete.replaceAll((factor, pipelines) -> List.copyOf(pipelines));
-        byFactor = Map.copyOf(complete);
+        complete.replaceAll((any, pipelines) -> List.copyOf(pipelines));
+        byReplication = Map.copyOf(complete);
     }
 
     public void clear() {
-        byFactor = Map.of();
+        byReplication = Map.of();
     }
 
     /** The pipeline as clients get it, with the current addresses of its members and the leader. */
@@ -84,7 +87,11 @@ public final class WritablePipelines {
         row.getMembersList()
                 .forEach(member ->
                         pipeline.addMembers(nodes.datanode(member.getUuid()).orElse(member)));
-        Optional<String> leader = nodes.leader(row.getId(), row.getMembersList());
+        if (Schemes.isStriped(row.getReplication())) {
+IntStream.rangeClosed(1, row.getMembersCount()).forEach(pipeline::addReplicaIndexes);
+return pipeline.build();
+}
+Optional<String> leader = nodes.leader(row.getId(), row.getMembersList());
         return pipeline.setLeader(leader.orElse("")).build();
     }
 }

@@ -12,7 +12,10 @@ public record Replica(Datanode datanode, ContainerReport report, NodeHealth heal
         return datanode.getUuid();
     }
 
-    ContainerState state() {
+    /** Of an erasure-coded container; else 0. */
+public int index() { return report.getReplicaIndex(); }
+
+ContainerState state() {
         return report.getState();
     }
 
@@ -22,12 +25,12 @@ public record Replica(Datanode datanode, ContainerReport report, NodeHealth heal
     }
 
     /** Whether the datanode is in service and will stay. */
-    boolean serves() {
+    public boolean serves() {
         return isReachable() && service == OperationalState.IN_SERVICE;
     }
 
     /** Whether the datanode is in maintenance, or about to be. It may be silent and will return. */
-    boolean rests() {
+    public boolean rests() {
         return service == OperationalState.ENTERING_MAINTENANCE || service == OperationalState.IN_MAINTENANCE;
     }
 

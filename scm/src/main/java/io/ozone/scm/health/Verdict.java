@@ -1,5 +1,6 @@
 package io.ozone.scm.health;
 
+import java.util.Collections;
 import io.ozone.wire.scm.ContainerHealth;
 import java.util.List;
 
@@ -9,23 +10,28 @@ import java.util.List;
  * @param reason for an administrator; empty when nothing is wrong
  * @param nextStep what SCM does about it, or what an administrator can do
  * @param whole replicas that count as copies: complete, and on a datanode that stays
- * @param missing number of copies to make
  * @param sources replicas that can be copied
  * @param surplus replicas that will never be whole: they are to be deleted once the whole ones are enough, or when a
  *     new copy finds no other datanode
  * @param extra number of whole replicas too many
+ * @param indexes replica indexes of the copies to make; 0 for each when the container is not erasure-coded
+ * @param lives how many more replicas must be lost for data to be lost
  */
 public record Verdict(
         ContainerHealth health,
         String reason,
         String nextStep,
         List<Replica> whole,
-        int missing,
-        List<Replica> sources,
-        List<Replica> surplus,
-        int extra) {
+        List<Replica> sources, List<Replica> surplus, int extra, List<Integer> indexes, int lives) {
+/** Of a container that is kept in copies. */
+public Verdict(ContainerHealth health, String reason, String nextStep, List<Replica> whole, int missing, List<Replica> sources, List<Replica> surplus, int extra) {
+this(health, reason, nextStep, whole, sources, surplus, extra, Collections.nCopies(missing, 0), whole.size());
+}
 
-    static Verdict of(ContainerHealth health, String reason, String nextStep) {
+/** Number of copies to make. */
+public int missing() { return indexes.size(); }
+
+static Verdict of(ContainerHealth health, String reason, String nextStep) {
         return new Verdict(health, reason, nextStep, List.of(), 0, List.of(), List.of(), 0);
     }
 

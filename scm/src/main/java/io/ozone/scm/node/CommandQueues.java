@@ -63,7 +63,13 @@ public final class CommandQueues {
         }
     }
 
-    /** Answers the held heartbeats of datanodes that have queued commands. */
+    /** Takes a command back, unless it was sent. */
+public void withdraw(String uuid, String key) {
+Queue queue = queue(uuid);
+synchronized (queue) { queue.waiting.remove(key); }
+}
+
+/** Answers the held heartbeats of datanodes that have queued commands. */
     public void deliver() {
         queues.values().forEach(this::deliver);
     }

@@ -171,7 +171,7 @@ public final class Nodes {
     }
 
     /** {@link #watchedNanos} of the datanode's last heartbeat; empty when it has not registered. */
-    OptionalLong heardNanos(String uuid) {
+    public OptionalLong heardNanos(String uuid) {
         Node node = nodes.get(uuid);
         return node == null ? OptionalLong.empty() : OptionalLong.of(node.heartbeatNanos);
     }

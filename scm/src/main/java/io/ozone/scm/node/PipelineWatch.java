@@ -1,5 +1,7 @@
 package io.ozone.scm.node;
 
+import java.util.List;
+import io.ozone.common.erasure.Schemes;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.scm.OperationalState;
 import io.ozone.wire.scm.PipelineRow;
@@ -24,8 +26,9 @@ public final class PipelineWatch {
      * The number of a pipeline's members in each condition, and whether one of them leads.
      *
      * @param leaving members that an administrator takes out of service; each is also in one of the conditions
+     * @param needed members for a write: a majority, or all with an erasure code
      */
-    public record Health(int alive, int awaited, int gone, int leaving, boolean led) {
+    public record Health(int alive, int awaited, int gone, int leaving, boolean led, int needed) {
         public boolean complete() {
             return awaited == 0 && gone == 0 && leaving == 0 && led;
         }
@@ -35,14 +38,14 @@ public final class PipelineWatch {
             return gone > 0 || leaving > 0;
         }
 
-        /** Whether a majority is alive, so that the pipeline takes writes. */
+        /** Whether enough are alive, so that the pipeline takes writes. */
         public boolean quorum() {
-            return alive > (alive + awaited + gone) / 2;
+            return alive >= needed;
         }
 
-        /** Whether so many members are gone that the others are no majority. */
+        /** Whether so many members are gone that the others are too few. */
         public boolean lost() {
-            return gone >= (alive + awaited + gone + 1) / 2 && gone > 0;
+            return alive + awaited < needed;
         }
     }
 
@@ -92,8 +95,13 @@ public final class PipelineWatch {
                 leaving++;
             }
         }
-        boolean led = nodes.leader(pipeline.getId(), pipeline.getMembersList()).isPresent();
-        return new Health(alive, awaited, gone, leaving, led);
+        if (Schemes.isStriped(pipeline.getReplication())) {
+// Each member is a group of its own.
+boolean allLead = pipeline.getMembersList().stream().allMatch(member -> nodes.leader(pipeline.getId(), List.of(member)).isPresent());
+return new Health(alive, awaited, gone, leaving, allLead, pipeline.getMembersCount());
+}
+boolean led = nodes.leader(pipeline.getId(), pipeline.getMembersList()).isPresent();
+        return new Health(alive, awaited, gone, leaving, led, pipeline.getMembersCount() / 2 + 1);
     }
 
     /** Forgets a removed pipeline. */

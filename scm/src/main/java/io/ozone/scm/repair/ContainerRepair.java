@@ -1,5 +1,6 @@
 package io.ozone.scm.repair;
 
+import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.time.Clock;
 import io.ozone.scm.health.HealthCheck;
@@ -117,7 +118,10 @@ public final class ContainerRepair {
         return !startOver && fullCheckMillis > 0;
     }
 
-    /** Containers that were not healthy when they were last checked. */
+    /** Whether replicas are being copied and deleted as the verdicts say; for the task thread. */
+boolean isRepairing() { return repairing && hasCheckedAll(); }
+
+/** Containers that were not healthy when they were last checked. */
     List<Long> unhealthy() {
         return findings.all();
     }
@@ -216,7 +220,7 @@ public final class ContainerRepair {
         } else {
             findings.put(row.getId(), verdict);
         }
-        if (repairing && row.getState() == ContainerState.CONTAINER_CLOSED) {
+        if (repairing && row.getState() == ContainerState.CONTAINER_CLOSED && !Schemes.isStriped(row.getReplication())) {
             reconciliations.consider(row, verdict);
         }
         return verdict;
@@ -242,11 +246,10 @@ public final class ContainerRepair {
 
     /** In a cluster of three datanodes, the copy that replaces a damaged replica can only be where that one is. */
     private void makeRoom(ContainerRow row, Verdict verdict, List<Replica> replicas) {
-        boolean everywhere = nodes.usable().stream()
-                .allMatch(datanode ->
+        boolean everywhere = nodes.usable().stream().filter(datanode -> nodes.hasRoom(datanode.getUuid(), row.getUsedBytes())).allMatch(datanode ->
                         replicas.stream().anyMatch(replica -> replica.datanode().equals(datanode)));
         if (everywhere && !copies.isRunning(row.getId())) {
-            removals.makeRoom(row.getId(), verdict);
+            removals.makeRoom(row, verdict);
         } else {
             removals.forget(row.getId());
         }
@@ -274,7 +277,8 @@ public final class ContainerRepair {
     }
 
     private static boolean hasUnknownBlocks(ContainerRow row, ContainerReport replica) {
-        return replica.getKeyCount() > 0
+        // An erasure-coded container is deleted only when no block of it can be decoded.
+return !Schemes.isStriped(row.getReplication()) && replica.getKeyCount() > 0
                 && (replica.getBcsid() > row.getBcsid()
                         || replica.getDeletedTransaction() >= row.getDeletedTransaction());
     }
@@ -369,7 +373,8 @@ public final class ContainerRepair {
                 throw ErrorCode.INVALID_STATE.failure(
                         "Container %d is %s; only replicas of a closed one can be compared", id, row.getState());
             }
-            List<Replica> replicas = reconciliations.replicas(row);
+            if (Schemes.isStriped(row.getReplication())) { throw ErrorCode.INVALID_STATE.failure("Container %d is erasure-coded, so its replicas differ; SCM has damaged ones computed anew", id); }
+List<Replica> replicas = reconciliations.replicas(row);
             if (replicas.isEmpty()) {
                 throw ErrorCode.INVALID_STATE.failure(
                         "No live datanode has a closed replica of container %d: start one that had", id);

@@ -11,17 +11,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Finds the datanodes that an administrator names by UUID, host name, address, or either with a port. */
-final class DatanodeNames {
+public final class DatanodeNames {
     private static final int MOST_NAMED = 10;
 
     private final List<DatanodeInfo> all;
 
-    DatanodeNames(List<DatanodeInfo> all) {
+    public DatanodeNames(List<DatanodeInfo> all) {
         this.all = all;
     }
 
     /** @throws io.ozone.common.error.OzoneException INVALID_ARGUMENT when a name fits none or several */
-    List<DatanodeInfo> find(List<String> names) {
+    public List<DatanodeInfo> find(List<String> names) {
         Set<DatanodeInfo> found = new LinkedHashSet<>();
         names.forEach(name -> found.add(find(name.strip())));
         return List.copyOf(found);

@@ -47,7 +47,7 @@ final class Findings {
     }
 
     synchronized void put(long id, Verdict verdict) {
-        Roaring64Bitmap level = byLevel.get(Math.min(verdict.whole().size(), LEVELS - 1));
+        Roaring64Bitmap level = byLevel.get(Math.min(verdict.lives(), LEVELS - 1));
         Roaring64Bitmap same = verdict.isHealthy()
                 ? null
                 : byHealth.computeIfAbsent(verdict.health(), health -> new Roaring64Bitmap());

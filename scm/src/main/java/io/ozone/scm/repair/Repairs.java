@@ -15,6 +15,7 @@ public final class Repairs {
     public final ContainerRepair containers;
     public final ServiceChanges service;
     public final KnownDatanodes datanodes;
+public final Moves moves;
 
     /** @param term in which this SCM leads */
     public Repairs(
@@ -45,7 +46,8 @@ public final class Repairs {
                 new Reconciliations(health, nodes, commands, clock),
                 clock,
                 settings.get(ScmSettings.REPLICATION_INTERVAL));
-        service = new ServiceChanges(space, nodes, health, containers, clock);
+        moves = new Moves(space, nodes, health, placement, containers, copies, removals);
+service = new ServiceChanges(space, nodes, health, containers, clock);
         datanodes = new KnownDatanodes(space, nodes);
     }
 }

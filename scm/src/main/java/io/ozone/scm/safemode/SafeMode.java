@@ -1,5 +1,6 @@
 package io.ozone.scm.safemode;
 
+import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.scm.node.Nodes;
 import io.ozone.scm.node.PipelineWatch;
@@ -61,7 +62,7 @@ public final class SafeMode {
     public void begin() {
         awaited = space.pipelines().stream()
                 .filter(row -> row.getState() == PipelineState.PIPELINE_OPEN
-                        && row.getReplication().getFactor() > 1)
+                        && row.getReplication().equals(Schemes.THREE_COPIES))
                 .map(PipelineRow::getId)
                 .toList();
     }

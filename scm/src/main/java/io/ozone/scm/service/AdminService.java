@@ -1,5 +1,8 @@
 package io.ozone.scm.service;
 
+import io.ozone.scm.balance.Balancer;
+import io.ozone.wire.scm.BalancerRequest;
+import io.ozone.wire.scm.BalancerStatus;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.ScmEndpoints;
@@ -75,6 +78,7 @@ public final class AdminService extends ScmAdminGrpc.ScmAdminImplBase {
     private final SafeMode safeMode;
     private final ContainerCloser containers;
     private final Repairs repairs;
+private final Balancer balancer;
     private final BlockDeletion deletion;
     private final Background background;
     private final Supplier<ScmInfo> info;
@@ -93,7 +97,7 @@ public final class AdminService extends ScmAdminGrpc.ScmAdminImplBase {
             PipelineChanges pipelineChanges,
             SafeMode safeMode,
             ContainerCloser containers,
-            Repairs repairs,
+            Repairs repairs, Balancer balancer,
             BlockDeletion deletion,
             Background background,
             Supplier<ScmInfo> info) {
@@ -104,7 +108,7 @@ public final class AdminService extends ScmAdminGrpc.ScmAdminImplBase {
         this.pipelineChanges = pipelineChanges;
         this.safeMode = safeMode;
         this.containers = containers;
-        this.repairs = repairs;
+        this.repairs = repairs; this.balancer = balancer;
         this.deletion = deletion;
         this.background = background;
         this.info = info;
@@ -319,6 +323,20 @@ public final class AdminService extends ScmAdminGrpc.ScmAdminImplBase {
     }
 
     @Override
+public void controlBalancer(BalancerRequest request, StreamObserver<BalancerStatus> observer) {
+UnaryCalls.answer(observer, () -> {
+gate.require(ScmEndpoints.CLIENT);
+switch (request.getAction()) {
+case START -> balancer.start(request.getOptions());
+case STOP -> balancer.stop();
+default -> { return balancer.status(); }
+}
+background.runSoon();
+return balancer.status();
+});
+}
+
+@Override
     public void setOperationalState(
             SetOperationalStateRequest request, StreamObserver<SetOperationalStateReply> observer) {
         UnaryCalls.answer(observer, () -> {

@@ -1,5 +1,6 @@
 package io.ozone.scm.state;
 
+import io.ozone.wire.scm.BalancerRow;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Rpc;
@@ -198,7 +199,12 @@ public final class BlockSpace {
                 () -> ids.forEach(this::refreshContainer));
     }
 
-    /** @param readBack reads the rows that the command changes */
+    /** The balancer's current or last run. */
+public BalancerRow balancer() { return log.reader().get(ScmTables.SERVICES, ScmTables.BALANCER).orElse(BalancerRow.getDefaultInstance()); }
+
+public void putBalancer(BalancerRow row) { propose(ScmCommand.newBuilder().setPutBalancer(row), () -> {}); }
+
+/** @param readBack reads the rows that the command changes */
     private synchronized void propose(ScmCommand.Builder command, Runnable readBack) {
         unread.add(readBack);
         ScmReply reply = await(log.submit(command.build()).orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS));

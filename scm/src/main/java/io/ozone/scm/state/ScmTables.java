@@ -1,5 +1,6 @@
 package io.ozone.scm.state;
 
+import io.ozone.wire.scm.BalancerRow;
 import io.ozone.kv.Codec;
 import io.ozone.kv.Schema;
 import io.ozone.kv.Table;
@@ -42,8 +43,13 @@ public final class ScmTables {
     public static final Table<Long, SecretKey> SECRET_KEYS =
             new Table<>("secretKeys", Codec.LONG, Codec.message(SecretKey.parser()));
 
-    public static final Schema SCHEMA = new Schema(
-            "scm", List.of(PIPELINES, CONTAINERS, SEQUENCES, DELETED_BLOCKS, NODES, CERTIFICATES, SECRET_KEYS));
+    /** {@link #BALANCER} to its current or last run. */
+public static final Table<String, BalancerRow> SERVICES = new Table<>("statefulServiceConfig", Codec.TEXT, Codec.message(BalancerRow.parser()));
+
+public static final String BALANCER = "ContainerBalancer";
+
+public static final Schema SCHEMA = new Schema(
+            "scm", List.of(PIPELINES, CONTAINERS, SEQUENCES, DELETED_BLOCKS, NODES, CERTIFICATES, SECRET_KEYS, SERVICES));
 
     private ScmTables() {}
 }

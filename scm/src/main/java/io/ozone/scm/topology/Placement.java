@@ -1,5 +1,6 @@
 package io.ozone.scm.topology;
 
+import io.ozone.wire.Replication;
 import io.ozone.wire.Datanode;
 import java.util.Collection;
 import java.util.List;
@@ -15,9 +16,15 @@ public interface Placement {
     /** Whether the copies lie on as many racks as they could. */
     boolean isSpread(Collection<Datanode> copies, int factor);
 
-    /** Why copies are not spread, for an administrator. */
+    /** How many of the copies would have to move for them to be spread. */
+default long crowding(Collection<Datanode> copies, int factor) { return isSpread(copies, factor) ? 0 : 1; }
+
+/** Why copies are not spread, for an administrator. */
     String explain(Collection<Datanode> copies, int factor);
 
-    /** Whether the racks of these datanodes are known, or can't be found out now. */
+    /** The placement for containers of this replication. */
+default Placement of(Replication replication) { return this; }
+
+/** Whether the racks of these datanodes are known, or can't be found out now. */
     boolean isSettled(List<Datanode> datanodes);
 }

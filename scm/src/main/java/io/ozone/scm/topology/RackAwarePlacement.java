@@ -1,5 +1,8 @@
 package io.ozone.scm.topology;
 
+import java.util.Map;
+import io.ozone.wire.Replication;
+import io.ozone.common.erasure.Schemes;
 import io.ozone.common.time.Clock;
 import io.ozone.scm.node.Nodes;
 import io.ozone.wire.Datanode;
@@ -21,7 +24,7 @@ import java.util.stream.Collectors;
 public final class RackAwarePlacement implements Placement {
     private static final long RACKS_AGE_NANOS = Duration.ofSeconds(1).toNanos();
 
-    private record UsableRacks(Set<String> racks, long takenNanos) {}
+    private record UsableRacks(Map<String, Long> racks, long takenNanos) {}
 
     private final Nodes nodes;
     private final Racks racks;
@@ -37,6 +40,9 @@ public final class RackAwarePlacement implements Placement {
     }
 
     @Override
+public Placement of(Replication replication) { return Schemes.isStriped(replication) ? new ScatteredPlacement(this, nodes, replication.getCode()) : this; }
+
+@Override
     public List<Datanode> choose(int count, Collection<Datanode> existing, Collection<String> excluded, long bytes) {
         List<Datanode> free = new ArrayList<>(nodes.usable());
         free.removeIf(datanode -> excluded.contains(datanode.getUuid()) || !nodes.hasRoom(datanode.getUuid(), bytes));
@@ -61,7 +67,7 @@ public final class RackAwarePlacement implements Placement {
                 && !datanode.getLocation().equals(copies.get(0).getLocation());
     }
 
-    private Datanode emptierOfTwo(List<Datanode> free) {
+    Datanode emptierOfTwo(List<Datanode> free) {
         Datanode one = free.get(random.nextInt(free.size()));
         Datanode other = free.get(random.nextInt(free.size()));
         return nodes.usedShare(one.getUuid()) <= nodes.usedShare(other.getUuid()) ? one : other;
@@ -73,7 +79,7 @@ public final class RackAwarePlacement implements Placement {
             return true;
         }
         String only = copies.iterator().next().getLocation();
-        return usableRacks().stream().allMatch(only::equals);
+        return usableRacks().keySet().stream().allMatch(only::equals);
     }
 
     private static boolean isOnOneRack(Collection<Datanode> copies) {
@@ -87,15 +93,15 @@ public final class RackAwarePlacement implements Placement {
         return first != null;
     }
 
-    /** Racks with a usable datanode; a moment old, because all containers are compared with them. */
-    private Set<String> usableRacks() {
+    /** Usable datanodes by rack; a moment old, because all containers are compared with them. */
+    Map<String, Long> usableRacks() {
         UsableRacks known = usable;
         if (known == null || clock.nanos() - known.takenNanos >= RACKS_AGE_NANOS) {
             known = new UsableRacks(
                     nodes.usable().stream()
                             .map(Datanode::getLocation)
                             .filter(location -> !location.isEmpty())
-                            .collect(Collectors.toUnmodifiableSet()),
+                            .collect(Collectors.groupingBy(rack -> rack, Collectors.counting())),
                     clock.nanos());
             usable = known;
         }

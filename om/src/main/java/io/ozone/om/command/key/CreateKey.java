@@ -1,5 +1,6 @@
 package io.ozone.om.command.key;
 
+import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Tx;
 import io.ozone.om.state.KeyLocks;
@@ -74,7 +75,7 @@ if (command.getLease() != 0) { open.addAllBlocks(BlockLeases.take(tx, whole.getC
         OpenedKey.Builder opened = OpenedKey.newBuilder()
                 .setSession(stamp.index())
                 .setReplication(command.getReplication())
-                .setBlockSize(command.getBlockSize());
+                .setBlockSize(command.getBlockSize()).setLeastStripedLength(command.getLeastStripedLength());
         for (Block block : command.getBlocksList()) {
             opened.addBlocks(BlockLocation.newBuilder().setBlock(block));
         }
@@ -113,9 +114,8 @@ if (command.getLease() != 0) { open.addAllBlocks(BlockLeases.take(tx, whole.getC
         if (!command.getReplication().equals(replication)) {
             throw new Refusal(
                     ErrorCode.INVALID_ARGUMENT,
-                    "A part can't be kept in " + command.getReplication().getFactor() + " copies: its upload "
-                            + command.getUploadId() + " has " + replication.getFactor());
-        }
+                    "A part can't be kept as " + Schemes.name(command.getReplication()) + ": its upload " + command.getUploadId() + " has " + Schemes.name(replication));
+}
         if (command.hasEncryption() != upload.hasEncryption()) {
             throw new Refusal(
                     ErrorCode.INVALID_ARGUMENT,

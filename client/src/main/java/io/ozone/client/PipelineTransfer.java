@@ -1,0 +1,163 @@
+package io.ozone.client;
+
+import io.ozone.wire.Block;
+import io.ozone.wire.BlockLocation;
+import io.ozone.wire.datanode.BlockRow;
+import io.ozone.common.checksum.Checksums;
+import io.ozone.client.BlockTransfer.Chunk;
+import io.ozone.common.lane.DataCall;
+import io.ozone.wire.datanode.DatanodeDataGrpc;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.wire.datanode.GetBlockRequest;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import io.ozone.common.error.OzoneException;
+import io.grpc.StatusRuntimeException;
+import java.util.concurrent.TimeUnit;
+import io.ozone.wire.datanode.WriteReply;
+import io.ozone.wire.datanode.WriteRequest;
+/**
+ * Sends a block to the leader of its pipeline.
+ *
+ * <p>When the datanode does not lead, does not answer or is not ready, it goes on at another member ({@link
+ * PipelineRoute}). Acknowledged chunks are in the pipeline's log, so it sends only the later ones. A chunk may arrive
+ * twice, with the same offset and length.
+ *
+ * <p>The reply to the last chunk commits the block, and its log index is the block's BCSID. If that reply is lost, the
+ * next attempt may fail with BLOCK_ALREADY_COMMITTED; length and BCSID are then read from the datanode.
+ */
+final class PipelineTransfer implements BlockTransfer {
+    private static final Logger LOG = LoggerFactory.getLogger(PipelineTransfer.class);
+
+    private final KeySession session;
+    private final Datanodes datanodes;
+    private final WriteOptions options;
+    private final BlockLocation location;
+    private final PipelineRoute route;
+
+    /** Null between two attempts. */
+    private DataCall<WriteRequest, WriteReply> attempt;
+
+    private String address;
+
+    /** Chunks that the pipeline has acknowledged, over all attempts. */
+    private int acknowledged;
+
+    /** These, and those that this attempt has sent. */
+    private int sent;
+
+    /** The last chunk was sent at least once, so the block may be committed although no reply arrived. */
+    private boolean endSent;
+
+    private long bcsid;
+
+    PipelineTransfer(KeySession session, Datanodes datanodes, BlockLocation location) {
+        this.session = session;
+        this.datanodes = datanodes;
+        this.options = datanodes.writeOptions();
+        this.location = location;
+        this.route = new PipelineRoute(datanodes, location.getPipeline(), options.leaderTimeout());
+    }
+
+    @Override
+    public void send(List<Chunk> chunks) {
+        Chunk newest = chunks.get(chunks.size() - 1);
+        while (sent < chunks.size()) {
+            if (attempt == null) {
+                open(newest);
+            }
+            if (acknowledged < sent && attempt.arrives(0)) {
+                takeReply(chunks);
+            } else {
+                send(chunks.get(sent));
+            }
+        }
+        while (acknowledged < sent && newest.end() - chunks.get(acknowledged).offset() > options.window() - newest.data().length()) {
+            takeReply(chunks);
+        }
+    }
+
+    private void open(Chunk newest) {
+        address = route.next();
+        attempt = datanodes.write(address, newest.offset() == 0 && newest.last(), newest.end());
+    }
+
+    private void send(Chunk chunk) {
+        endSent |= chunk.last();
+        attempt.send(session.request(location).setOffset(chunk.offset())
+                .setChecksum(Checksums.compute(options.checksumType(), options.bytesPerChecksum(), chunk.data().bytes()))
+                .setEndOfBlock(chunk.last()).build(), chunk.data(), chunk.last());
+        sent++;
+    }
+
+    private void takeReply(List<Chunk> chunks) {
+        Chunk chunk = chunks.get(acknowledged);
+        WriteReply reply = attempt.take().message();
+        if (reply.getAcknowledged() < chunk.end()) {
+            throw ErrorCode.IO_ERROR.failure("Datanode %s acknowledged %d of %d bytes", address, reply.getAcknowledged(), chunk.end());
+        }
+        acknowledged++;
+        route.succeeded();
+        if (chunk.last()) {
+            attempt.finish();
+            attempt = null;
+            bcsid = reply.getIndex();
+        }
+    }
+
+    @Override
+    public long awaitCommit(List<Chunk> chunks) {
+        while (acknowledged < chunks.size()) {
+            takeReply(chunks);
+        }
+        return bcsid;
+    }
+
+    @Override
+    public String address() {
+        return address;
+    }
+
+    @Override
+    public boolean recover(OzoneException failure, List<Chunk> chunks) {
+        if (failure.code() == ErrorCode.BLOCK_ALREADY_COMMITTED) {
+            return endSent && findCommitted(chunks);
+        }
+        boolean again = switch (failure.code()) {
+            case NOT_LEADER, NOT_READY, BUSY, UNREACHABLE, TIMEOUT, IO_ERROR -> route.shouldRetry(address, failure);
+            default -> false;
+        };
+        if (!again) {
+            session.excludePipeline(location.getPipeline().getId());
+        }
+        return again;
+    }
+
+    /** Asks the datanode whether the block is committed with all of its bytes. */
+    private boolean findCommitted(List<Chunk> chunks) {
+        GetBlockRequest request = GetBlockRequest.newBuilder().setBlock(Block.newBuilder().setId(location.getBlock().getId())).setToken(location.getToken()).build();
+        try {
+            BlockRow row = DatanodeDataGrpc.newBlockingStub(datanodes.channel(address)).withDeadlineAfter(options.timeout().toNanos(), TimeUnit.NANOSECONDS).getBlock(request).getBlock();
+            if (row.getBcsid() <= 0 || row.getLength() != chunks.get(chunks.size() - 1).end()) {
+                return false;
+            }
+            bcsid = row.getBcsid();
+            acknowledged = chunks.size();
+            sent = acknowledged;
+            return true;
+        } catch (StatusRuntimeException e) {
+            LOG.debug("Block {} can't be looked up: {}", Datanodes.name(location), e.getMessage());
+            return false;
+        }
+    }
+
+    @Override
+    public void cancel() {
+        if (attempt != null) {
+            attempt.close();
+            attempt = null;
+        }
+        sent = acknowledged;
+    }
+}

@@ -1,0 +1,148 @@
+package io.ozone.client;
+
+import java.util.ArrayDeque;
+import io.ozone.wire.BlockLocation;
+import java.nio.ByteBuffer;
+import io.ozone.common.checksum.Checksums;
+import java.util.function.Consumer;
+import io.ozone.common.lane.DataCall;
+import io.ozone.wire.Datanode;
+import io.ozone.common.error.ErrorCode;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import io.ozone.common.error.OzoneException;
+import java.util.Queue;
+import io.ozone.wire.datanode.ReadReply;
+import io.ozone.wire.datanode.ReadRequest;
+import io.ozone.common.lane.SharedBuffer;
+/** Reads from one replica at a time. After a failure it goes on with the next, behind the last good byte. */
+final class ReplicaReader implements RangeReader {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaReader.class);
+
+    private final Datanodes datanodes;
+    private final BlockLocation location;
+    private final int index;
+    private final long end;
+    private final Consumer<OzoneException> failures;
+    private final Queue<Datanode> untried;
+
+    /** Null between two attempts. */
+    private DataCall<ReadRequest, ReadReply> attempt;
+
+    /** Of the bytes returned last. */
+    private SharedBuffer lent = SharedBuffer.EMPTY;
+
+    private long position;
+
+    /** That of the last replica. */
+    private OzoneException failure;
+
+    /**
+     * Asks the first replica at once.
+     *
+     * @param index of the shard that the range is in; 0 = the block is not erasure-coded
+     * @param failures is told of each
+     */
+    ReplicaReader(Datanodes datanodes, BlockLocation location, int index, long start, long end, Consumer<OzoneException> failures) {
+        this.datanodes = datanodes;
+        this.location = location;
+        this.index = index;
+        this.position = start;
+        this.end = end;
+        this.failures = failures;
+        this.untried = new ArrayDeque<>(datanodes.readOrder(location, index));
+        open();
+    }
+
+    /** Whether no other replica would do better. */
+    static boolean concernsAll(OzoneException failure) {
+        return Thread.currentThread().isInterrupted() || failure.code() == ErrorCode.PERMISSION_DENIED || failure.code() == ErrorCode.BLOCK_TOKEN_EXPIRED;
+    }
+
+    private void open() {
+        while (attempt == null && !untried.isEmpty()) {
+            try {
+                attempt = datanodes.read(address(), end - position);
+                attempt.send(ReadRequest.newBuilder().setBlock(location.getBlock()).setOffset(position).setLength(end - position).setToken(location.getToken()).setReplicaIndex(index).build());
+            } catch (OzoneException e) {
+                failed(e);
+            }
+        }
+    }
+
+    private String address() {
+        return Datanodes.address(untried.element());
+    }
+
+    @Override
+    public ByteBuffer next() {
+        release();
+        while (attempt != null) {
+            try {
+                DataCall.Reply<ReadReply> reply = attempt.take();
+                lent = reply.data();
+                ByteBuffer bytes = check(reply.message(), lent.bytes());
+                position += bytes.remaining();
+                if (position == end) {
+                    attempt.finish();
+                    attempt = null;
+                }
+                return bytes;
+            } catch (OzoneException e) {
+                failed(e);
+                open();
+            }
+        }
+        throw failure != null ? failure : ErrorCode.BLOCK_NOT_FOUND.failure("Block %s has no replicas%s", Datanodes.name(location), index == 0 ? "" : " of index " + index);
+    }
+
+    /** Verifies the checksums of a reply and returns the part of it that lies in the range. */
+    private ByteBuffer check(ReadReply reply, ByteBuffer data) {
+        long from = reply.getOffset();
+        long to = from + data.remaining();
+        if (from > position || to <= position) {
+            throw ErrorCode.CHECKSUM_MISMATCH.failure("Datanode %s sent bytes %d to %d of block %s where byte %d was next", address(), from, to, Datanodes.name(location), position);
+        }
+        if (datanodes.readOptions().verify()) {
+            Checksums.verify(reply.getChecksum(), data, "block " + Datanodes.name(location) + " at offset " + from + " from datanode " + address());
+        }
+        return data.slice((int) (position - from), (int) (Math.min(to, end) - position));
+    }
+
+    private void failed(OzoneException cause) {
+        close();
+        failure = Thread.currentThread().isInterrupted() ? cause : new DatanodeException(address(), cause);
+        failures.accept(failure);
+        if (concernsAll(cause)) {
+            untried.clear();
+            return;
+        }
+        LOG.info("Block {} can't be read from {} ({}: {})", Datanodes.name(location), address(), cause.code(), cause.getMessage());
+        Datanode replica = untried.remove();
+        long container = location.getBlock().getId().getContainerId();
+        switch (cause.code()) {
+            case UNREACHABLE, TIMEOUT -> datanodes.markUnreachable(Datanodes.address(replica));
+            case CHECKSUM_MISMATCH, CORRUPT -> {
+                datanodes.markBadReplica(replica, container);
+                datanodes.reportDamage(replica, location);
+            }
+            case CONTAINER_UNHEALTHY -> datanodes.markBadReplica(replica, container);
+            default -> LOG.debug("This failure may be temporary", cause);
+        }
+    }
+
+    /** The bytes returned last are not needed any more. */
+    void release() {
+        lent.release();
+        lent = SharedBuffer.EMPTY;
+    }
+
+    @Override
+    public void close() {
+        release();
+        if (attempt != null) {
+            attempt.close();
+            attempt = null;
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package io.ozone.datanode.container;
+
+import java.util.ArrayList;
+import io.ozone.common.error.ErrorCode;
+import java.util.List;
+import io.ozone.datanode.volume.RowKey;
+import io.ozone.datanode.volume.Volume;
+import io.ozone.datanode.volume.VolumeTables;
+/**
+ * Moves a closed replica to another volume of this datanode. The old one serves until the new one is durable. After a
+ * crash in between there are two, and the start keeps the one that has applied more deletions.
+ */
+public final class ReplicaMove implements AutoCloseable {
+    private final Containers containers;
+    private final Container old;
+    private final IncomingReplica copy;
+
+    /** @param old that no pipeline's log concerns any more */
+    public ReplicaMove(Containers containers, Container old, Volume target) {
+        this.containers = containers;
+        this.old = old;
+        this.copy = containers.receiveOwn(old, target);
+        old.beginExport();
+        copy.begin(old.describe());
+    }
+
+    /** Takes the old replica's blocks. */
+    public IncomingReplica copy() {
+        return copy;
+    }
+
+    /** After the last block. */
+    public void finish() {
+        Container moved = copy.complete();
+        boolean switched = false;
+        try {
+            synchronized (old) {
+                old.requirePresent();
+                catchUp(moved);
+                containers.received(old.id(), moved);
+                old.markDeleted();
+                switched = true;
+            }
+        } finally {
+            try {
+                containers.erase(switched ? old : moved);
+            } finally {
+                if (!switched) {
+                    containers.received(old.id(), null);
+                }
+            }
+        }
+    }
+
+    /** Applies the deletions that came while it was copied. */
+    private void catchUp(Container moved) {
+        long transaction = old.stats().getDeletedTransaction();
+        if (transaction != moved.stats().getDeletedTransaction()) {
+            List<Long> deleted = new ArrayList<>();
+            for (CommittedBlocks blocks = new CommittedBlocks(moved, 0); blocks.hasNext(); ) {
+                long localId = blocks.next().localId();
+                if (old.volume().store().get(VolumeTables.BLOCKS, RowKey.of(old.id(), localId)).isEmpty()) {
+                    deleted.add(localId);
+                }
+            }
+            BlockChanges.delete(moved, new BlockDeletion(deleted, transaction, 0), "", 0, null);
+            moved.volume().store().flush();
+        }
+        if (moved.stats().getBlockCount() != old.stats().getBlockCount()) {
+            throw ErrorCode.INVALID_STATE.failure("Container %d has got other blocks while it was moved", old.id());
+        }
+    }
+
+    @Override
+    public void close() {
+        old.endExport();
+        copy.close();
+    }
+}

@@ -1,0 +1,107 @@
+package io.ozone.datanode.copy;
+
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.Collections;
+import java.util.stream.Collectors;
+import java.util.Comparator;
+import io.ozone.datanode.container.Container;
+import io.ozone.wire.ContainerState;
+import io.ozone.datanode.container.Containers;
+import io.ozone.datanode.pipeline.Detachment;
+import io.ozone.datanode.volume.DiskPace;
+import java.util.HashSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import java.util.Map;
+import java.util.Optional;
+import io.ozone.common.error.OzoneException;
+import io.ozone.server.PeriodicTasks;
+import io.ozone.datanode.container.ReplicaMove;
+import java.util.Set;
+import io.ozone.common.lane.SharedBuffer;
+import io.ozone.datanode.volume.Volume;
+import io.ozone.datanode.volume.Volumes;
+/**
+ * Moves closed replicas from the fuller disks of this datanode to the emptiest, while a disk is further from their
+ * common usage than a threshold. So a new disk fills by itself. Directories of one file system are always equal.
+ */
+public final class DiskBalancer implements PeriodicTasks.Task {
+    private static final Logger LOG = LoggerFactory.getLogger(DiskBalancer.class);
+
+    private final Volumes volumes;
+    private final Containers containers;
+    private final Detachment detachment;
+    private final DiskPace pace;
+    private final double threshold;
+    private final AtomicLong movedBytes = new AtomicLong();
+
+    /** @param threshold as a share of a disk's capacity */
+    public DiskBalancer(Volumes volumes, Containers containers, Detachment detachment, DiskPace pace, double threshold) {
+        this.volumes = volumes;
+        this.containers = containers;
+        this.detachment = detachment;
+        this.pace = pace;
+        this.threshold = threshold;
+    }
+
+    public long movedBytes() {
+        return movedBytes.get();
+    }
+
+    @Override
+    public void run() {
+        Set<Long> tried = new HashSet<>();
+        boolean more = true;
+        while (more && !Thread.currentThread().isInterrupted()) {
+            more = moveOne(tried);
+        }
+    }
+
+    /** Returns false when there is nothing to move. */
+    private boolean moveOne(Set<Long> tried) {
+        Map<Volume, Double> shares = volumes.working().stream().filter(volume -> !volume.isSlow()).collect(Collectors.toMap(volume -> volume, Volume::usedShare));
+        double mean = shares.keySet().stream().mapToDouble(volume -> shares.get(volume) * volume.capacity()).sum() / shares.keySet().stream().mapToLong(Volume::capacity).sum();
+        if (shares.values().stream().allMatch(share -> Math.abs(share - mean) <= threshold)) {
+            return false;
+        }
+        Volume target = Collections.min(shares.keySet(), Comparator.comparing(shares::get));
+        Optional<Container> next = containers.all().stream()
+                .filter(container -> container.state() == ContainerState.CONTAINER_CLOSED && !container.isExported() && !tried.contains(container.id()))
+                .filter(container -> shares.getOrDefault(container.volume(), 0.0) > mean && evensOut(container, target))
+                .max(Comparator.comparing((Container container) -> shares.get(container.volume())).thenComparing(container -> container.stats().getUsedBytes()));
+        next.ifPresent(container -> {
+            tried.add(container.id());
+            try {
+                if (detachment.detach(container)) {
+                    move(container, target);
+                }
+            } catch (OzoneException e) {
+                LOG.warn("Container {} was not moved to {}: {}", container.id(), target, e.getMessage());
+            }
+        });
+        return next.isPresent();
+    }
+
+    /** Whether the target would still be the emptier one, so that nothing moves back and forth. */
+    private static boolean evensOut(Container container, Volume target) {
+        long bytes = container.stats().getUsedBytes();
+        Volume source = container.volume();
+        return bytes > 0 && target.hasRoom(bytes) && target.usedShare() + (double) bytes / target.capacity() <= source.usedShare() - (double) bytes / source.capacity();
+    }
+
+    private void move(Container container, Volume target) {
+        try (ReplicaMove move = new ReplicaMove(containers, container, target)) {
+            ChunkReader reader = new ChunkReader(containers, container);
+            ReplicaPages pages = new ReplicaPages(container, 0, Long.MAX_VALUE);
+            for (ReplicaPages.Page page = pages.next(); !page.reply().getEnd(); page = pages.next()) {
+                pace.await(page.bytes(), container.volume().servesClients() || target.servesClients());
+                SharedBuffer data = SharedBuffer.allocate(page.bytes());
+                reader.read(page.chunks(), data.bytes());
+                move.copy().add(page.reply(), data.bytes());
+                data.release();
+            }
+            move.finish();
+            movedBytes.addAndGet(container.stats().getUsedBytes());
+        }
+    }
+}

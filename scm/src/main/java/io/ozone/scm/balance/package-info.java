@@ -1,0 +1,2 @@
+/** Evens out the usage of datanodes by moving closed containers. */
+package io.ozone.scm.balance;

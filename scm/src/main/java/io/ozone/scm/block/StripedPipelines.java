@@ -1,0 +1,183 @@
+package io.ozone.scm.block;
+
+import io.ozone.wire.scm.AllocateBlocksRequest;
+import java.util.ArrayList;
+import io.ozone.scm.state.BlockSpace;
+import java.util.Collections;
+import java.util.stream.Collectors;
+import java.util.Comparator;
+import java.util.concurrent.ConcurrentHashMap;
+import io.ozone.wire.Datanode;
+import io.ozone.common.error.ErrorCode;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import io.ozone.scm.node.Nodes;
+import java.util.Optional;
+import java.util.OptionalLong;
+import io.ozone.common.error.OzoneException;
+import io.ozone.wire.Pipeline;
+import io.ozone.wire.scm.PipelineRow;
+import io.ozone.wire.PipelineState;
+import io.ozone.scm.node.PipelineWatch;
+import io.ozone.scm.topology.Placement;
+import java.util.Random;
+import java.util.random.RandomGenerator;
+import io.ozone.wire.Replication;
+import io.ozone.common.erasure.Schemes;
+import java.util.Set;
+import java.util.stream.Stream;
+import java.util.UUID;
+/**
+ * Chooses and creates the pipelines of erasure codes. They are made when clients use the code.
+ *
+ * <p>Such a pipeline takes no write without one of its members, and a datanode is stale only after minutes. So one that a
+ * client could not write to is avoided for all clients until its next heartbeat, and a pipeline without it is made.
+ */
+public final class StripedPipelines {
+    /** Times the wanted number, with those that avoid some datanode. */
+    private static final int MOST_TO_WANTED = 3;
+
+    private final BlockSpace space;
+    private final Nodes nodes;
+    private final WritablePipelines writable;
+    private final Placement placement;
+    private final int minimum;
+    private final RandomGenerator random;
+    private final Runnable runSoon;
+
+    /** By UUID: the datanode's last heartbeat before a client failed at it. */
+    private final Map<String, OptionalLong> suspects = new ConcurrentHashMap<>();
+
+    /** For each code in use since the last run, what a request has excluded: the latest one that found no pipeline. */
+    private final Map<Replication, Set<String>> demand = new ConcurrentHashMap<>();
+
+    /** @param minimum pipelines of each code that is in use */
+    public StripedPipelines(BlockSpace space, Nodes nodes, WritablePipelines writable, Placement placement, int minimum, RandomGenerator random, Runnable runSoon) {
+        this.space = space;
+        this.nodes = nodes;
+        this.writable = writable;
+        this.placement = placement;
+        this.minimum = minimum;
+        this.random = random;
+        this.runSoon = runSoon;
+    }
+
+    /** At least one. For any thread. */
+    List<Pipeline> candidates(AllocateBlocksRequest request) {
+        Replication code = request.getReplication();
+        suspects.entrySet().removeIf(suspect -> !nodes.heardNanos(suspect.getKey()).equals(suspect.getValue()));
+        request.getExcludeDatanodesList().stream().filter(nodes::healthy).forEach(uuid -> suspects.put(uuid, nodes.heardNanos(uuid)));
+        Set<String> excluded = new HashSet<>(request.getExcludeDatanodesList());
+        excluded.addAll(request.getExcludePipelinesList());
+        Set<String> avoided = new HashSet<>(suspects.keySet());
+        avoided.addAll(excluded);
+        Set<String> without = suspects.isEmpty() || countFit(avoided) >= code.getFactor() ? avoided : excluded;
+        List<Pipeline> found = writable.of(code).stream().filter(pipeline -> avoids(pipeline.getId(), pipeline.getMembersList(), without)).toList();
+        if (!found.isEmpty()) {
+            demand.putIfAbsent(code, without);
+            return found;
+        }
+        demand.put(code, without);
+        runSoon.run();
+        long fit = countFit(Set.of());
+        if (fit < code.getFactor() && !nodes.awaitsMore()) {
+            throw tooFew(code);
+        }
+        throw ErrorCode.NO_PIPELINE.failure("There is no pipeline for %s yet: it needs %d datanodes, and %d take writes", Schemes.name(code), code.getFactor(), countFit(without));
+    }
+
+    private OzoneException tooFew(Replication code) {
+        return ErrorCode.NOT_ENOUGH_DATANODES.failure("%s needs %d datanodes, and %d are healthy, in service, have room and know erasure coding. Start more, or choose another replication", Schemes.name(code), code.getFactor(), countFit(Set.of()));
+    }
+
+    private long countFit(Set<String> excluded) {
+        return fit(excluded).count();
+    }
+
+    private Stream<Datanode> fit(Set<String> excluded) {
+        return nodes.usable().stream().filter(datanode -> datanode.getErasureCoding() && nodes.hasRoom(datanode.getUuid(), 0) && !excluded.contains(datanode.getUuid()));
+    }
+
+    /** @param excluded ids of pipelines and datanodes */
+    private static boolean avoids(String id, List<Datanode> members, Set<String> excluded) {
+        return !excluded.contains(id) && members.stream().noneMatch(member -> excluded.contains(member.getUuid()));
+    }
+
+    /** Why an open pipeline with all its members is to be closed. */
+    public Optional<String> findFault(PipelineRow row, PipelineWatch.Health health) {
+        if (health.leaving() > 0) {
+            return Optional.of("has a member that leaves service");
+        }
+        List<Datanode> members = writable.describe(row).getMembersList();
+        if (health.complete() && members.stream().anyMatch(member -> !nodes.hasRoom(member.getUuid(), 0))) {
+            return Optional.of("has a member without room");
+        }
+        Placement racks = placement.of(row.getReplication());
+        boolean replaced = !racks.isSpread(members, members.size()) && suspects.isEmpty() && writable.of(row.getReplication()).stream().anyMatch(other -> racks.isSpread(other.getMembersList(), members.size()));
+        return replaced ? Optional.of("has too many members on one rack") : Optional.empty();
+    }
+
+    /** Creates missing pipelines and returns them. */
+    public List<PipelineRow> run() {
+        List<PipelineRow> created = new ArrayList<>();
+        for (Replication code : List.copyOf(demand.keySet())) {
+            Set<String> excluded = demand.remove(code);
+            List<PipelineRow> kept = kept(code);
+            int wanted = Math.max(minimum, nodes.usable().size() / code.getFactor() + 1);
+            boolean served = kept.stream().anyMatch(row -> avoids(row.getId(), row.getMembersList(), excluded));
+            boolean full = kept.size() >= MOST_TO_WANTED * wanted;
+            if (placement.isSettled(nodes.usable()) && (!served || kept.size() < wanted || !full && findIdle(kept, excluded).isPresent())) {
+                create(code, excluded).ifPresent(row -> {
+                    created.add(row);
+                    if (full) {
+                        space.setPipelineState(kept.get(0).getId(), PipelineState.PIPELINE_CLOSED);
+                    }
+                });
+            }
+        }
+        return created;
+    }
+
+    /** The oldest first. */
+    private List<PipelineRow> kept(Replication code) {
+        return space.pipelines().stream().filter(row -> row.getReplication().equals(code) && row.getState() != PipelineState.PIPELINE_CLOSED).sorted(Comparator.comparing(PipelineRow::getCreatedMillis).thenComparing(PipelineRow::getId)).toList();
+    }
+
+    private static Set<String> members(List<PipelineRow> pipelines) {
+        return pipelines.stream().flatMap(row -> row.getMembersList().stream()).map(Datanode::getUuid).collect(Collectors.toCollection(HashSet::new));
+    }
+
+    /** A datanode that would get no writes. */
+    private Optional<Datanode> findIdle(List<PipelineRow> kept, Set<String> excluded) {
+        Set<String> busy = members(kept);
+        return fit(excluded).filter(datanode -> !busy.contains(datanode.getUuid())).findFirst();
+    }
+
+    /** For an administrator. */
+    public PipelineRow create(Replication code) {
+        return create(code, Set.of()).orElseThrow(() -> tooFew(code));
+    }
+
+    /** Datanodes without a pipeline come first, as far as the racks allow. */
+    private Optional<PipelineRow> create(Replication code, Set<String> excluded) {
+        Placement racks = placement.of(code);
+        Set<String> busy = members(kept(code));
+        busy.addAll(excluded);
+        List<Datanode> members = new ArrayList<>(racks.choose(code.getFactor(), List.of(), busy, 0));
+        while (!racks.isSpread(members, code.getFactor())) {
+            members.remove(members.size() - 1);
+        }
+        Set<String> taken = new HashSet<>(excluded);
+        members.forEach(member -> taken.add(member.getUuid()));
+        members.addAll(racks.choose(code.getFactor() - members.size(), members, taken, 0));
+        if (members.size() < code.getFactor()) {
+            return Optional.empty();
+        }
+        // Readers ask the first ones only.
+        Collections.shuffle(members, new Random(random.nextLong()));
+        PipelineRow row = PipelineRow.newBuilder().setId(new UUID(random.nextLong(), random.nextLong()).toString()).setReplication(code).addAllMembers(members).build();
+        space.createPipeline(row);
+        return space.pipeline(row.getId());
+    }
+}
