@@ -271,7 +271,7 @@ listeners.serveOnLane(new Listeners.Served(pipelines.appendService(), List.of())
         tasks.add("reclaim", settings.get(DatanodeSettings.DELETING_INTERVAL), reclaimer::run);
         
         if (settings.get(DatanodeSettings.DISK_BALANCER)) {
-DiskBalancer balancer = new DiskBalancer(volumes, containers, detachment, new DiskPace((long) settings.get(DatanodeSettings.DISK_BALANCER_MEGABYTES) << 20, clientDelay, clock), settings.get(DatanodeSettings.DISK_BALANCER_THRESHOLD) / 100);
+DiskBalancer balancer = new DiskBalancer(volumes, containers, detachment::detach, new DiskPace((long) settings.get(DatanodeSettings.DISK_BALANCER_MEGABYTES) << 20, clientDelay, clock), settings.get(DatanodeSettings.DISK_BALANCER_THRESHOLD) / 100);
 tasks.add("balance", settings.get(DatanodeSettings.DISK_BALANCER_INTERVAL), balancer);
 metrics.gauge("ozone_datanode_balanced_bytes", "Bytes that were moved between the datanode's disks", balancer::movedBytes);
 }

@@ -1,5 +1,7 @@
 package io.ozone.om;
 
+import io.ozone.wire.om.EndBlockLeasesCommand;
+import io.ozone.wire.om.LeaseBlocksCommand;
 import com.google.protobuf.ByteString;
 import io.ozone.wire.Block;
 import io.ozone.wire.BlockId;
@@ -483,4 +485,10 @@ public final class Commands {
     public static String md5(int number) {
         return "%032x".formatted(number);
     }
+
+public static OmCommand lease(String volume, String bucket, Block... blocks) {
+return OmCommand.newBuilder().setLeaseBlocks(LeaseBlocksCommand.newBuilder().setVolume(volume).setBucket(bucket).setReplication(THREE).addAllBlocks(List.of(blocks))).build();
+}
+
+public static OmCommand endLease(long lease) { return OmCommand.newBuilder().setEndBlockLeases(EndBlockLeasesCommand.newBuilder().addLeases(lease)).build(); }
 }

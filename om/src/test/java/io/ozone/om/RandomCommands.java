@@ -1,5 +1,6 @@
 package io.ozone.om;
 
+import io.ozone.wire.om.BlockLease;
 import com.google.protobuf.ByteString;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Cursor;
@@ -166,7 +167,9 @@ public final class RandomCommands {
         } else if (die < 92) {
             Session session = session();
             return Commands.abort(session.volume, session.bucket, session.key, session.number);
-        } else if (die < 94) {
+        } else if (die < 93) {
+return leaseCommand(rows);
+} else if (die < 94) {
             return OmCommand.newBuilder()
                     .setDeleteOpenKeys(DeleteOpenKeysCommand.newBuilder().addAllRows(some(rows, OmTables.OPEN_KEYS)))
                     .build();
@@ -182,7 +185,12 @@ public final class RandomCommands {
         };
     }
 
-    /** Records the outcome of a command. */
+    private OmCommand leaseCommand(Reader rows) {
+try (Cursor<Long, BlockLease> leases = rows.scan(OmTables.BLOCK_LEASES, null, null)) {
+return leases.next() ? Commands.endLease(leases.key()) : Commands.lease(volume(), bucket(), newBlock(), newBlock());
+}}
+
+/** Records the outcome of a command. */
     public void applied(OmCommand command, OmReply reply) {
         if (isOver(reply) && random.nextInt(4) > 0) {
             forget(command);

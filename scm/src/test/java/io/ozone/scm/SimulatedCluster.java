@@ -1,5 +1,7 @@
 package io.ozone.scm;
 
+import java.util.HashSet;
+import io.ozone.common.erasure.Schemes;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.Pipeline;
@@ -32,7 +34,10 @@ final class SimulatedCluster {
     /** Pipeline to the member that leads while it lives; else the first one does. */
     private final Map<String, String> leaders = new HashMap<>();
 
-    private long term = 1;
+    /** Pipelines whose members are each a group alone. */
+private final Set<String> striped = new HashSet<>();
+
+private long term = 1;
 
     SimulatedCluster(int count) {
         for (int i = 1; i <= count; i++) {
@@ -53,13 +58,13 @@ final class SimulatedCluster {
     /** Writes a block through its pipeline; false when there is no majority. */
     boolean write(Pipeline pipeline, long container, long localId, long bytes) {
         List<SimulatedDatanode> living = majority(pipeline.getId());
-        boolean open = !living.isEmpty() && living.stream().allMatch(node -> isOpen(node, container));
+        boolean open = (striped.contains(pipeline.getId()) ? living.size() == pipeline.getMembersCount() : !living.isEmpty()) && living.stream().allMatch(node -> isOpen(node, container));
         if (!open) {
             return false;
         }
         for (SimulatedDatanode node : living) {
             SimulatedDatanode.Replica replica =
-                    node.replicas.computeIfAbsent(container, id -> new SimulatedDatanode.Replica(pipeline.getId()));
+                    replica(node, pipeline.getId(), container);
             replica.blocks.add(localId);
             replica.bcsid++;
             replica.applied++;
@@ -68,7 +73,21 @@ final class SimulatedCluster {
         return true;
     }
 
-    void die(SimulatedDatanode node) {
+    private SimulatedDatanode.Replica replica(SimulatedDatanode node, String pipelineId, long container) {
+return node.replicas.computeIfAbsent(container, id -> {
+SimulatedDatanode.Replica created = new SimulatedDatanode.Replica(pipelineId);
+created.index = striped.contains(pipelineId) ? members.get(pipelineId).stream().map(Datanode::getUuid).toList().indexOf(node.uuid()) + 1 : 0;
+return created;
+});
+}
+
+/** The members with which the datanode shares the pipeline's log now. */
+private List<SimulatedDatanode> group(SimulatedDatanode node, String pipelineId) {
+if (striped.contains(pipelineId)) { return node.pipelines.contains(pipelineId) ? List.of(node) : List.of(); }
+return majority(pipelineId);
+}
+
+void die(SimulatedDatanode node) {
         node.alive = false;
         node.registered = false;
         node.copying.clear();
@@ -83,6 +102,7 @@ final class SimulatedCluster {
     void obey(SimulatedDatanode node, DatanodeCommand command) {
         switch (command.getCommandCase()) {
             case CREATE_PIPELINE -> {
+if (Schemes.isStriped(command.getCreatePipeline().getReplication())) { striped.add(command.getCreatePipeline().getId()); }
                 members.put(
                         command.getCreatePipeline().getId(),
                         command.getCreatePipeline().getMembersList());
@@ -142,7 +162,8 @@ final class SimulatedCluster {
 
     Heartbeat heartbeat(SimulatedDatanode node) {
         Heartbeat.Builder heartbeat = Heartbeat.newBuilder();
-        List.copyOf(node.copying.values()).forEach(copy -> copy(node, copy, heartbeat));
+        if (!node.stalled) { List.copyOf(node.copying.values()).forEach(copy -> copy(node, copy, heartbeat)); }
+if (node.capacity > 0) { heartbeat.getNodeBuilder().addVolumesBuilder().setCapacity(node.capacity).setRemaining(node.capacity - node.usedBytes()); }
         heartbeat
                 .setDatanodeUuid(node.uuid())
                 .setTerm(node.term)
@@ -159,9 +180,10 @@ final class SimulatedCluster {
     private void copy(SimulatedDatanode target, CopyContainerCommand command, Heartbeat.Builder heartbeat) {
         long id = command.getContainerId();
         target.copying.remove(id);
+if (command.getShardsCount() > 0 && compute(target, command)) { return; }
         Optional<SimulatedDatanode> source = datanodes.stream()
                 .filter(node -> node.alive && node.isIn(command.getSourcesList()))
-                .filter(node -> node.replicas.containsKey(id))
+                .filter(node -> node.replicas.containsKey(id)).filter(node -> node.replicas.get(id).index == command.getReplicaIndex())
                 .filter(node -> !node.replicas.get(id).isWritable()
                         && node.replicas.get(id).state != ContainerState.CONTAINER_UNHEALTHY
                         && node.replicas.get(id).bcsid >= command.getBcsid())
@@ -183,7 +205,7 @@ final class SimulatedCluster {
         return node.pipelines.stream()
                 .map(id -> node.report(
                         id,
-                        majority(id).stream()
+                        group(node, id).stream()
                                 .min(Comparator.comparing(
                                         member -> !member.uuid().equals(leaders.get(id))))
                                 .filter(node::equals)
@@ -202,7 +224,8 @@ final class SimulatedCluster {
     }
 
     private void close(SimulatedDatanode node, CloseContainerCommand command) {
-        List<SimulatedDatanode> living = majority(command.getPipelineId());
+        List<SimulatedDatanode> living = group(node, command.getPipelineId());
+if (striped.contains(command.getPipelineId()) && !living.isEmpty() && !node.deletedReplicas.containsKey(command.getContainerId())) { replica(node, command.getPipelineId(), command.getContainerId()); }
         if (!living.contains(node)) {
             node.closeAlone(command);
             return;
@@ -218,7 +241,7 @@ final class SimulatedCluster {
     private void delete(SimulatedDatanode node, DeletedBlocksTx transaction) {
         SimulatedDatanode.Replica replica = node.replicas.get(transaction.getContainerId());
         boolean throughLog = replica != null && replica.isWritable() && node.pipelines.contains(replica.pipelineId);
-        for (SimulatedDatanode member : throughLog ? majority(replica.pipelineId) : List.of(node)) {
+        for (SimulatedDatanode member : throughLog ? group(node, replica.pipelineId) : List.of(node)) {
             SimulatedDatanode.Replica one = member.replicas.get(transaction.getContainerId());
             boolean done = true;
             if (one != null) {
@@ -238,7 +261,7 @@ final class SimulatedCluster {
 
     private void catchUp(SimulatedDatanode node) {
         for (String pipelineId : node.pipelines) {
-            for (SimulatedDatanode other : majority(pipelineId)) {
+            for (SimulatedDatanode other : group(node, pipelineId)) {
                 Map<Long, SimulatedDatanode.Replica> logged = new HashMap<>(other.deletedReplicas);
                 logged.putAll(other.replicas);
                 logged.forEach((id, theirs) -> {
@@ -257,4 +280,14 @@ final class SimulatedCluster {
         SimulatedDatanode.Replica replica = node.replicas.get(container);
         return replica == null || replica.state == ContainerState.CONTAINER_OPEN;
     }
+
+/** Returns whether there were enough indexes. */
+private boolean compute(SimulatedDatanode target, CopyContainerCommand command) {
+List<SimulatedDatanode.Replica> sources = command.getShardsList().stream().flatMap(shard -> datanodes.stream().filter(node -> node.alive && node.isIn(List.of(shard.getDatanode()))).map(node -> node.replicas.get(command.getContainerId())).filter(replica -> replica != null && replica.index == shard.getReplicaIndex() && replica.state == ContainerState.CONTAINER_CLOSED)).toList();
+if (sources.stream().map(replica -> replica.index).distinct().count() < command.getCode().getData()) { return false; }
+SimulatedDatanode.Replica computed = sources.get(0).copy("");
+computed.index = command.getReplicaIndex();
+target.replicas.put(command.getContainerId(), computed);
+return true;
+}
 }

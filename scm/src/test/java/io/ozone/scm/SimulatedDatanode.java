@@ -25,6 +25,7 @@ final class SimulatedDatanode {
         ContainerState state = ContainerState.CONTAINER_OPEN;
         long bcsid;
         long applied;
+int index;
         long usedBytes;
         /** Highest deletion transaction; all earlier ones of the container are applied, too. */
         long deletedTransaction;
@@ -48,7 +49,7 @@ final class SimulatedDatanode {
         Replica copy(String source) {
             Replica copy = new Replica(pipelineId);
             copy.blocks.addAll(blocks);
-            copy.state = state;
+            copy.state = state; copy.index = index;
             copy.bcsid = bcsid;
             copy.applied = applied;
             copy.usedBytes = usedBytes;
@@ -83,7 +84,7 @@ final class SimulatedDatanode {
         }
     }
 
-    final Datanode identity;
+    Datanode identity;
     final Map<Long, Replica> replicas = new TreeMap<>();
     /** Replicas that it has deleted: how they ended is still in the logs of their pipelines. */
     final Map<Long, Replica> deletedReplicas = new TreeMap<>();
@@ -100,17 +101,25 @@ final class SimulatedDatanode {
 
     boolean registered;
 
+/** Of its disk; 0 = it reports none. */
+long capacity;
+
+/** Whether its copies make no progress. */
+boolean stalled;
+
     SimulatedDatanode(int number) {
         identity = Datanode.newBuilder()
                 .setUuid(new UUID(0, number).toString())
                 .setHost("host" + number)
                 .setDataPort(9859)
                 .setReplicationPort(9886)
-                .setRatisPort(9858)
+                .setRatisPort(9858).setErasureCoding(true)
                 .build();
     }
 
-    String uuid() {
+    long usedBytes() { return replicas.values().stream().mapToLong(replica -> replica.usedBytes).sum(); }
+
+String uuid() {
         return identity.getUuid();
     }
 
@@ -146,7 +155,7 @@ final class SimulatedDatanode {
                 .setContainerId(id)
                 .setState(replica.state)
                 .setPipelineId(replica.pipelineId)
-                .setBcsid(replica.bcsid)
+                .setBcsid(replica.bcsid).setReplicaIndex(replica.index)
                 .setUsedBytes(replica.usedBytes)
                 .setKeyCount(replica.blocks.size())
                 .setDeletedTransaction(replica.deletedTransaction)

@@ -1,5 +1,6 @@
 package io.ozone.datanode.copy;
 
+import java.util.function.Predicate;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.Collections;
 import java.util.stream.Collectors;
@@ -30,16 +31,19 @@ public final class DiskBalancer implements PeriodicTasks.Task {
 
     private final Volumes volumes;
     private final Containers containers;
-    private final Detachment detachment;
+    private final Predicate<Container> detach;
     private final DiskPace pace;
     private final double threshold;
     private final AtomicLong movedBytes = new AtomicLong();
 
-    /** @param threshold as a share of a disk's capacity */
-    public DiskBalancer(Volumes volumes, Containers containers, Detachment detachment, DiskPace pace, double threshold) {
+    /**
+ * @param detach separates a replica from its pipeline's log, and says whether it could
+ * @param threshold as a share of a disk's capacity
+ */
+    public DiskBalancer(Volumes volumes, Containers containers, Predicate<Container> detach, DiskPace pace, double threshold) {
         this.volumes = volumes;
         this.containers = containers;
-        this.detachment = detachment;
+        this.detach = detach;
         this.pace = pace;
         this.threshold = threshold;
     }
@@ -72,7 +76,7 @@ public final class DiskBalancer implements PeriodicTasks.Task {
         next.ifPresent(container -> {
             tried.add(container.id());
             try {
-                if (detachment.detach(container)) {
+                if (detach.test(container)) {
                     move(container, target);
                 }
             } catch (OzoneException e) {

@@ -1,5 +1,7 @@
 package io.ozone.scm.certificate;
 
+import io.ozone.wire.datanode.DatanodePipelinesGrpc;
+import io.ozone.wire.datanode.LaneGrpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -95,7 +97,8 @@ class AccessTest {
             new LoginGrpc.LoginImplBase() {},
             new DatanodeDataGrpc.DatanodeDataImplBase() {},
             new DatanodeCopiesGrpc.DatanodeCopiesImplBase() {},
-            new LogFeedGrpc.LogFeedImplBase() {},
+            new LaneGrpc.LaneImplBase() {}, new DatanodePipelinesGrpc.DatanodePipelinesImplBase() {},
+new LogFeedGrpc.LogFeedImplBase() {},
             new ReconGrpc.ReconImplBase() {});
 
     @TempDir

@@ -1,0 +1,44 @@
+package io.ozone.common.lane;
+
+import org.awaitility.Awaitility;
+import java.nio.ByteBuffer;
+import com.google.protobuf.ByteString;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+class SharedBufferTest {
+    private static final int LENGTH = 1 << 20;
+
+    private final BufferPool pool = new BufferPool(LENGTH);
+
+    @Test
+    void memoryIsUsedAgainOnlyAfterItsLastHolder() {
+        SharedBuffer first = SharedBuffer.allocate(pool, LENGTH);
+        assertThat(first.bytes().put(0, (byte) 7).alignmentOffset(0, 4096)).isZero();
+        ByteString kept = first.lasting();
+        assertThat(first.retain()).isTrue();
+
+        first.release();
+        assertThat(SharedBuffer.allocate(pool, LENGTH).bytes().isDirect()).as("beyond the limit").isFalse();
+        first.release();
+        ByteBuffer again = SharedBuffer.allocate(pool, LENGTH - 1).bytes();
+
+        assertThat(again.get(0)).isEqualTo((byte) 7);
+        again.put(0, (byte) 8);
+        assertThat(kept.byteAt(0)).isEqualTo((byte) 7);
+        assertThat(first.retain()).isFalse();
+        assertThatThrownBy(first::bytes).hasMessageContaining("released");
+        assertThatThrownBy(first::release).hasMessageContaining("twice");
+    }
+
+    @Test
+    void aBufferThatIsNeverReleasedIsNoLeak() {
+        assertThat(pool.take(LENGTH)).isNotNull();
+
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> {
+            System.gc();
+            return pool.take(LENGTH) != null;
+        });
+    }
+}

@@ -1,0 +1,163 @@
+package io.ozone.datanode.copy;
+
+import org.junit.jupiter.api.AfterEach;
+import io.ozone.wire.datanode.AppliedIndex;
+import java.util.ArrayList;
+import org.junit.jupiter.api.BeforeEach;
+import io.ozone.datanode.container.BlockChanges;
+import io.ozone.datanode.container.BlockDeletion;
+import io.ozone.wire.BlockId;
+import java.nio.ByteBuffer;
+import com.google.protobuf.ByteString;
+import io.ozone.wire.ChecksumType;
+import io.ozone.common.checksum.Checksums;
+import io.ozone.datanode.container.ChunkRun;
+import io.ozone.datanode.volume.ClientDelay;
+import io.ozone.common.time.Clock;
+import io.ozone.datanode.container.CommittedBlocks;
+import io.ozone.datanode.container.Container;
+import io.ozone.wire.ContainerState;
+import io.ozone.datanode.container.Containers;
+import io.ozone.datanode.volume.DiskPace;
+import io.ozone.wire.datanode.Extent;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import java.nio.file.Path;
+import java.util.Random;
+import io.ozone.datanode.container.ReplicaEvent;
+import io.ozone.datanode.container.ReplicaMove;
+import io.ozone.datanode.volume.SpaceGuard;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import io.ozone.datanode.volume.Volume;
+import io.ozone.datanode.volume.Volumes;
+import io.ozone.wire.datanode.WriteChunk;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+class ReplicaMoveTest {
+    private static final String PIPELINE = "5c1a5a0e-93a7-4ac2-9c5e-111111111111";
+    private static final ByteString DATA = ByteString.copyFromUtf8("data".repeat(200_000));
+
+    @TempDir
+    Path directory;
+
+    private Volumes volumes;
+    private Containers containers;
+    private Container old;
+    private Volume other;
+
+    @BeforeEach
+    void fill() throws IOException {
+        open();
+        old = containers.getOrCreate(1, PIPELINE, 4);
+        other = volumes.working().stream().filter(volume -> volume != old.volume()).findAny().orElseThrow();
+        for (int id = 1; id <= 3; id++) {
+            long position = old.allocate(DATA.size());
+            old.write(position, DATA.asReadOnlyByteBuffer());
+            BlockChanges.addChunk(old, WriteChunk.newBuilder().setBlock(BlockId.newBuilder().setContainerId(1).setLocalId(id)).setExtent(Extent.newBuilder().setPosition(position).setLength(DATA.size())).setChecksum(Checksums.compute(ChecksumType.CHECKSUM_CRC32C, 16_384, DATA.asReadOnlyByteBuffer())).setEndOfBlock(true).build(), PIPELINE, AppliedIndex.newBuilder().setIndex(id).build());
+        }
+        old.change(ReplicaEvent.CLOSE);
+    }
+
+    private void open() {
+        volumes = Volumes.open(List.of(directory.resolve("a"), directory.resolve("b")), "CID-" + PIPELINE, PIPELINE, new SpaceGuard(0, 0, 0, 0), Clock.SYSTEM, new Random(1));
+        containers = Containers.load(volumes, Clock.SYSTEM);
+        containers.purge();
+    }
+
+    @AfterEach
+    void kill() {
+        containers.close();
+        volumes.abandon();
+    }
+
+    private ReplicaMove copied() {
+        ReplicaMove move = new ReplicaMove(containers, old, other);
+        ReplicaPages pages = new ReplicaPages(old, 0, Long.MAX_VALUE);
+        for (ReplicaPages.Page page = pages.next(); !page.reply().getEnd(); page = pages.next()) {
+            ByteBuffer data = ByteBuffer.allocate(page.bytes());
+            new ChunkReader(containers, old).read(page.chunks(), data);
+            move.copy().add(page.reply(), data.flip());
+        }
+        return move;
+    }
+
+    private void assertAfterAKill(Volume volume, Long... blocks) throws IOException {
+        kill();
+        open();
+        Container found = containers.get(1, 4);
+        List<Long> ids = new ArrayList<>();
+        for (CommittedBlocks rows = new CommittedBlocks(found, 0); rows.hasNext(); ids.add(rows.next().localId())) {
+            assertThat(new ChunkRun(rows.peek().block().getChunksList()).read(found.data()::read, 1)).isEqualTo(DATA.asReadOnlyByteBuffer());
+        }
+        assertThat(ids).containsExactly(blocks);
+        assertThat(found.state()).isEqualTo(ContainerState.CONTAINER_CLOSED);
+        assertThat(dataFiles()).singleElement().matches(file -> file.startsWith(volume.current()));
+    }
+
+    private List<Path> dataFiles() throws IOException {
+        List<Path> found = new ArrayList<>();
+        for (Volume volume : volumes.working()) {
+            for (Path top : List.of(volume.current(), volume.incomingContainers(), volume.deletedContainers())) {
+                try (Stream<Path> files = Files.walk(top)) {
+                    files.filter(file -> file.endsWith("1.data")).forEach(found::add);
+                }
+            }
+        }
+        return found;
+    }
+
+    @Test
+    void theBalancerMovesFromTheFullerDiskOnly() throws IOException {
+        DiskBalancer balancer = new DiskBalancer(volumes, containers, container -> true, new DiskPace(0, new ClientDelay(Clock.SYSTEM), Clock.SYSTEM), (1 - other.usedShare()) / 10);
+        balancer.run();
+        assertThat(balancer.movedBytes()).isZero();
+
+        old.volume().expect(old.volume().free() / 2);
+        balancer.run();
+        balancer.run();
+
+        assertThat(balancer.movedBytes()).isEqualTo(3L * DATA.size());
+        assertAfterAKill(other, 1L, 2L, 3L);
+    }
+
+    @Test
+    void aBlockThatIsDeletedMeanwhileStaysDeleted() throws IOException {
+        try (ReplicaMove move = copied()) {
+            BlockChanges.delete(old, new BlockDeletion(List.of(2L), 7, 0), PIPELINE, 0, null);
+            move.finish();
+        }
+
+        assertThat(BlockChanges.delete(old, new BlockDeletion(List.of(1L), 8, 7), PIPELINE, 0, null)).as("a deletion at the old place").isFalse();
+        assertAfterAKill(other, 1L, 3L);
+        assertThat(containers.get(1).stats().getDeletedTransaction()).isEqualTo(7);
+    }
+
+    @Test
+    void aReplicaThatIsDeletedMeanwhileStaysDeleted() throws IOException {
+        try (ReplicaMove move = copied()) {
+            containers.delete(1);
+            assertThatThrownBy(move::finish).hasMessageContaining("deleted");
+        }
+
+        assertThat(containers.all()).isEmpty();
+        assertThat(dataFiles()).isEmpty();
+    }
+
+    @Test
+    void aKillBeforeTheEndLeavesTheOldReplicaAlone() throws IOException {
+        copied();
+
+        assertAfterAKill(old.volume(), 1L, 2L, 3L);
+    }
+
+    @Test
+    void aReplicaThatIsDeletedUnderItsExportDoesNotPassForAnEmptyOne() {
+        ReplicaPages pages = new ReplicaPages(old, 0, Long.MAX_VALUE);
+        containers.delete(1);
+
+        assertThatThrownBy(pages::next).hasMessageContaining("deleted");
+    }
+}
