@@ -1,23 +1,23 @@
 package io.ozone.client;
 
-import java.util.Comparator;
-import java.util.stream.IntStream;
-import io.ozone.wire.Replication;
+import io.grpc.StatusRuntimeException;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.erasure.StripeLayout;
-import io.grpc.StatusRuntimeException;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.Datanode;
+import io.ozone.wire.Replication;
 import io.ozone.wire.datanode.BlockRow;
 import io.ozone.wire.datanode.ChunkRow;
 import io.ozone.wire.datanode.DatanodeDataGrpc;
 import io.ozone.wire.datanode.GetBlockRequest;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /** Asks datanodes for the stored checksums of blocks, without reading the data. */
 final class BlockChecksums {
@@ -38,16 +38,23 @@ final class BlockChecksums {
     }
 
     /** In the order of the block's bytes. */
-private List<ChunkRow> chunks(BlockLocation block) {
-Replication replication = block.getPipeline().getReplication();
-if (!Schemes.isStriped(replication)) { return row(block, 0, block.getBlock().getLength()).getChunksList(); }
-StripeLayout layout = new StripeLayout(replication.getCode(), block.getBlock().getLength());
-// The cells of a stripe have the same offset in their shards, and the sort is stable.
-return IntStream.rangeClosed(1, layout.code().getData()).boxed().flatMap(index -> row(block, index, layout.shardLength(index)).getChunksList().stream()).sorted(Comparator.comparingLong(ChunkRow::getOffset)).toList();
-}
+    private List<ChunkRow> chunks(BlockLocation block) {
+        Replication replication = block.getPipeline().getReplication();
+        if (!Schemes.isStriped(replication)) {
+            return row(block, 0, block.getBlock().getLength()).getChunksList();
+        }
+        StripeLayout layout =
+                new StripeLayout(replication.getCode(), block.getBlock().getLength());
+        // The cells of a stripe have the same offset in their shards, and the sort is stable.
+        return IntStream.rangeClosed(1, layout.code().getData())
+                .boxed()
+                .flatMap(index -> row(block, index, layout.shardLength(index)).getChunksList().stream())
+                .sorted(Comparator.comparingLong(ChunkRow::getOffset))
+                .toList();
+    }
 
-/** From the first replica of this index that has the whole length. */
-private BlockRow row(BlockLocation block, int index, long length) {
+    /** From the first replica of this index that has the whole length. */
+    private BlockRow row(BlockLocation block, int index, long length) {
         long container = block.getBlock().getId().getContainerId();
         long local = block.getBlock().getId().getLocalId();
         OzoneException failure = ErrorCode.BLOCK_NOT_FOUND.failure("Block %d/%d has no replicas", container, local);
@@ -58,7 +65,8 @@ private BlockRow row(BlockLocation block, int index, long length) {
                         .withDeadlineAfter(datanodes.readOptions().timeout().toNanos(), TimeUnit.NANOSECONDS)
                         .getBlock(GetBlockRequest.newBuilder()
                                 .setBlock(block.getBlock())
-                                .setToken(block.getToken()).setReplicaIndex(index)
+                                .setToken(block.getToken())
+                                .setReplicaIndex(index)
                                 .build())
                         .getBlock();
                 if (row.getLength() == length) {

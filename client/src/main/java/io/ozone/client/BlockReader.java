@@ -1,21 +1,11 @@
 package io.ozone.client;
 
 import io.ozone.common.erasure.Schemes;
-import io.ozone.common.lane.DataCall;
-import io.ozone.wire.datanode.DatanodeDataGrpc;
-import io.ozone.common.lane.SharedBuffer;
-import io.ozone.common.checksum.Checksums;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
-import io.ozone.wire.BlockId;
 import io.ozone.wire.BlockLocation;
-import io.ozone.wire.Datanode;
-import io.ozone.wire.datanode.ReadReply;
-import io.ozone.wire.datanode.ReadRequest;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
@@ -35,18 +25,19 @@ final class BlockReader {
      * to hundreds of megabytes of their logs before they have the latest blocks.
      */
     private static final long CATCH_UP_NANOS = TimeUnit.MINUTES.toNanos(1);
+
     private final Datanodes datanodes;
     private final ReadOptions options;
-    
+
     private final Function<BlockLocation, BlockLocation> relocate;
     private final long end;
 
     private BlockLocation location;
-    
-/** Null until it is needed. */
-private RangeReader reader;
 
-/** Offset in the block of the next byte to return. */
+    /** Null until it is needed. */
+    private RangeReader reader;
+
+    /** Offset in the block of the next byte to return. */
     private long position;
 
     private int timesLocated;
@@ -62,14 +53,13 @@ private RangeReader reader;
      */
     BlockReader(
             Datanodes datanodes,
-            
             BlockLocation location,
             long start,
             long end,
             Function<BlockLocation, BlockLocation> relocate) {
         this.datanodes = datanodes;
         this.options = datanodes.readOptions();
-        
+
         this.location = location;
         this.position = start;
         this.end = end;
@@ -77,47 +67,63 @@ private RangeReader reader;
     }
 
     /** The next bytes, at least one; null at the end of the range. They are valid until the next call, or {@link #close}. */
-ByteBuffer next() {
-stuckSinceNanos = System.nanoTime();
-while (position < end) {
-try {
-if (reader == null) {
-reader = Schemes.isStriped(location.getPipeline().getReplication()) ? new StripeReader(datanodes, location, position, end, this::notice, this::refresh) : new ReplicaReader(datanodes, location, 0, position, end, this::notice);
-}
-ByteBuffer bytes = reader.next();
-position += bytes.remaining();
-timesLocated = 0;
-return bytes;
-} catch (OzoneException e) { locateAgain(e); }
-}
-return null;
-}
+    ByteBuffer next() {
+        stuckSinceNanos = System.nanoTime();
+        while (position < end) {
+            try {
+                if (reader == null) {
+                    reader = Schemes.isStriped(location.getPipeline().getReplication())
+                            ? new StripeReader(datanodes, location, position, end, this::notice, this::refresh)
+                            : new ReplicaReader(datanodes, location, 0, position, end, this::notice);
+                }
+                ByteBuffer bytes = reader.next();
+                position += bytes.remaining();
+                timesLocated = 0;
+                return bytes;
+            } catch (OzoneException e) {
+                locateAgain(e);
+            }
+        }
+        return null;
+    }
 
-void close() {
-if (reader != null) { reader.close(); reader = null; }
-}
+    void close() {
+        if (reader != null) {
+            reader.close();
+            reader = null;
+        }
+    }
 
-private void notice(OzoneException failure) {
-datanodes.notices().waiting(Duration.ofNanos(System.nanoTime() - stuckSinceNanos), failure);
-catchingUp |= failure.code() == ErrorCode.BLOCK_NOT_COMMITTED;
-}
+    private void notice(OzoneException failure) {
+        datanodes.notices().waiting(Duration.ofNanos(System.nanoTime() - stuckSinceNanos), failure);
+        catchingUp |= failure.code() == ErrorCode.BLOCK_NOT_COMMITTED;
+    }
 
-/** Degraded reads succeed, so OM would else keep naming a lost replica long after its repair. */
-private void refresh() {
-if (datanodes.isRefreshDue(location.getBlock().getId().getContainerId())) {
-try { location = relocate.apply(location); } catch (OzoneException e) {
-LOG.debug("Block {} keeps its known replicas: {}", Datanodes.name(location), e.getMessage());
-}}}
+    /** Degraded reads succeed, so OM would else keep naming a lost replica long after its repair. */
+    private void refresh() {
+        if (datanodes.isRefreshDue(location.getBlock().getId().getContainerId())) {
+            try {
+                location = relocate.apply(location);
+            } catch (OzoneException e) {
+                LOG.debug("Block {} keeps its known replicas: {}", Datanodes.name(location), e.getMessage());
+            }
+        }
+    }
 
-private void locateAgain(OzoneException failure) {
-close();
-notice(failure);
-boolean patient = catchingUp && System.nanoTime() - stuckSinceNanos < CATCH_UP_NANOS;
-if (Thread.currentThread().isInterrupted() || failure.code() == ErrorCode.PERMISSION_DENIED || timesLocated > options.maxRetries() && !patient) { throw failure; }
-catchingUp = false;
-if (timesLocated > 0) { LockSupport.parkNanos(options.retryInterval().toNanos()); }
-timesLocated++;
-location = relocate.apply(location);
-}
-
+    private void locateAgain(OzoneException failure) {
+        close();
+        notice(failure);
+        boolean patient = catchingUp && System.nanoTime() - stuckSinceNanos < CATCH_UP_NANOS;
+        if (Thread.currentThread().isInterrupted()
+                || failure.code() == ErrorCode.PERMISSION_DENIED
+                || timesLocated > options.maxRetries() && !patient) {
+            throw failure;
+        }
+        catchingUp = false;
+        if (timesLocated > 0) {
+            LockSupport.parkNanos(options.retryInterval().toNanos());
+        }
+        timesLocated++;
+        location = relocate.apply(location);
+    }
 }

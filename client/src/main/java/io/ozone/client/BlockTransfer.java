@@ -1,8 +1,9 @@
 package io.ozone.client;
 
-import java.util.List;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.SharedBuffer;
+import java.util.List;
+
 /** Sends the chunks of a {@link BlockWriter} to the datanodes of one block. Failures are OzoneExceptions. */
 interface BlockTransfer {
     /** @param offset in the block */

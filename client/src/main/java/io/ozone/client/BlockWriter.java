@@ -1,22 +1,12 @@
 package io.ozone.client;
 
-import io.ozone.common.erasure.Schemes;
 import io.ozone.client.BlockTransfer.Chunk;
-import io.ozone.common.lane.DataCall;
-import io.ozone.common.lane.SharedBuffer;
-import io.ozone.wire.datanode.WriteReply;
-import com.google.protobuf.ByteString;
-import io.grpc.StatusRuntimeException;
+import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
-import io.ozone.common.rpc.WaitNotices;
+import io.ozone.common.lane.SharedBuffer;
 import io.ozone.wire.Block;
 import io.ozone.wire.BlockLocation;
-import io.ozone.wire.Checksum;
-import io.ozone.wire.datanode.BlockRow;
-import io.ozone.wire.datanode.DatanodeDataGrpc;
-import io.ozone.wire.datanode.GetBlockRequest;
-import io.ozone.wire.datanode.WriteRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,9 +21,9 @@ import org.slf4j.LoggerFactory;
  * <p><b>Chunks in memory.</b> Nobody can read an uncommitted block, so only the writer can repeat it when its container
  * closes or its pipeline fails. The writer therefore keeps every chunk until the whole block is committed. {@link
  * KeyOutputStream} bounds that memory: it ends blocks after half of {@code ozone.client.stream.buffer.max.size}, far
- * below the longest block that the server takes. 
-
-*
+ * below the longest block that the server takes.
+ *
+ *
  * <p><b>Retries.</b> When the {@link BlockTransfer} can't go on, the writer sends all chunks again to a new block: in
  * another container when this one takes no more writes, else on other datanodes. The commit of the key does not name
  * the abandoned block, so OM deletes it. When the writer has used up its number of blocks, it throws the last failure
@@ -50,81 +40,102 @@ final class BlockWriter {
     private final KeySession session;
     private final Datanodes datanodes;
     private final WriteOptions options;
-    
+
     private final List<Chunk> chunks = new ArrayList<>();
 
     private BlockLocation location;
     private BlockTransfer transfer;
-private int blocksTried;
-private long length;
-private long stuckSinceNanos;
+    private int blocksTried;
+    private long length;
+    private long stuckSinceNanos;
 
-BlockWriter(KeySession session, Datanodes datanodes) {
+    BlockWriter(KeySession session, Datanodes datanodes) {
         this.session = session;
         this.datanodes = datanodes;
         this.options = datanodes.writeOptions();
-        
+
         begin(session.nextBlock(true));
     }
 
     /** Bytes added so far. */
     long length() {
         return length;
-}
+    }
 
-/**
+    /**
      * Sends the block's next chunk, and waits while too many bytes are unacknowledged.
      *
      * @param data is released here
      * @param last whether the chunk ends the block
      */
     void add(SharedBuffer data, boolean last) {
-chunks.add(new Chunk(length, data, last));
-length += data.length();
-drive(false);
-}
+        chunks.add(new Chunk(length, data, last));
+        length += data.length();
+        drive(false);
+    }
 
-/** Waits until the block is committed; its last chunk must have been added. */
-Block commit() {
-long bcsid = drive(true);
-abandon();
-return Block.newBuilder().setId(location.getBlock().getId()).setLength(length).setBcsid(bcsid).build();
-}
+    /** Waits until the block is committed; its last chunk must have been added. */
+    Block commit() {
+        long bcsid = drive(true);
+        abandon();
+        return Block.newBuilder()
+                .setId(location.getBlock().getId())
+                .setLength(length)
+                .setBcsid(bcsid)
+                .build();
+    }
 
-/** Stops writing, and frees the chunks. */
-void abandon() {
-transfer.cancel();
-chunks.forEach(chunk -> chunk.data().release());
-chunks.clear();
-}
+    /** Stops writing, and frees the chunks. */
+    void abandon() {
+        transfer.cancel();
+        chunks.forEach(chunk -> chunk.data().release());
+        chunks.clear();
+    }
 
-/** Returns the BCSID, if it waits for the commit. */
-private long drive(boolean untilCommitted) {
-stuckSinceNanos = System.nanoTime();
-while (true) {
-try {
-transfer.send(chunks);
-return untilCommitted ? transfer.awaitCommit(chunks) : 0;
-} catch (OzoneException e) { handleFailure(e); }
-}}
+    /** Returns the BCSID, if it waits for the commit. */
+    private long drive(boolean untilCommitted) {
+        stuckSinceNanos = System.nanoTime();
+        while (true) {
+            try {
+                transfer.send(chunks);
+                return untilCommitted ? transfer.awaitCommit(chunks) : 0;
+            } catch (OzoneException e) {
+                handleFailure(e);
+            }
+        }
+    }
 
-private void handleFailure(OzoneException failure) {
-transfer.cancel();
-if (Thread.currentThread().isInterrupted()) { throw failure; }
-LOG.debug("Block {} at {}: {} {}", Datanodes.name(location), transfer.address(), failure.code(), failure.getMessage());
-OzoneException named = new DatanodeException(transfer.address(), failure);
-if (failure.leader().isEmpty()) { notifyWaiting(named); }
-switch (failure.code()) {
-case PERMISSION_DENIED, NOT_IMPLEMENTED -> throw named;
-case BLOCK_TOKEN_EXPIRED -> retryOnNewBlock(named);
-case CONTAINER_NOT_OPEN, CONTAINER_NOT_FOUND, CONTAINER_UNHEALTHY -> {
-session.excludeContainer(location.getBlock().getId().getContainerId());
-retryOnNewBlock(named);
-}
-default -> { if (!transfer.recover(failure, chunks)) { retryOnNewBlock(named); } }
-}}
+    private void handleFailure(OzoneException failure) {
+        transfer.cancel();
+        if (Thread.currentThread().isInterrupted()) {
+            throw failure;
+        }
+        LOG.debug(
+                "Block {} at {}: {} {}",
+                Datanodes.name(location),
+                transfer.address(),
+                failure.code(),
+                failure.getMessage());
+        OzoneException named = new DatanodeException(transfer.address(), failure);
+        if (failure.leader().isEmpty()) {
+            notifyWaiting(named);
+        }
+        switch (failure.code()) {
+            case PERMISSION_DENIED, NOT_IMPLEMENTED -> throw named;
+            case BLOCK_TOKEN_EXPIRED -> retryOnNewBlock(named);
+            case CONTAINER_NOT_OPEN, CONTAINER_NOT_FOUND, CONTAINER_UNHEALTHY -> {
+                session.excludeContainer(location.getBlock().getId().getContainerId());
+                retryOnNewBlock(named);
+            }
+            default -> {
+                if (!transfer.recover(failure, chunks)) {
+                    retryOnNewBlock(named);
+                }
+            }
+        }
+    }
 
-private void retryOnNewBlock(OzoneException failure) {
+    private void retryOnNewBlock(OzoneException failure) {
         if (blocksTried > (isStriped() ? options.maxStripeRetries() : options.maxRetries())) {
             throw failure;
         }
@@ -159,10 +170,13 @@ private void retryOnNewBlock(OzoneException failure) {
 
     private void begin(BlockLocation block) {
         location = block;
-        transfer = isStriped() ? new StripeTransfer(session, datanodes, block) : new PipelineTransfer(session, datanodes, block);
-blocksTried++;
-}
+        transfer = isStriped()
+                ? new StripeTransfer(session, datanodes, block)
+                : new PipelineTransfer(session, datanodes, block);
+        blocksTried++;
+    }
 
-private boolean isStriped() { return Schemes.isStriped(location.getPipeline().getReplication()); }
-
+    private boolean isStriped() {
+        return Schemes.isStriped(location.getPipeline().getReplication());
+    }
 }

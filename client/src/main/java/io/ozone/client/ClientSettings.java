@@ -126,11 +126,21 @@ public final class ClientSettings {
     public static final Setting<Long> READ_AHEAD = Setting.size(
             "ozone.client.stream.read.pre-read-size", "4MB", "Bytes of one key that are read ahead of its reader");
 
-    public static final Setting<Integer> LEASED_BLOCKS = Setting.integer("ozone.s3g.block.lease.blocks", 64, 0, 256, "Most blocks that a gateway leases at a time, so that a small object takes one command at OM; 0 = none");
+    public static final Setting<Integer> LEASED_BLOCKS = Setting.integer(
+            "ozone.s3g.block.lease.blocks",
+            64,
+            0,
+            256,
+            "Most blocks that a gateway leases at a time, so that a small object takes one command at OM; 0 = none");
 
-public static final Setting<Integer> MAX_STRIPE_RETRIES = Setting.integer("ozone.client.max.ec.stripe.write.retries", 10, 0, 1000, "How many further blocks the client tries for the same erasure-coded data");
+    public static final Setting<Integer> MAX_STRIPE_RETRIES = Setting.integer(
+            "ozone.client.max.ec.stripe.write.retries",
+            10,
+            0,
+            1000,
+            "How many further blocks the client tries for the same erasure-coded data");
 
-public static final Setting<Boolean> READ_NEAREST = Setting.flag(
+    public static final Setting<Boolean> READ_NEAREST = Setting.flag(
             "ozone.network.topology.aware.read",
             true,
             "Whether replicas on the client's own host, and then those on its rack, are read first");
@@ -176,7 +186,9 @@ public static final Setting<Boolean> READ_NEAREST = Setting.flag(
             READ_MAX_RETRIES,
             READ_RETRY_INTERVAL,
             READ_AHEAD,
-            READ_NEAREST, MAX_STRIPE_RETRIES, LEASED_BLOCKS,
+            READ_NEAREST,
+            MAX_STRIPE_RETRIES,
+            LEASED_BLOCKS,
             BAD_REPLICA_EXPIRY,
             DEFAULT_BUCKET_LAYOUT,
             SHARED_TMP,

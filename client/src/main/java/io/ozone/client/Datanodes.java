@@ -1,29 +1,29 @@
 package io.ozone.client;
 
-import io.ozone.wire.BlockId;
-import io.ozone.wire.datanode.ReadReply;
-import io.ozone.wire.datanode.ReadRequest;
-import io.ozone.wire.datanode.WriteReply;
-import io.ozone.wire.datanode.WriteRequest;
-import io.ozone.common.lane.DataCall;
-import io.ozone.common.error.ErrorCode;
-import io.grpc.MethodDescriptor;
-import io.ozone.common.lane.Patience;
-import com.google.protobuf.Message;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.google.protobuf.Message;
 import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.lane.DataCall;
+import io.ozone.common.lane.Patience;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.WaitNotices;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.Units;
+import io.ozone.wire.BlockId;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.Pipeline;
 import io.ozone.wire.datanode.DamageReport;
 import io.ozone.wire.datanode.DamageReportReply;
 import io.ozone.wire.datanode.DatanodeDataGrpc;
+import io.ozone.wire.datanode.ReadReply;
+import io.ozone.wire.datanode.ReadRequest;
+import io.ozone.wire.datanode.WriteReply;
+import io.ozone.wire.datanode.WriteRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -48,7 +48,7 @@ final class Datanodes {
     private final WriteOptions writeOptions;
     private final ReadOptions readOptions;
     private final WriteMemory memory;
-private final LeasedBlocks leased;
+    private final LeasedBlocks leased;
 
     /** Address of the leader by pipeline id. */
     private final Cache<String, String> leaders =
@@ -58,8 +58,11 @@ private final LeasedBlocks leased;
             .maximumSize(MAX_HINTS)
             .expireAfterWrite(UNREACHABLE_FOR)
             .build();
-    private final Cache<Long, Boolean> refreshed = Caffeine.newBuilder().maximumSize(MAX_HINTS).expireAfterWrite(UNREACHABLE_FOR).build();
-private final Cache<Replica, Boolean> badReplicas;
+    private final Cache<Long, Boolean> refreshed = Caffeine.newBuilder()
+            .maximumSize(MAX_HINTS)
+            .expireAfterWrite(UNREACHABLE_FOR)
+            .build();
+    private final Cache<Replica, Boolean> badReplicas;
 
     private record Replica(String datanode, long container) {}
 
@@ -71,7 +74,7 @@ private final Cache<Replica, Boolean> badReplicas;
         this.channels = channels;
         this.notices = notices;
         this.nearness = nearness;
-this.leased = new LeasedBlocks(settings.get(ClientSettings.LEASED_BLOCKS));
+        this.leased = new LeasedBlocks(settings.get(ClientSettings.LEASED_BLOCKS));
         this.writeOptions = WriteOptions.from(settings);
         this.readOptions = ReadOptions.from(settings);
         this.memory = new WriteMemory(Math.min(
@@ -96,10 +99,10 @@ this.leased = new LeasedBlocks(settings.get(ClientSettings.LEASED_BLOCKS));
     }
 
     LeasedBlocks leased() {
-return leased;
-}
+        return leased;
+    }
 
-WriteMemory memory() {
+    WriteMemory memory() {
         return memory;
     }
 
@@ -108,24 +111,43 @@ WriteMemory memory() {
     }
 
     /** @param whole whether the call has just one chunk, of so many bytes */
-DataCall<WriteRequest, WriteReply> write(String address, boolean whole, long bytes) {
-return call(address, whole ? DatanodeDataGrpc.getWriteMethod() : DatanodeDataGrpc.getWriteStreamMethod(), whole ? bytes : writeOptions.window(), writeOptions.timeout(), "has not acknowledged the data yet");
-}
+    DataCall<WriteRequest, WriteReply> write(String address, boolean whole, long bytes) {
+        return call(
+                address,
+                whole ? DatanodeDataGrpc.getWriteMethod() : DatanodeDataGrpc.getWriteStreamMethod(),
+                whole ? bytes : writeOptions.window(),
+                writeOptions.timeout(),
+                "has not acknowledged the data yet");
+    }
 
-DataCall<ReadRequest, ReadReply> read(String address, long bytes) {
-return call(address, DatanodeDataGrpc.getReadMethod(), Math.min(readOptions.readAhead(), bytes), readOptions.timeout(), "has sent nothing yet");
-}
+    DataCall<ReadRequest, ReadReply> read(String address, long bytes) {
+        return call(
+                address,
+                DatanodeDataGrpc.getReadMethod(),
+                Math.min(readOptions.readAhead(), bytes),
+                readOptions.timeout(),
+                "has sent nothing yet");
+    }
 
-/**
- * @param window about how many bytes of the call will be under way at a time
- * @param timeout longest time without progress
- * @param lack for notices: what a silent datanode has not done
- */
-private <Q extends Message, A extends Message> DataCall<Q, A> call(String address, MethodDescriptor<Q, A> method, long window, Duration timeout, String lack) {
-return channels.lanes().call(address, method, window, new Patience(timeout, waited -> notices.waiting(waited, ErrorCode.TIMEOUT.failure("Datanode %s %s", address, lack))));
-}
+    /**
+     * @param window about how many bytes of the call will be under way at a time
+     * @param timeout longest time without progress
+     * @param lack for notices: what a silent datanode has not done
+     */
+    private <Q extends Message, A extends Message> DataCall<Q, A> call(
+            String address, MethodDescriptor<Q, A> method, long window, Duration timeout, String lack) {
+        return channels.lanes()
+                .call(
+                        address,
+                        method,
+                        window,
+                        new Patience(
+                                timeout,
+                                waited -> notices.waiting(
+                                        waited, ErrorCode.TIMEOUT.failure("Datanode %s %s", address, lack))));
+    }
 
-/** host:port of the datanode's data service. */
+    /** host:port of the datanode's data service. */
     static String address(Datanode datanode) {
         return Units.format(datanode.getHost(), datanode.getDataPort());
     }
@@ -190,30 +212,37 @@ return channels.lanes().call(address, method, window, new Patience(timeout, wait
     }
 
     /**
- * The replicas of a block that have an index, in the order to try.
- *
- * @param index 0 = the block is not erasure-coded
- */
-List<Datanode> readOrder(BlockLocation block, int index) {
-Pipeline pipeline = block.getPipeline();
-BlockId id = block.getBlock().getId();
-List<Datanode> order = readOrder(pipeline, id.getContainerId(), id.getLocalId());
-order.removeIf(member -> index > 0 && pipeline.getReplicaIndexes(pipeline.getMembersList().indexOf(member)) != index);
-return order;
-}
+     * The replicas of a block that have an index, in the order to try.
+     *
+     * @param index 0 = the block is not erasure-coded
+     */
+    List<Datanode> readOrder(BlockLocation block, int index) {
+        Pipeline pipeline = block.getPipeline();
+        BlockId id = block.getBlock().getId();
+        List<Datanode> order = readOrder(pipeline, id.getContainerId(), id.getLocalId());
+        order.removeIf(member -> index > 0
+                && pipeline.getReplicaIndexes(pipeline.getMembersList().indexOf(member)) != index);
+        return order;
+    }
 
-/** Whether SCM or this client has found something wrong with a replica of the block. */
-boolean isDoubtful(Datanode member, BlockLocation block) {
-Pipeline pipeline = block.getPipeline();
-return pipeline.getReliable() > 0 && pipeline.getMembersList().indexOf(member) >= pipeline.getReliable() || rank(member, pipeline, block.getBlock().getId().getContainerId(), null) >= DOUBTFUL;
-}
+    /** Whether SCM or this client has found something wrong with a replica of the block. */
+    boolean isDoubtful(Datanode member, BlockLocation block) {
+        Pipeline pipeline = block.getPipeline();
+        return pipeline.getReliable() > 0 && pipeline.getMembersList().indexOf(member) >= pipeline.getReliable()
+                || rank(member, pipeline, block.getBlock().getId().getContainerId(), null) >= DOUBTFUL;
+    }
 
-/** Whether it is time to have OM look again where the replicas of a container are. */
-boolean isRefreshDue(long containerId) { return refreshed.asMap().putIfAbsent(containerId, true) == null; }
+    /** Whether it is time to have OM look again where the replicas of a container are. */
+    boolean isRefreshDue(long containerId) {
+        return refreshed.asMap().putIfAbsent(containerId, true) == null;
+    }
 
-static String name(BlockLocation block) { return block.getBlock().getId().getContainerId() + "/" + block.getBlock().getId().getLocalId(); }
+    static String name(BlockLocation block) {
+        return block.getBlock().getId().getContainerId() + "/"
+                + block.getBlock().getId().getLocalId();
+    }
 
-void markUnreachable(String address) {
+    void markUnreachable(String address) {
         unreachable.put(address, true);
     }
 

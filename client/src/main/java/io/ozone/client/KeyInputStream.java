@@ -16,14 +16,13 @@ import java.util.Objects;
  */
 public final class KeyInputStream extends InputStream {
     private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
-private static final int PIECE_BYTES = 128 << 10;
+    private static final int PIECE_BYTES = 128 << 10;
 
     private final OzoneBucket bucket;
     private final Datanodes datanodes;
     private final String key;
     private final String versionId;
     private final long length;
-    
 
     private List<BlockLocation> locations;
     /** Index of the block to read after the current one, and its offset in the key. */
@@ -70,15 +69,17 @@ private static final int PIECE_BYTES = 128 << 10;
     }
 
     /** The next verified bytes; null at the end. The buffer stays valid after further calls. */
-public ByteBuffer next() throws IOException {
-ByteBuffer bytes = borrow();
-// Only direct buffers are used again.
-return bytes == null || !bytes.isDirect() ? bytes : ByteBuffer.allocate(bytes.remaining()).put(bytes).flip().asReadOnlyBuffer();
-}
+    public ByteBuffer next() throws IOException {
+        ByteBuffer bytes = borrow();
+        // Only direct buffers are used again.
+        return bytes == null || !bytes.isDirect()
+                ? bytes
+                : ByteBuffer.allocate(bytes.remaining()).put(bytes).flip().asReadOnlyBuffer();
+    }
 
-/** As {@link #next}, without a copy: the buffer is valid only until this stream is used again or closed. */
-public ByteBuffer borrow() throws IOException {
-if (!fetch()) {
+    /** As {@link #next}, without a copy: the buffer is valid only until this stream is used again or closed. */
+    public ByteBuffer borrow() throws IOException {
+        if (!fetch()) {
             return null;
         }
         ByteBuffer bytes = current.asReadOnlyBuffer();
@@ -89,10 +90,13 @@ if (!fetch()) {
     @Override
     public long transferTo(OutputStream target) throws IOException {
         long moved = 0;
-byte[] piece = new byte[(int) Math.min(PIECE_BYTES, length + 1)];
-for (int count = read(piece); count >= 0; count = read(piece)) { target.write(piece, 0, count); moved += count; }
+        byte[] piece = new byte[(int) Math.min(PIECE_BYTES, length + 1)];
+        for (int count = read(piece); count >= 0; count = read(piece)) {
+            target.write(piece, 0, count);
+            moved += count;
+        }
 
-return moved;
+        return moved;
     }
 
     @Override
@@ -129,7 +133,6 @@ return moved;
         closed = true;
         current = EMPTY;
         closeBlock();
-        
     }
 
     /** Waits until there are bytes to return; false at the end. */

@@ -1,19 +1,15 @@
 package io.ozone.client;
 
-import io.ozone.common.lane.SharedBuffer;
 import com.google.protobuf.ByteString;
-import com.google.protobuf.UnsafeByteOperations;
-import io.ozone.common.checksum.Checksums;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.lane.SharedBuffer;
 import io.ozone.wire.Block;
-import io.ozone.wire.Checksum;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +39,6 @@ public final class KeyOutputStream extends OutputStream {
     private final Datanodes datanodes;
     private final WriteOptions options;
     private final WriteMemory memory;
-    
 
     private final List<Block> committed = new ArrayList<>();
     /** How many of them {@link #sync} has made readable. */
@@ -92,7 +87,7 @@ public final class KeyOutputStream extends OutputStream {
         if (data.size() > Math.min(options.chunkSize(), blockLimit(session, options))) {
             return writeLong(session, datanodes, data);
         }
-        
+
         BlockWriter writer = null;
         try {
             writer = new BlockWriter(session, datanodes);
@@ -104,7 +99,7 @@ public final class KeyOutputStream extends OutputStream {
             }
             session.abort();
             throw e;
-        } 
+        }
     }
 
     /**
@@ -243,9 +238,13 @@ public final class KeyOutputStream extends OutputStream {
             closedByWriter = true;
             return;
         }
-        if (closed) { return; }
-if (failure == null && length > 0 && length == filled) { session.knowLength(length); }
-sealBlock();
+        if (closed) {
+            return;
+        }
+        if (failure == null && length > 0 && length == filled) {
+            session.knowLength(length);
+        }
+        sealBlock();
         try {
             info = session.commit(committed, etag, metadata);
             closed = true;
@@ -288,9 +287,9 @@ sealBlock();
             if (memory.tryReserve(larger - buffer.length())) {
                 bufferMemory += larger - buffer.length();
                 SharedBuffer shorter = buffer;
-buffer = SharedBuffer.allocate(larger);
-buffer.bytes().put(shorter.bytes().limit(filled));
-shorter.release();
+                buffer = SharedBuffer.allocate(larger);
+                buffer.bytes().put(shorter.bytes().limit(filled));
+                shorter.release();
             } else {
                 chunkLength = buffer.length();
                 wanted = chunkLength;
@@ -298,7 +297,7 @@ shorter.release();
         }
         int count = wanted - filled;
         buffer.bytes().put(filled, data, data.position(), count);
-data.position(data.position() + count);
+        data.position(data.position() + count);
         filled += count;
         length += count;
     }
@@ -345,12 +344,12 @@ data.position(data.position() + count);
             block = new BlockWriter(session, datanodes);
         }
         SharedBuffer chunk = buffer.first(filled);
-blockMemory += buffer.length();
-bufferMemory -= buffer.length();
-buffer = null;
-filled = 0;
-block.add(chunk,  last);
-if (last) {
+        blockMemory += buffer.length();
+        bufferMemory -= buffer.length();
+        buffer = null;
+        filled = 0;
+        block.add(chunk, last);
+        if (last) {
             finishing.add(new Finishing(block, blockMemory));
             block = null;
             blockMemory = 0;
@@ -396,13 +395,14 @@ if (last) {
             memory.release(left.kept());
         }
         finishing.clear();
-if (buffer != null) { buffer.release(); }
+        if (buffer != null) {
+            buffer.release();
+        }
         buffer = null;
         filled = 0;
         memory.release(bufferMemory + blockMemory);
         bufferMemory = 0;
         blockMemory = 0;
-        
     }
 
     private static KeyInfo writeLong(KeySession session, Datanodes datanodes, ByteString data) {
@@ -420,5 +420,4 @@ if (buffer != null) { buffer.release(); }
     private static long blockLimit(KeySession session, WriteOptions options) {
         return session.blockSize() > 0 ? Math.min(session.blockSize(), options.blockLimit()) : options.blockLimit();
     }
-
-    }
+}

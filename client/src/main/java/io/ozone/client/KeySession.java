@@ -1,12 +1,11 @@
 package io.ozone.client;
 
 import io.ozone.common.erasure.Schemes;
-import io.ozone.wire.datanode.WriteRequest;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.wire.Block;
 import io.ozone.wire.BlockLocation;
-import io.ozone.wire.Caller;
+import io.ozone.wire.datanode.WriteRequest;
 import io.ozone.wire.om.AbortKeyCommand;
 import io.ozone.wire.om.AllocateBlockCommand;
 import io.ozone.wire.om.CommitKeyCommand;
@@ -47,14 +46,14 @@ final class KeySession {
 
     private final Set<String> failedPipelines = new LinkedHashSet<>();
     private final Set<String> failedDatanodes = new LinkedHashSet<>();
-private final Set<Long> failedContainers = new LinkedHashSet<>();
+    private final Set<Long> failedContainers = new LinkedHashSet<>();
 
     private String checksum = "";
 
-/** That has the first block; 0 = none. */
-private long lease;
+    /** That has the first block; 0 = none. */
+    private long lease;
 
-private Runnable leaseFailed = () -> {};
+    private Runnable leaseFailed = () -> {};
     /** The file can be read already. */
     private boolean synced;
 
@@ -150,17 +149,17 @@ private Runnable leaseFailed = () -> {};
     }
 
     /**
- * For a key of one block, before it is open. It is opened only if that block fails.
- *
- * @param failed runs in that case
- */
-void beginWith(LeasedBlocks.Leased block, Runnable failed) {
-lease = block.lease();
-leaseFailed = failed;
-blocks.add(block.location());
-}
+     * For a key of one block, before it is open. It is opened only if that block fails.
+     *
+     * @param failed runs in that case
+     */
+    void beginWith(LeasedBlocks.Leased block, Runnable failed) {
+        lease = block.lease();
+        leaseFailed = failed;
+        blocks.add(block.location());
+    }
 
-/** Sets the checksum of a part, which the commit sends. */
+    /** Sets the checksum of a part, which the commit sends. */
     void setChecksum(String value) {
         checksum = value;
     }
@@ -179,42 +178,51 @@ blocks.add(block.location());
     }
 
     /** What all chunks of the block have in common. */
-WriteRequest.Builder request(BlockLocation block) {
-return WriteRequest.newBuilder().setPipelineId(block.getPipeline().getId()).setBlock(block.getBlock().getId()).setToken(block.getToken()).setCaller(om.caller());
-}
+    WriteRequest.Builder request(BlockLocation block) {
+        return WriteRequest.newBuilder()
+                .setPipelineId(block.getPipeline().getId())
+                .setBlock(block.getBlock().getId())
+                .setToken(block.getToken())
+                .setCaller(om.caller());
+    }
 
-/** Tells the key's whole length before its first block is taken, so that OM can keep a short one out of stripes. */
-void knowLength(long length) {
-if (opened != null && !synced && length < opened.getLeastStripedLength()) {
-abort();
-opened = null;
-blocks.clear();
-}
-creation = creation.toBuilder().setLength(length).build();
-}
+    /** Tells the key's whole length before its first block is taken, so that OM can keep a short one out of stripes. */
+    void knowLength(long length) {
+        if (opened != null && !synced && length < opened.getLeastStripedLength()) {
+            abort();
+            opened = null;
+            blocks.clear();
+        }
+        creation = creation.toBuilder().setLength(length).build();
+    }
 
-/**
+    /**
      * An unused block outside the pipelines and containers that failed.
      *
      * @param reuseFailed whether to allow those again when OM has no other block
      */
     BlockLocation nextBlock(boolean reuseFailed) {
-BlockLocation block = anyBlock(reuseFailed);
-// The reply to a repeated call names the replicas that there are by then.
-while (Schemes.isStriped(block.getPipeline().getReplication()) && block.getPipeline().getId().isEmpty()) {
-excludeContainer(block.getBlock().getId().getContainerId());
-block = anyBlock(reuseFailed);
-}
-return block;
-}
+        BlockLocation block = anyBlock(reuseFailed);
+        // The reply to a repeated call names the replicas that there are by then.
+        while (Schemes.isStriped(block.getPipeline().getReplication())
+                && block.getPipeline().getId().isEmpty()) {
+            excludeContainer(block.getBlock().getId().getContainerId());
+            block = anyBlock(reuseFailed);
+        }
+        return block;
+    }
 
-private BlockLocation anyBlock(boolean reuseFailed) { if (opened == null && blocks.isEmpty()) { leaseFailed.run();
+    private BlockLocation anyBlock(boolean reuseFailed) {
+        if (opened == null && blocks.isEmpty()) {
+            leaseFailed.run();
             open();
         }
         while (!blocks.isEmpty()) {
             BlockLocation block = blocks.remove();
             if (!failedPipelines.contains(block.getPipeline().getId())
-                    && block.getPipeline().getMembersList().stream().noneMatch(member -> failedDatanodes.contains(member.getUuid())) && !failedContainers.contains(block.getBlock().getId().getContainerId())) {
+                    && block.getPipeline().getMembersList().stream()
+                            .noneMatch(member -> failedDatanodes.contains(member.getUuid()))
+                    && !failedContainers.contains(block.getBlock().getId().getContainerId())) {
                 return block;
             }
         }
@@ -228,7 +236,8 @@ private BlockLocation anyBlock(boolean reuseFailed) { if (opened == null && bloc
                 throw e;
             }
             // OM has no other pipeline or container. The first that failed may have recovered meanwhile.
-            failedPipelines.clear(); failedDatanodes.clear();
+            failedPipelines.clear();
+            failedDatanodes.clear();
             failedContainers.clear();
             return om.submit(allocate()).getBlock();
         }
@@ -238,9 +247,11 @@ private BlockLocation anyBlock(boolean reuseFailed) { if (opened == null && bloc
         failedPipelines.add(pipelineId);
     }
 
-    void excludeDatanode(String uuid) { failedDatanodes.add(uuid); }
+    void excludeDatanode(String uuid) {
+        failedDatanodes.add(uuid);
+    }
 
-void excludeContainer(long containerId) {
+    void excludeContainer(long containerId) {
         failedContainers.add(containerId);
     }
 
@@ -288,7 +299,8 @@ void excludeContainer(long containerId) {
         }
         if (opened == null) {
             OmReply reply = om.submit(OmCommand.newBuilder()
-                    .setCreateKey(creation.toBuilder().setNoData(true).setLease(lease).setCommit(command)));
+                    .setCreateKey(
+                            creation.toBuilder().setNoData(true).setLease(lease).setCommit(command)));
             if (reply.hasKey()) {
                 return Rows.key(volume, bucket, key, reply);
             }
@@ -329,7 +341,8 @@ void excludeContainer(long containerId) {
                         .setBucket(bucket)
                         .setKey(key)
                         .setSession(opened.getSession())
-                        .addAllExcludePipelines(failedPipelines).addAllExcludeDatanodes(failedDatanodes)
+                        .addAllExcludePipelines(failedPipelines)
+                        .addAllExcludeDatanodes(failedDatanodes)
                         .addAllExcludeContainers(failedContainers));
     }
 }

@@ -1,19 +1,20 @@
 package io.ozone.client;
 
-import java.util.ArrayDeque;
-import io.ozone.wire.BlockLocation;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import java.time.Duration;
+import io.ozone.common.error.OzoneException;
+import io.ozone.wire.BlockLocation;
+import io.ozone.wire.Replication;
 import io.ozone.wire.om.LeaseBlocksCommand;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OpenedKey;
+import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Optional;
-import io.ozone.common.error.OzoneException;
 import java.util.Queue;
-import io.ozone.wire.Replication;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * Blocks that this client has leased from OM for small keys. Thread-safe. It leases about as many as it has just written
  * to the bucket, so a quiet bucket has no lease and few blocks stay unused. Nobody waits for another's lease: without a
@@ -34,7 +35,8 @@ final class LeasedBlocks {
     private final int most;
 
     /** By the command that leases more, without its count. */
-    private final Cache<LeaseBlocksCommand, Stock> stocks = Caffeine.newBuilder().maximumSize(MOST_BUCKETS).build();
+    private final Cache<LeaseBlocksCommand, Stock> stocks =
+            Caffeine.newBuilder().maximumSize(MOST_BUCKETS).build();
 
     /** @param most blocks of a lease; 0 = no leases */
     LeasedBlocks(int most) {
@@ -43,7 +45,8 @@ final class LeasedBlocks {
 
     /** @param replication null = the bucket's */
     Stock of(String volume, String bucket, Replication replication) {
-        LeaseBlocksCommand.Builder command = LeaseBlocksCommand.newBuilder().setVolume(volume).setBucket(bucket);
+        LeaseBlocksCommand.Builder command =
+                LeaseBlocksCommand.newBuilder().setVolume(volume).setBucket(bucket);
         if (replication != null) {
             command.setReplication(replication);
         }
@@ -90,7 +93,9 @@ final class LeasedBlocks {
 
         private void lease(OmCalls om, int count) {
             try {
-                add(om.submitBriefly(OmCommand.newBuilder().setLeaseBlocks(command.toBuilder().setCount(count))).getOpenedKey());
+                add(om.submitBriefly(OmCommand.newBuilder()
+                                .setLeaseBlocks(command.toBuilder().setCount(count)))
+                        .getOpenedKey());
             } catch (OzoneException e) {
                 // A session says what is wrong, or works, as with an OM of an earlier release.
                 LOG.debug("No blocks are leased: {}", e.getMessage());
@@ -104,7 +109,8 @@ final class LeasedBlocks {
 
         private synchronized void add(OpenedKey lease) {
             sinceNanos = System.nanoTime();
-            lease.getBlocksList().forEach(block -> blocks.add(new Leased(lease.getSession(), block, lease.getBlockSize())));
+            lease.getBlocksList()
+                    .forEach(block -> blocks.add(new Leased(lease.getSession(), block, lease.getBlockSize())));
         }
 
         /** One of the blocks was of no use, and the others are like it. */

@@ -82,10 +82,10 @@ final class OmCalls {
     }
 
     boolean isGateway() {
-return gateway;
-}
+        return gateway;
+    }
 
-String user() {
+    String user() {
         return user;
     }
 

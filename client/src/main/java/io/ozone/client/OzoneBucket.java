@@ -102,9 +102,9 @@ public final class OzoneBucket {
     /** Writes a key whose value is in memory, without copying it. */
     public KeyInfo put(String key, ByteString data, PutOptions options) {
         return new WholeKey(om, datanodes, volume, bucket, key, options.withExpectedLength(data.size())).write(data);
-}
+    }
 
-/** Reads a whole key. Looks it up now, and opens its blocks as the stream reaches them. */
+    /** Reads a whole key. Looks it up now, and opens its blocks as the stream reaches them. */
     public KeyInputStream get(String key) {
         KeyInfo info = lookup(key);
         return get(info, 0, info.length());

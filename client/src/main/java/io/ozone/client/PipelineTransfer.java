@@ -1,22 +1,23 @@
 package io.ozone.client;
 
+import io.grpc.StatusRuntimeException;
+import io.ozone.client.BlockTransfer.Chunk;
+import io.ozone.common.checksum.Checksums;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
+import io.ozone.common.lane.DataCall;
 import io.ozone.wire.Block;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.datanode.BlockRow;
-import io.ozone.common.checksum.Checksums;
-import io.ozone.client.BlockTransfer.Chunk;
-import io.ozone.common.lane.DataCall;
 import io.ozone.wire.datanode.DatanodeDataGrpc;
-import io.ozone.common.error.ErrorCode;
 import io.ozone.wire.datanode.GetBlockRequest;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import io.ozone.common.error.OzoneException;
-import io.grpc.StatusRuntimeException;
-import java.util.concurrent.TimeUnit;
 import io.ozone.wire.datanode.WriteReply;
 import io.ozone.wire.datanode.WriteRequest;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * Sends a block to the leader of its pipeline.
  *
@@ -73,7 +74,9 @@ final class PipelineTransfer implements BlockTransfer {
                 send(chunks.get(sent));
             }
         }
-        while (acknowledged < sent && newest.end() - chunks.get(acknowledged).offset() > options.window() - newest.data().length()) {
+        while (acknowledged < sent
+                && newest.end() - chunks.get(acknowledged).offset()
+                        > options.window() - newest.data().length()) {
             takeReply(chunks);
         }
     }
@@ -85,9 +88,17 @@ final class PipelineTransfer implements BlockTransfer {
 
     private void send(Chunk chunk) {
         endSent |= chunk.last();
-        attempt.send(session.request(location).setOffset(chunk.offset())
-                .setChecksum(Checksums.compute(options.checksumType(), options.bytesPerChecksum(), chunk.data().bytes()))
-                .setEndOfBlock(chunk.last()).build(), chunk.data(), chunk.last());
+        attempt.send(
+                session.request(location)
+                        .setOffset(chunk.offset())
+                        .setChecksum(Checksums.compute(
+                                options.checksumType(),
+                                options.bytesPerChecksum(),
+                                chunk.data().bytes()))
+                        .setEndOfBlock(chunk.last())
+                        .build(),
+                chunk.data(),
+                chunk.last());
         sent++;
     }
 
@@ -95,7 +106,8 @@ final class PipelineTransfer implements BlockTransfer {
         Chunk chunk = chunks.get(acknowledged);
         WriteReply reply = attempt.take().message();
         if (reply.getAcknowledged() < chunk.end()) {
-            throw ErrorCode.IO_ERROR.failure("Datanode %s acknowledged %d of %d bytes", address, reply.getAcknowledged(), chunk.end());
+            throw ErrorCode.IO_ERROR.failure(
+                    "Datanode %s acknowledged %d of %d bytes", address, reply.getAcknowledged(), chunk.end());
         }
         acknowledged++;
         route.succeeded();
@@ -136,10 +148,17 @@ final class PipelineTransfer implements BlockTransfer {
 
     /** Asks the datanode whether the block is committed with all of its bytes. */
     private boolean findCommitted(List<Chunk> chunks) {
-        GetBlockRequest request = GetBlockRequest.newBuilder().setBlock(Block.newBuilder().setId(location.getBlock().getId())).setToken(location.getToken()).build();
+        GetBlockRequest request = GetBlockRequest.newBuilder()
+                .setBlock(Block.newBuilder().setId(location.getBlock().getId()))
+                .setToken(location.getToken())
+                .build();
         try {
-            BlockRow row = DatanodeDataGrpc.newBlockingStub(datanodes.channel(address)).withDeadlineAfter(options.timeout().toNanos(), TimeUnit.NANOSECONDS).getBlock(request).getBlock();
-            if (row.getBcsid() <= 0 || row.getLength() != chunks.get(chunks.size() - 1).end()) {
+            BlockRow row = DatanodeDataGrpc.newBlockingStub(datanodes.channel(address))
+                    .withDeadlineAfter(options.timeout().toNanos(), TimeUnit.NANOSECONDS)
+                    .getBlock(request)
+                    .getBlock();
+            if (row.getBcsid() <= 0
+                    || row.getLength() != chunks.get(chunks.size() - 1).end()) {
                 return false;
             }
             bcsid = row.getBcsid();

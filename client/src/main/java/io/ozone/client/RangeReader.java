@@ -1,6 +1,7 @@
 package io.ozone.client;
 
 import java.nio.ByteBuffer;
+
 /** Reads a range of a block from the replicas that are known, and returns only bytes whose checksums match. */
 interface RangeReader {
     /**

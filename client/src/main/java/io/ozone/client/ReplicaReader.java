@@ -1,20 +1,21 @@
 package io.ozone.client;
 
-import java.util.ArrayDeque;
-import io.ozone.wire.BlockLocation;
-import java.nio.ByteBuffer;
 import io.ozone.common.checksum.Checksums;
-import java.util.function.Consumer;
-import io.ozone.common.lane.DataCall;
-import io.ozone.wire.Datanode;
 import io.ozone.common.error.ErrorCode;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import io.ozone.common.error.OzoneException;
-import java.util.Queue;
+import io.ozone.common.lane.DataCall;
+import io.ozone.common.lane.SharedBuffer;
+import io.ozone.wire.BlockLocation;
+import io.ozone.wire.Datanode;
 import io.ozone.wire.datanode.ReadReply;
 import io.ozone.wire.datanode.ReadRequest;
-import io.ozone.common.lane.SharedBuffer;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /** Reads from one replica at a time. After a failure it goes on with the next, behind the last good byte. */
 final class ReplicaReader implements RangeReader {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaReader.class);
@@ -43,7 +44,13 @@ final class ReplicaReader implements RangeReader {
      * @param index of the shard that the range is in; 0 = the block is not erasure-coded
      * @param failures is told of each
      */
-    ReplicaReader(Datanodes datanodes, BlockLocation location, int index, long start, long end, Consumer<OzoneException> failures) {
+    ReplicaReader(
+            Datanodes datanodes,
+            BlockLocation location,
+            int index,
+            long start,
+            long end,
+            Consumer<OzoneException> failures) {
         this.datanodes = datanodes;
         this.location = location;
         this.index = index;
@@ -56,14 +63,22 @@ final class ReplicaReader implements RangeReader {
 
     /** Whether no other replica would do better. */
     static boolean concernsAll(OzoneException failure) {
-        return Thread.currentThread().isInterrupted() || failure.code() == ErrorCode.PERMISSION_DENIED || failure.code() == ErrorCode.BLOCK_TOKEN_EXPIRED;
+        return Thread.currentThread().isInterrupted()
+                || failure.code() == ErrorCode.PERMISSION_DENIED
+                || failure.code() == ErrorCode.BLOCK_TOKEN_EXPIRED;
     }
 
     private void open() {
         while (attempt == null && !untried.isEmpty()) {
             try {
                 attempt = datanodes.read(address(), end - position);
-                attempt.send(ReadRequest.newBuilder().setBlock(location.getBlock()).setOffset(position).setLength(end - position).setToken(location.getToken()).setReplicaIndex(index).build());
+                attempt.send(ReadRequest.newBuilder()
+                        .setBlock(location.getBlock())
+                        .setOffset(position)
+                        .setLength(end - position)
+                        .setToken(location.getToken())
+                        .setReplicaIndex(index)
+                        .build());
             } catch (OzoneException e) {
                 failed(e);
             }
@@ -93,7 +108,10 @@ final class ReplicaReader implements RangeReader {
                 open();
             }
         }
-        throw failure != null ? failure : ErrorCode.BLOCK_NOT_FOUND.failure("Block %s has no replicas%s", Datanodes.name(location), index == 0 ? "" : " of index " + index);
+        throw failure != null
+                ? failure
+                : ErrorCode.BLOCK_NOT_FOUND.failure(
+                        "Block %s has no replicas%s", Datanodes.name(location), index == 0 ? "" : " of index " + index);
     }
 
     /** Verifies the checksums of a reply and returns the part of it that lies in the range. */
@@ -101,10 +119,15 @@ final class ReplicaReader implements RangeReader {
         long from = reply.getOffset();
         long to = from + data.remaining();
         if (from > position || to <= position) {
-            throw ErrorCode.CHECKSUM_MISMATCH.failure("Datanode %s sent bytes %d to %d of block %s where byte %d was next", address(), from, to, Datanodes.name(location), position);
+            throw ErrorCode.CHECKSUM_MISMATCH.failure(
+                    "Datanode %s sent bytes %d to %d of block %s where byte %d was next",
+                    address(), from, to, Datanodes.name(location), position);
         }
         if (datanodes.readOptions().verify()) {
-            Checksums.verify(reply.getChecksum(), data, "block " + Datanodes.name(location) + " at offset " + from + " from datanode " + address());
+            Checksums.verify(
+                    reply.getChecksum(),
+                    data,
+                    "block " + Datanodes.name(location) + " at offset " + from + " from datanode " + address());
         }
         return data.slice((int) (position - from), (int) (Math.min(to, end) - position));
     }
@@ -117,7 +140,12 @@ final class ReplicaReader implements RangeReader {
             untried.clear();
             return;
         }
-        LOG.info("Block {} can't be read from {} ({}: {})", Datanodes.name(location), address(), cause.code(), cause.getMessage());
+        LOG.info(
+                "Block {} can't be read from {} ({}: {})",
+                Datanodes.name(location),
+                address(),
+                cause.code(),
+                cause.getMessage());
         Datanode replica = untried.remove();
         long container = location.getBlock().getId().getContainerId();
         switch (cause.code()) {

@@ -1,9 +1,10 @@
 package io.ozone.client;
 
+import io.ozone.common.error.OzoneException;
 import io.ozone.wire.BlockLocation;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
-import io.ozone.common.error.OzoneException;
+
 /** Reads ranges of one shard. Ranges that follow each other take one call. */
 final class ShardReader {
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
@@ -33,7 +34,8 @@ final class ShardReader {
 
     /** Whether it has no replica that is thought to be well. */
     boolean isDoubtful() {
-        return datanodes.readOrder(location, index).stream().allMatch(replica -> datanodes.isDoubtful(replica, location));
+        return datanodes.readOrder(location, index).stream()
+                .allMatch(replica -> datanodes.isDoubtful(replica, location));
     }
 
     /** Asks for a range of the shard, unless it is on its way. */

@@ -1,20 +1,21 @@
 package io.ozone.client;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import io.ozone.wire.BlockLocation;
-import java.nio.ByteBuffer;
 import io.ozone.common.erasure.Cells;
 import io.ozone.common.erasure.Coder;
-import java.util.stream.Collectors;
-import java.util.function.Consumer;
-import java.util.stream.IntStream;
+import io.ozone.common.erasure.StripeLayout;
+import io.ozone.common.error.OzoneException;
+import io.ozone.wire.BlockLocation;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import io.ozone.common.error.OzoneException;
 import java.util.Queue;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import io.ozone.common.erasure.StripeLayout;
+
 /**
  * Reads a range of an erasure-coded block. While the shards with its data answer, their bytes are passed on as they
  * come. Otherwise the read is degraded: it reads as many other shards as the code has for data, and computes the rest.
@@ -41,14 +42,26 @@ final class StripeReader implements RangeReader {
     private long position;
 
     /** @param onDegraded runs before each stripe that is decoded */
-    StripeReader(Datanodes datanodes, BlockLocation location, long start, long end, Consumer<OzoneException> failures, Runnable onDegraded) {
+    StripeReader(
+            Datanodes datanodes,
+            BlockLocation location,
+            long start,
+            long end,
+            Consumer<OzoneException> failures,
+            Runnable onDegraded) {
         this.location = location;
-        this.layout = new StripeLayout(location.getPipeline().getReplication().getCode(), location.getBlock().getLength());
+        this.layout = new StripeLayout(
+                location.getPipeline().getReplication().getCode(),
+                location.getBlock().getLength());
         this.position = start;
         this.end = end;
         this.onDegraded = onDegraded;
-        this.shards = IntStream.rangeClosed(1, layout.indexes()).mapToObj(index -> new ShardReader(datanodes, location, index, failures)).toList();
-        Map<Boolean, List<ShardReader>> doubtful = shards.stream().collect(Collectors.partitioningBy(shard -> layout.shardLength(shard.index()) > 0 && shard.isDoubtful()));
+        this.shards = IntStream.rangeClosed(1, layout.indexes())
+                .mapToObj(index -> new ShardReader(datanodes, location, index, failures))
+                .toList();
+        Map<Boolean, List<ShardReader>> doubtful = shards.stream()
+                .collect(Collectors.partitioningBy(
+                        shard -> layout.shardLength(shard.index()) > 0 && shard.isDoubtful()));
         this.usable = new ArrayList<>(doubtful.get(false));
         usable.addAll(doubtful.get(true));
     }
@@ -67,7 +80,12 @@ final class StripeReader implements RangeReader {
                 current.close();
                 usable.remove(current);
                 if (usable.size() < layout.code().getData()) {
-                    throw new OzoneException(e.code(), "Fewer than " + layout.code().getData() + " of the " + layout.indexes() + " shards of block " + Datanodes.name(location) + " can be read; " + e.getMessage(), e);
+                    throw new OzoneException(
+                            e.code(),
+                            "Fewer than " + layout.code().getData() + " of the " + layout.indexes()
+                                    + " shards of block " + Datanodes.name(location) + " can be read; "
+                                    + e.getMessage(),
+                            e);
                 }
             }
         }
@@ -84,17 +102,24 @@ final class StripeReader implements RangeReader {
             decode(stripe, stop, needed, used);
             return decoded.remove();
         }
-        needed.forEach(shard -> shard.expect(layout.shardBytesBefore(shard.index(), position), layout.shardBytesBefore(shard.index(), end)));
+        needed.forEach(shard -> shard.expect(
+                layout.shardBytesBefore(shard.index(), position), layout.shardBytesBefore(shard.index(), end)));
         current = needed.get(0);
-        return current.next(Math.min(stop, layout.cellStart(stripe, current.index()) + layout.width(stripe)) - position);
+        return current.next(
+                Math.min(stop, layout.cellStart(stripe, current.index()) + layout.width(stripe)) - position);
     }
 
     /** Decodes the range up to {@code stop}. When that lies in one cell, it reads just as much of the others. */
     private void decode(long stripe, long stop, List<ShardReader> needed, List<ShardReader> used) {
-        int from = needed.size() > 1 ? 0 : (int) (position - layout.cellStart(stripe, needed.get(0).index()));
+        int from = needed.size() > 1
+                ? 0
+                : (int) (position - layout.cellStart(stripe, needed.get(0).index()));
         int width = needed.size() > 1 ? layout.width(stripe) : (int) (stop - position);
         List<Integer> known = used.stream().map(ShardReader::index).toList();
-        List<Integer> wanted = needed.stream().map(ShardReader::index).filter(index -> !known.contains(index)).toList();
+        List<Integer> wanted = needed.stream()
+                .map(ShardReader::index)
+                .filter(index -> !known.contains(index))
+                .toList();
         List<Integer> all = Stream.concat(known.stream(), wanted.stream()).toList();
         cells = Cells.ofReader(all.size(), width);
 
@@ -102,12 +127,19 @@ final class StripeReader implements RangeReader {
         long ahead = stop == end ? start + width : layout.shardOffset(layout.stripeAt(end - 1) + 1);
         used.forEach(shard -> shard.expect(start, Math.min(ahead, layout.shardLength(shard.index()))));
         for (ShardReader shard : used) {
-            fill(cells.get(all.indexOf(shard.index())).bytes(), shard, Math.min(width, layout.cellLength(stripe, shard.index()) - from));
+            fill(
+                    cells.get(all.indexOf(shard.index())).bytes(),
+                    shard,
+                    Math.min(width, layout.cellLength(stripe, shard.index()) - from));
         }
-        Coder.of(layout.code(), known, wanted).compute(cells.bytes(0, known.size()), cells.bytes(known.size(), all.size()));
+        Coder.of(layout.code(), known, wanted)
+                .compute(cells.bytes(0, known.size()), cells.bytes(known.size(), all.size()));
         for (ShardReader shard : needed) {
             long first = layout.cellStart(stripe, shard.index()) + from;
-            decoded.add(cells.get(all.indexOf(shard.index())).bytes().limit((int) Math.min(width, stop - first)).position((int) Math.max(0, position - first)));
+            decoded.add(cells.get(all.indexOf(shard.index()))
+                    .bytes()
+                    .limit((int) Math.min(width, stop - first))
+                    .position((int) Math.max(0, position - first)));
         }
     }
 

@@ -1,31 +1,32 @@
 package io.ozone.client;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import io.ozone.wire.BlockLocation;
-import java.nio.ByteBuffer;
-import java.util.zip.CRC32C;
+import io.ozone.client.BlockTransfer.Chunk;
+import io.ozone.common.checksum.Checksums;
 import io.ozone.common.erasure.Cells;
+import io.ozone.common.erasure.Coder;
+import io.ozone.common.erasure.StripeLayout;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
+import io.ozone.common.lane.DataCall;
+import io.ozone.common.lane.SharedBuffer;
+import io.ozone.wire.BlockLocation;
 import io.ozone.wire.Checksum;
 import io.ozone.wire.ChecksumType;
-import io.ozone.common.checksum.Checksums;
-import io.ozone.client.BlockTransfer.Chunk;
-import io.ozone.common.erasure.Coder;
-import io.ozone.common.lane.DataCall;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.ErasureCode;
-import io.ozone.common.error.ErrorCode;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Objects;
-import io.ozone.common.error.OzoneException;
 import io.ozone.wire.Pipeline;
-import java.util.Queue;
-import io.ozone.common.lane.SharedBuffer;
-import io.ozone.common.erasure.StripeLayout;
 import io.ozone.wire.datanode.Stripes;
 import io.ozone.wire.datanode.WriteReply;
 import io.ozone.wire.datanode.WriteRequest;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.stream.IntStream;
+import java.util.zip.CRC32C;
+
 /**
  * Cuts a block into stripes, computes their parity, and sends each datanode of the pipeline its shard. The block is
  * committed when all shards are, also the empty ones. So any closed replica knows every block that a key can have.
@@ -72,9 +73,13 @@ final class StripeTransfer implements BlockTransfer {
         this.location = location;
         Pipeline pipeline = location.getPipeline();
         this.code = pipeline.getReplication().getCode();
-        List<Integer> indexes = IntStream.rangeClosed(1, code.getData() + code.getParity()).boxed().toList();
-        this.coder = Coder.of(code, indexes.subList(0, code.getData()), indexes.subList(code.getData(), indexes.size()));
-        indexes.forEach(index -> shards.add(new Shard(pipeline.getMembers(pipeline.getReplicaIndexesList().indexOf(index)), index)));
+        List<Integer> indexes = IntStream.rangeClosed(1, code.getData() + code.getParity())
+                .boxed()
+                .toList();
+        this.coder =
+                Coder.of(code, indexes.subList(0, code.getData()), indexes.subList(code.getData(), indexes.size()));
+        indexes.forEach(index -> shards.add(
+                new Shard(pipeline.getMembers(pipeline.getReplicaIndexesList().indexOf(index)), index)));
         current = shards.get(0);
     }
 
@@ -100,7 +105,8 @@ final class StripeTransfer implements BlockTransfer {
         for (Chunk chunk : chunks) {
             long next = start + cell.position();
             if (cell.hasRemaining() && next < chunk.end()) {
-                cell.put(chunk.data().bytes().slice((int) (next - chunk.offset()), (int) Math.min(cell.remaining(), chunk.end() - next)));
+                cell.put(chunk.data().bytes().slice((int) (next - chunk.offset()), (int)
+                        Math.min(cell.remaining(), chunk.end() - next)));
             }
         }
         Cells.pad(cell);
@@ -108,9 +114,15 @@ final class StripeTransfer implements BlockTransfer {
 
     private void send(StripeLayout layout, Cells cells, boolean last) {
         // Repairs are checked by the checksums, so there always are some.
-        ChecksumType type = options.checksumType() == ChecksumType.CHECKSUM_NONE ? ChecksumType.CHECKSUM_CRC32C : options.checksumType();
-        List<SharedBuffer> data = shards.stream().map(shard -> cells.get(shard.index - 1).first(layout.cellLength(sentStripes, shard.index))).toList();
-        List<Checksum> checksums = data.stream().map(cell -> Checksums.compute(type, options.bytesPerChecksum(), cell.bytes())).toList();
+        ChecksumType type = options.checksumType() == ChecksumType.CHECKSUM_NONE
+                ? ChecksumType.CHECKSUM_CRC32C
+                : options.checksumType();
+        List<SharedBuffer> data = shards.stream()
+                .map(shard -> cells.get(shard.index - 1).first(layout.cellLength(sentStripes, shard.index)))
+                .toList();
+        List<Checksum> checksums = data.stream()
+                .map(cell -> Checksums.compute(type, options.bytesPerChecksum(), cell.bytes()))
+                .toList();
         Stripes.Builder whole = Stripes.newBuilder().setLength(layout.length());
         for (Shard shard : shards) {
             shard.checksum.update(checksums.get(shard.index - 1).getValues().toByteArray());
@@ -126,7 +138,12 @@ final class StripeTransfer implements BlockTransfer {
             if (shard.call == null) {
                 shard.call = datanodes.write(address(), last, cell.length());
             }
-            shard.call.send(request.setReplicaIndex(shard.index).setChecksum(checksums.get(shard.index - 1)).build(), cell, last);
+            shard.call.send(
+                    request.setReplicaIndex(shard.index)
+                            .setChecksum(checksums.get(shard.index - 1))
+                            .build(),
+                    cell,
+                    last);
             shard.ends.add(request.getOffset() + cell.length());
         }
     }
@@ -158,7 +175,8 @@ final class StripeTransfer implements BlockTransfer {
     @Override
     public boolean recover(OzoneException failure, List<Chunk> chunks) {
         switch (failure.code()) {
-            case UNREACHABLE, TIMEOUT, NOT_READY, DISK_OUT_OF_SPACE -> session.excludeDatanode(current.datanode.getUuid());
+            case UNREACHABLE, TIMEOUT, NOT_READY, DISK_OUT_OF_SPACE ->
+                session.excludeDatanode(current.datanode.getUuid());
             default -> session.excludePipeline(location.getPipeline().getId());
         }
         return false;

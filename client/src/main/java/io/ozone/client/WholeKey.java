@@ -2,8 +2,9 @@ package io.ozone.client;
 
 import com.google.protobuf.ByteString;
 import io.ozone.common.error.ErrorCode;
-import java.util.Optional;
 import io.ozone.common.error.OzoneException;
+import java.util.Optional;
+
 /** Writes a key whose value is in memory. A gateway writes a small one to a leased block, which saves a commit at OM. */
 record WholeKey(OmCalls om, Datanodes datanodes, String volume, String bucket, String key, PutOptions options) {
     KeyInfo write(ByteString data) {
@@ -31,6 +32,7 @@ record WholeKey(OmCalls om, Datanodes datanodes, String volume, String bucket, S
     }
 
     private KeyInfo inSession(ByteString data) {
-        return KeyOutputStream.writeWhole(KeySession.open(om, volume, bucket, key, options, data.isEmpty()), datanodes, data);
+        return KeyOutputStream.writeWhole(
+                KeySession.open(om, volume, bucket, key, options, data.isEmpty()), datanodes, data);
     }
 }

@@ -24,7 +24,8 @@ record WriteOptions(
         int bytesPerChecksum,
         Duration timeout,
         Duration leaderTimeout,
-        int maxRetries, int maxStripeRetries,
+        int maxRetries,
+        int maxStripeRetries,
         Duration retryInterval) {
     /** Bytes; below the largest gRPC message, which also holds the chunk's other fields. */
     private static final long LONGEST_CHUNK = 16 << 20;
@@ -41,7 +42,8 @@ record WriteOptions(
                 (int) clamp(settings.get(ClientSettings.BYTES_PER_CHECKSUM), 1, LONGEST_CHUNK),
                 settings.get(ClientSettings.WRITE_TIMEOUT),
                 settings.get(ClientSettings.PIPELINE_PATIENCE),
-                settings.get(ClientSettings.MAX_RETRIES), settings.get(ClientSettings.MAX_STRIPE_RETRIES),
+                settings.get(ClientSettings.MAX_RETRIES),
+                settings.get(ClientSettings.MAX_STRIPE_RETRIES),
                 settings.get(ClientSettings.RETRY_INTERVAL));
     }
 

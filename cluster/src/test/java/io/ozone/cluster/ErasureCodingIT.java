@@ -1,51 +1,52 @@
 package io.ozone.cluster;
 
-import org.junit.jupiter.api.AfterAll;
-import java.util.Arrays;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.BeforeAll;
-import io.ozone.wire.BlockLocation;
-import io.ozone.client.BucketOptions;
-import java.nio.ByteBuffer;
-import io.ozone.common.rpc.Channels;
-import io.ozone.common.checksum.Checksums;
-import java.util.stream.Collectors;
-import io.ozone.client.DataChecksum;
-import io.ozone.wire.Datanode;
-import io.ozone.wire.datanode.DatanodeDataGrpc;
-import java.time.Duration;
-import java.io.IOException;
-import java.io.InputStream;
-import io.ozone.wire.scm.InspectContainersRequest;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
-import io.ozone.client.OzoneBucket;
-import io.ozone.client.OzoneClient;
-import java.nio.file.Path;
-import io.ozone.wire.Pipeline;
-import io.ozone.client.PutOptions;
-import java.util.Random;
-import io.ozone.wire.Replication;
-import io.ozone.common.erasure.Schemes;
-import io.ozone.wire.scm.ScmAdminGrpc;
-import java.util.Set;
-import java.util.stream.Stream;
-import io.ozone.wire.datanode.Stripes;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import java.util.TreeMap;
-import io.ozone.client.VolumeOptions;
-import io.ozone.wire.datanode.WriteRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ozone.client.BucketOptions;
+import io.ozone.client.DataChecksum;
 import io.ozone.client.KeyInfo;
+import io.ozone.client.OzoneBucket;
+import io.ozone.client.OzoneClient;
+import io.ozone.client.PutOptions;
+import io.ozone.client.VolumeOptions;
+import io.ozone.common.checksum.Checksums;
+import io.ozone.common.erasure.Schemes;
+import io.ozone.common.rpc.Channels;
+import io.ozone.wire.BlockLocation;
+import io.ozone.wire.Datanode;
+import io.ozone.wire.Pipeline;
+import io.ozone.wire.Replication;
+import io.ozone.wire.datanode.DatanodeDataGrpc;
 import io.ozone.wire.datanode.ReadRequest;
+import io.ozone.wire.datanode.Stripes;
+import io.ozone.wire.datanode.WriteRequest;
+import io.ozone.wire.scm.InspectContainersRequest;
+import io.ozone.wire.scm.ScmAdminGrpc;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Erasure-coded keys on seven datanodes. The tests share the cluster, and the later ones harm it. */
 @Timeout(400)
@@ -66,7 +67,10 @@ final class ErasureCodingIT {
 
     @BeforeAll
     void start(@TempDir Path directory) {
-        cluster = EmbeddedCluster.at(directory).ephemeralPorts().withoutS3().datanodes(7)
+        cluster = EmbeddedCluster.at(directory)
+                .ephemeralPorts()
+                .withoutS3()
+                .datanodes(7)
                 .set("ozone.om.ec.min.key.size", Integer.toString(LEAST_STRIPED))
                 .set("ozone.client.stream.buffer.max.size", "8MB")
                 .set("ozone.scm.ratis.pipeline.limit", "1")
@@ -107,9 +111,13 @@ final class ErasureCodingIT {
                 KeyInfo info = same.lookup(key.getKey());
                 for (int i = 0; i < 4; i++) {
                     int from = i == 0 ? 0 : random.nextInt(content.length);
-                    int to = i == 0 ? content.length : from + 1 + random.nextInt(Math.min(content.length - from, 200 << (5 * i)));
+                    int to = i == 0
+                            ? content.length
+                            : from + 1 + random.nextInt(Math.min(content.length - from, 200 << (5 * i)));
                     try (InputStream in = same.get(info, from, to - from)) {
-                        assertThat(Arrays.mismatch(in.readAllBytes(), Arrays.copyOfRange(content, from, to))).as("%s from %d to %d", key, from, to).isEqualTo(-1);
+                        assertThat(Arrays.mismatch(in.readAllBytes(), Arrays.copyOfRange(content, from, to)))
+                                .as("%s from %d to %d", key, from, to)
+                                .isEqualTo(-1);
                     }
                 }
             }
@@ -122,7 +130,8 @@ final class ErasureCodingIT {
         readAll();
 
         long bytes = lengths.values().stream().mapToLong(length -> length).sum();
-        assertThat(client.bucketInfo("v1", "b1").usedBytes()).isBetween(bytes * 5 / 3, bytes * 5 / 3 + lengths.size() * 8192L);
+        assertThat(client.bucketInfo("v1", "b1").usedBytes())
+                .isBetween(bytes * 5 / 3, bytes * 5 / 3 + lengths.size() * 8192L);
     }
 
     @Test
@@ -132,8 +141,12 @@ final class ErasureCodingIT {
             byte[] content = Content.of(1, length);
             Replication expected = length < LEAST_STRIPED ? Schemes.THREE_COPIES : CODE;
 
-            assertThat(bucket.put("whole", ByteBuffer.wrap(content), PutOptions.DEFAULT).replication()).isEqualTo(expected);
-            assertThat(bucket.write("streamed", PutOptions.DEFAULT, out -> out.write(content)).replication()).isEqualTo(expected);
+            assertThat(bucket.put("whole", ByteBuffer.wrap(content), PutOptions.DEFAULT)
+                            .replication())
+                    .isEqualTo(expected);
+            assertThat(bucket.write("streamed", PutOptions.DEFAULT, out -> out.write(content))
+                            .replication())
+                    .isEqualTo(expected);
             assertThat(bucket.get("streamed")).hasBinaryContent(content);
         }
     }
@@ -158,13 +171,25 @@ final class ErasureCodingIT {
         BlockLocation block = bucket.lookup("key" + STRIPE).locations().get(0);
         Datanode member = block.getPipeline().getMembers(0);
         int own = block.getPipeline().getReplicaIndexes(0);
-        DatanodeDataGrpc.DatanodeDataBlockingStub data = DatanodeDataGrpc.newBlockingStub(channels.to(member.getHost() + ":" + member.getDataPort()));
-        ReadRequest.Builder read = ReadRequest.newBuilder().setBlock(block.getBlock()).setLength(1);
-        assertThat(data.read(read.setReplicaIndex(own).build()).next().getData().size()).isPositive();
+        DatanodeDataGrpc.DatanodeDataBlockingStub data =
+                DatanodeDataGrpc.newBlockingStub(channels.to(member.getHost() + ":" + member.getDataPort()));
+        ReadRequest.Builder read =
+                ReadRequest.newBuilder().setBlock(block.getBlock()).setLength(1);
+        assertThat(data.read(read.setReplicaIndex(own).build()).next().getData().size())
+                .isPositive();
 
         for (int other : List.of(0, own % 5 + 1)) {
-            assertThatThrownBy(() -> data.read(read.setReplicaIndex(other).build()).next()).hasMessageContaining("not index " + other);
-            assertThatThrownBy(() -> data.write(WriteRequest.newBuilder().setPipelineId(block.getPipeline().getId()).setBlock(block.getBlock().getId()).setEndOfBlock(true).setStripes(Stripes.getDefaultInstance()).setReplicaIndex(other).build())).hasMessageContaining("shards of index " + own);
+            assertThatThrownBy(
+                            () -> data.read(read.setReplicaIndex(other).build()).next())
+                    .hasMessageContaining("not index " + other);
+            assertThatThrownBy(() -> data.write(WriteRequest.newBuilder()
+                            .setPipelineId(block.getPipeline().getId())
+                            .setBlock(block.getBlock().getId())
+                            .setEndOfBlock(true)
+                            .setStripes(Stripes.getDefaultInstance())
+                            .setReplicaIndex(other)
+                            .build()))
+                    .hasMessageContaining("shards of index " + own);
         }
     }
 
@@ -185,7 +210,11 @@ final class ErasureCodingIT {
         int length = 7 << 20;
         byte[] content = Content.of(length, length);
         Pipeline pipeline = bucket.lookup("key" + STRIPE).locations().get(0).getPipeline();
-        List<String> lost = Stream.of(1, 3).map(index -> pipeline.getMembers(pipeline.getReplicaIndexesList().indexOf(index)).getUuid()).toList();
+        List<String> lost = Stream.of(1, 3)
+                .map(index -> pipeline.getMembers(
+                                pipeline.getReplicaIndexesList().indexOf(index))
+                        .getUuid())
+                .toList();
         bucket.write("interrupted", PutOptions.DEFAULT, out -> {
             out.write(content, 0, 2 * STRIPE);
             kill(lost);
@@ -194,17 +223,38 @@ final class ErasureCodingIT {
         lengths.put("interrupted", length);
         readAll();
 
-        Set<Long> containers = lengths.keySet().stream().flatMap(key -> bucket.lookup(key).locations().stream()).map(block -> block.getBlock().getId().getContainerId()).collect(Collectors.toSet());
-        ScmAdminGrpc.ScmAdminBlockingStub scm = ScmAdminGrpc.newBlockingStub(channels.to(cluster.address("scm.client")));
-        Awaitility.await().atMost(Duration.ofMinutes(2)).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> assertThat(scm.inspectContainers(InspectContainersRequest.newBuilder().addAllIds(containers).build()).getContainersList())
-                .allSatisfy(container -> assertThat(container.getReplicasList()).filteredOn(replica -> !lost.contains(replica.getDatanode().getUuid())).extracting(replica -> replica.getReport().getReplicaIndex()).containsExactlyInAnyOrder(1, 2, 3, 4, 5)));
+        Set<Long> containers = lengths.keySet().stream()
+                .flatMap(key -> bucket.lookup(key).locations().stream())
+                .map(block -> block.getBlock().getId().getContainerId())
+                .collect(Collectors.toSet());
+        ScmAdminGrpc.ScmAdminBlockingStub scm =
+                ScmAdminGrpc.newBlockingStub(channels.to(cluster.address("scm.client")));
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofMillis(500))
+                .untilAsserted(() -> assertThat(scm.inspectContainers(InspectContainersRequest.newBuilder()
+                                        .addAllIds(containers)
+                                        .build())
+                                .getContainersList())
+                        .allSatisfy(container -> assertThat(container.getReplicasList())
+                                .filteredOn(replica ->
+                                        !lost.contains(replica.getDatanode().getUuid()))
+                                .extracting(replica -> replica.getReport().getReplicaIndex())
+                                .containsExactlyInAnyOrder(1, 2, 3, 4, 5)));
 
         // Of that pipeline's own replicas, only one is left.
-        kill(pipeline.getMembersList().stream().map(Datanode::getUuid).filter(uuid -> !lost.contains(uuid)).limit(2).toList());
+        kill(pipeline.getMembersList().stream()
+                .map(Datanode::getUuid)
+                .filter(uuid -> !lost.contains(uuid))
+                .limit(2)
+                .toList());
         readAll();
     }
 
     private void kill(List<String> uuids) {
-        IntStream.range(0, cluster.datanodes()).filter(i -> cluster.datanode(i) != null && uuids.contains(cluster.datanode(i).uuid())).forEach(cluster::killDatanode);
+        IntStream.range(0, cluster.datanodes())
+                .filter(i -> cluster.datanode(i) != null
+                        && uuids.contains(cluster.datanode(i).uuid()))
+                .forEach(cluster::killDatanode);
     }
 }

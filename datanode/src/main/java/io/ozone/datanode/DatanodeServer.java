@@ -1,6 +1,5 @@
 package io.ozone.datanode;
 
-import io.ozone.datanode.copy.DiskBalancer;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;
@@ -14,6 +13,7 @@ import io.ozone.datanode.background.Reclaimer;
 import io.ozone.datanode.background.Snapshots;
 import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.copy.ContainerCopies;
+import io.ozone.datanode.copy.DiskBalancer;
 import io.ozone.datanode.copy.ExportService;
 import io.ozone.datanode.heartbeat.ClusterDiscovery;
 import io.ozone.datanode.heartbeat.Commands;
@@ -34,7 +34,6 @@ import io.ozone.datanode.volume.MountPoints;
 import io.ozone.datanode.volume.SpaceGuard;
 import io.ozone.datanode.volume.Volumes;
 import io.ozone.server.DaemonThreads;
-import io.ozone.server.GrpcServer;
 import io.ozone.server.HttpConsole;
 import io.ozone.server.Metrics;
 import io.ozone.server.PeriodicTasks;
@@ -55,7 +54,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,7 +65,7 @@ import org.slf4j.LoggerFactory;
 public final class DatanodeServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DatanodeServer.class);
     private static final Duration SNAPSHOT_CHECK = Duration.ofSeconds(2);
-    
+
     /** As many as there are tasks: one that waits for a broken disk holds up no other. */
     private static final int TASK_THREADS = 4;
 
@@ -86,8 +84,8 @@ public final class DatanodeServer implements AutoCloseable {
     private final Datanode self;
     private final DataService dataService;
     private final ExportService exports;
-private final Listeners listeners;
-private final HttpConsole console;
+    private final Listeners listeners;
+    private final HttpConsole console;
     private final PendingReports pendingReports;
     private Thread clusterDiscovery;
     private DatanodeIdentity identity;
@@ -109,7 +107,8 @@ private final HttpConsole console;
         scmAddresses = ScmEndpoints.DATANODE.of(settings);
         tracing = new Tracing(settings, "datanode");
         audit = new AuditedCalls(
-                new AuditLog(AuditLog.DATANODE, settings.get(DatanodeSettings.QUIET_AUDITS), metrics), Set.of("FIND_LANE"));
+                new AuditLog(AuditLog.DATANODE, settings.get(DatanodeSettings.QUIET_AUDITS), metrics),
+                Set.of("FIND_LANE"));
         roots = DataDirectories.volumes(settings);
         pendingReports = new PendingReports(scmAddresses.size());
         dataService = new DataService(pendingBytes(settings), clientDelay);
@@ -120,10 +119,19 @@ private final HttpConsole console;
         channels = security.newChannels();
         OwnHost.warning(host, scmAddresses).ifPresent(LOG::warn);
         exports = new ExportService(identity.uuid(), copyPace());
-listeners = new Listeners(settings, host, port(settings, DatanodeSettings.DATA_PORT, identity.dataPort()),
-new Listeners.Served(dataService, security.isOn() ? List.of(new BlockTokenCheck(security.keys(), clock), metrics.calls(), audit, tracing) : List.of(metrics.calls(), audit, tracing)),
-new Listeners.Served(exports, List.of(metrics.calls(), audit)), security, metrics);
-try {
+        listeners = new Listeners(
+                settings,
+                host,
+                port(settings, DatanodeSettings.DATA_PORT, identity.dataPort()),
+                new Listeners.Served(
+                        dataService,
+                        security.isOn()
+                                ? List.of(new BlockTokenCheck(security.keys(), clock), metrics.calls(), audit, tracing)
+                                : List.of(metrics.calls(), audit, tracing)),
+                new Listeners.Served(exports, List.of(metrics.calls(), audit)),
+                security,
+                metrics);
+        try {
             int ratisPort = ratisPort(host, port(settings, DatanodeSettings.RATIS_PORT, identity.ratisPort()));
             identity = identity.with(listeners.data().port(), ratisPort);
             identity.write(DataDirectories.identity(settings));
@@ -133,7 +141,8 @@ try {
                     .setDataPort(listeners.data().port())
                     .setRatisPort(ratisPort)
                     .setReplicationPort(listeners.copies().port())
-                    .setErasureCoding(true).setLocation(settings.get(DatanodeSettings.LOCATION))
+                    .setErasureCoding(true)
+                    .setLocation(settings.get(DatanodeSettings.LOCATION))
                     .build();
             console = console(security.http(settings));
         } catch (RuntimeException e) {
@@ -197,8 +206,10 @@ try {
                     volumes,
                     containers,
                     pendingReports,
-                    clock, channels.lanes(), security.credentials());
-listeners.serveOnLane(new Listeners.Served(pipelines.appendService(), List.of()));
+                    clock,
+                    channels.lanes(),
+                    security.credentials());
+            listeners.serveOnLane(new Listeners.Served(pipelines.appendService(), List.of()));
             copies = new ContainerCopies(
                     containers,
                     channels,
@@ -269,13 +280,22 @@ listeners.serveOnLane(new Listeners.Served(pipelines.appendService(), List.of())
         Reclaimer reclaimer =
                 new Reclaimer(volumes, containers, pipelines, settings.get(DatanodeSettings.DELETING_LIMIT));
         tasks.add("reclaim", settings.get(DatanodeSettings.DELETING_INTERVAL), reclaimer::run);
-        
+
         if (settings.get(DatanodeSettings.DISK_BALANCER)) {
-DiskBalancer balancer = new DiskBalancer(volumes, containers, detachment::detach, new DiskPace((long) settings.get(DatanodeSettings.DISK_BALANCER_MEGABYTES) << 20, clientDelay, clock), settings.get(DatanodeSettings.DISK_BALANCER_THRESHOLD) / 100);
-tasks.add("balance", settings.get(DatanodeSettings.DISK_BALANCER_INTERVAL), balancer);
-metrics.gauge("ozone_datanode_balanced_bytes", "Bytes that were moved between the datanode's disks", balancer::movedBytes);
-}
-DiskWatch disks = new DiskWatch(
+            DiskBalancer balancer = new DiskBalancer(
+                    volumes,
+                    containers,
+                    detachment::detach,
+                    new DiskPace(
+                            (long) settings.get(DatanodeSettings.DISK_BALANCER_MEGABYTES) << 20, clientDelay, clock),
+                    settings.get(DatanodeSettings.DISK_BALANCER_THRESHOLD) / 100);
+            tasks.add("balance", settings.get(DatanodeSettings.DISK_BALANCER_INTERVAL), balancer);
+            metrics.gauge(
+                    "ozone_datanode_balanced_bytes",
+                    "Bytes that were moved between the datanode's disks",
+                    balancer::movedBytes);
+        }
+        DiskWatch disks = new DiskWatch(
                 volumes.working(),
                 new DiskCheck(),
                 DaemonThreads.pool("disk-check", roots.size()),
@@ -387,7 +407,7 @@ DiskWatch disks = new DiskWatch(
                 return;
             }
             closed = true;
-            
+
             if (killed) {
                 listeners.kill();
             } else {

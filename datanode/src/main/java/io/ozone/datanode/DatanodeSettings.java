@@ -49,10 +49,23 @@ public final class DatanodeSettings {
 
     public static final Setting<InetSocketAddress> HTTP_ADDRESS = Setting.address(
             "hdds.datanode.http-address", "0.0.0.0", 9882, "Address of the HTTP console; host 'off' = none");
-    public static final Setting<Boolean> LANE_ENABLED = Setting.flag("hdds.container.ratis.datastream.enabled", true, "Whether the datanode has a lane, which moves data for less processor time than gRPC");
-public static final Setting<Integer> LANE_PORT = Setting.integer("hdds.container.ratis.datastream.port", 9855, 0, 65535, "Port of the lane, for clients and datanodes; 0 = any free port, also when it is unset and taken");
-public static final Setting<Integer> LANE_CONNECTIONS = Setting.integer("ozone.datanode.lane.connections", 256, 1, 16_384, "Most connections of the lane, each with a thread; further calls come by gRPC");
-public static final Setting<Integer> HANDLERS = Setting.integer(
+    public static final Setting<Boolean> LANE_ENABLED = Setting.flag(
+            "hdds.container.ratis.datastream.enabled",
+            true,
+            "Whether the datanode has a lane, which moves data for less processor time than gRPC");
+    public static final Setting<Integer> LANE_PORT = Setting.integer(
+            "hdds.container.ratis.datastream.port",
+            9855,
+            0,
+            65535,
+            "Port of the lane, for clients and datanodes; 0 = any free port, also when it is unset and taken");
+    public static final Setting<Integer> LANE_CONNECTIONS = Setting.integer(
+            "ozone.datanode.lane.connections",
+            256,
+            1,
+            16_384,
+            "Most connections of the lane, each with a thread; further calls come by gRPC");
+    public static final Setting<Integer> HANDLERS = Setting.integer(
             "hdds.datanode.handler.count",
             10,
             1,
@@ -166,11 +179,27 @@ public static final Setting<Integer> HANDLERS = Setting.integer(
             0,
             65535,
             "Port at which other datanodes fetch copies of containers; 0 = any free port, also when it is unset and taken");
-    public static final Setting<Boolean> DISK_BALANCER = Setting.flag("hdds.datanode.disk.balancer.enabled", true, "Whether the datanode moves closed containers from its full disks to its empty ones");
-public static final Setting<Double> DISK_BALANCER_THRESHOLD = Setting.decimal("hdds.datanode.disk.balancer.volume.density.threshold.percent", 10, 0.1, 100, "By how many percentage points the usage of a disk may differ from that of all disks of its datanode");
-public static final Setting<Integer> DISK_BALANCER_MEGABYTES = Setting.integer("hdds.datanode.disk.balancer.max.disk.throughputInMBPerSec", 100, 0, 100_000, "Most megabytes a second that move between disks, less while clients are delayed; 0 = no limit");
-public static final Setting<Duration> DISK_BALANCER_INTERVAL = Setting.duration("hdds.datanode.disk.balancer.service.interval", "60s", "How often the datanode compares the usage of its disks");
-public static final Setting<Integer> REPLICATION_STREAMS = Setting.integer(
+    public static final Setting<Boolean> DISK_BALANCER = Setting.flag(
+            "hdds.datanode.disk.balancer.enabled",
+            true,
+            "Whether the datanode moves closed containers from its full disks to its empty ones");
+    public static final Setting<Double> DISK_BALANCER_THRESHOLD = Setting.decimal(
+            "hdds.datanode.disk.balancer.volume.density.threshold.percent",
+            10,
+            0.1,
+            100,
+            "By how many percentage points the usage of a disk may differ from that of all disks of its datanode");
+    public static final Setting<Integer> DISK_BALANCER_MEGABYTES = Setting.integer(
+            "hdds.datanode.disk.balancer.max.disk.throughputInMBPerSec",
+            100,
+            0,
+            100_000,
+            "Most megabytes a second that move between disks, less while clients are delayed; 0 = no limit");
+    public static final Setting<Duration> DISK_BALANCER_INTERVAL = Setting.duration(
+            "hdds.datanode.disk.balancer.service.interval",
+            "60s",
+            "How often the datanode compares the usage of its disks");
+    public static final Setting<Integer> REPLICATION_STREAMS = Setting.integer(
             "hdds.datanode.replication.streams.limit",
             10,
             1,
@@ -240,7 +269,10 @@ public static final Setting<Integer> REPLICATION_STREAMS = Setting.integer(
             RATIS_PORT,
             HTTPS_ADDRESS,
             HTTP_ADDRESS,
-            LANE_ENABLED, LANE_PORT, LANE_CONNECTIONS, HANDLERS,
+            LANE_ENABLED,
+            LANE_PORT,
+            LANE_CONNECTIONS,
+            HANDLERS,
             SCM_NAMES,
             SCM_ADDRESS,
             SCM_PORT,
@@ -266,7 +298,11 @@ public static final Setting<Integer> REPLICATION_STREAMS = Setting.integer(
             SNAPSHOT_INTERVAL,
             LOG_KEPT_ENTRIES,
             LOG_KEPT_BYTES,
-            REPLICATION_PORT, DISK_BALANCER, DISK_BALANCER_THRESHOLD, DISK_BALANCER_MEGABYTES, DISK_BALANCER_INTERVAL,
+            REPLICATION_PORT,
+            DISK_BALANCER,
+            DISK_BALANCER_THRESHOLD,
+            DISK_BALANCER_MEGABYTES,
+            DISK_BALANCER_INTERVAL,
             REPLICATION_STREAMS,
             REPLICATION_QUEUE,
             REPLICATION_BANDWIDTH,

@@ -1,23 +1,24 @@
 package io.ozone.datanode;
 
 import io.grpc.BindableService;
-import io.ozone.server.DaemonThreads;
-import io.ozone.server.GrpcServer;
-import java.util.function.IntFunction;
-import io.ozone.server.lane.LaneServer;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import io.ozone.server.Metrics;
-import java.util.Objects;
-import java.util.Optional;
-import io.ozone.common.error.OzoneException;
 import io.grpc.ServerInterceptor;
-import io.ozone.server.security.ServerSecurity;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.settings.Setting;
 import io.ozone.common.settings.Settings;
-import java.util.stream.Stream;
+import io.ozone.server.DaemonThreads;
+import io.ozone.server.GrpcServer;
+import io.ozone.server.Metrics;
+import io.ozone.server.lane.LaneServer;
+import io.ozone.server.security.ServerSecurity;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /** The ports at which a datanode moves data: gRPC for clients, gRPC for copies, and the lane, which serves both. */
 final class Listeners {
     private static final Logger LOG = LoggerFactory.getLogger(Listeners.class);
@@ -33,18 +34,49 @@ final class Listeners {
     record Served(BindableService service, List<ServerInterceptor> interceptors) {}
 
     /** @throws OzoneException CONFIGURATION when a port is taken */
-    Listeners(Settings settings, String host, int dataPort, Served forClients, Served forCopies, ServerSecurity security, Metrics metrics) {
+    Listeners(
+            Settings settings,
+            String host,
+            int dataPort,
+            Served forClients,
+            Served forCopies,
+            ServerSecurity security,
+            Metrics metrics) {
         this.settings = settings;
         this.dataThreads = DaemonThreads.pool("datanode-service", settings.get(DatanodeSettings.HANDLERS));
         this.copyThreads = DaemonThreads.pool("container-export", settings.get(DatanodeSettings.REPLICATION_STREAMS));
         try {
             if (settings.get(DatanodeSettings.LANE_ENABLED)) {
-                lane = Optional.of(atPort(DatanodeSettings.LANE_PORT, port -> LaneServer.open("datanode's lane (" + DatanodeSettings.LANE_PORT.name() + ")", host, port, settings.get(DatanodeSettings.LANE_CONNECTIONS), security, metrics)));
+                lane = Optional.of(atPort(
+                        DatanodeSettings.LANE_PORT,
+                        port -> LaneServer.open(
+                                "datanode's lane (" + DatanodeSettings.LANE_PORT.name() + ")",
+                                host,
+                                port,
+                                settings.get(DatanodeSettings.LANE_CONNECTIONS),
+                                security,
+                                metrics)));
             }
             serveOnLane(forClients);
             serveOnLane(forCopies);
-            data = GrpcServer.open("datanode's data service (" + DatanodeSettings.DATA_PORT.name() + ")", host, dataPort, dataThreads, withLane(forClients), forClients.interceptors(), security);
-            copies = atPort(DatanodeSettings.REPLICATION_PORT, port -> GrpcServer.open("datanode's service for copies (" + DatanodeSettings.REPLICATION_PORT.name() + ")", host, port, copyThreads, withLane(forCopies), forCopies.interceptors(), security));
+            data = GrpcServer.open(
+                    "datanode's data service (" + DatanodeSettings.DATA_PORT.name() + ")",
+                    host,
+                    dataPort,
+                    dataThreads,
+                    withLane(forClients),
+                    forClients.interceptors(),
+                    security);
+            copies = atPort(
+                    DatanodeSettings.REPLICATION_PORT,
+                    port -> GrpcServer.open(
+                            "datanode's service for copies (" + DatanodeSettings.REPLICATION_PORT.name() + ")",
+                            host,
+                            port,
+                            copyThreads,
+                            withLane(forCopies),
+                            forCopies.interceptors(),
+                            security));
         } catch (RuntimeException e) {
             kill();
             throw e;

@@ -35,8 +35,8 @@ import java.util.concurrent.TimeUnit;
  * or the datanode sends another one.
  */
 final class FakeScm extends ScmDatanodesGrpc.ScmDatanodesImplBase implements AutoCloseable {
-/** Reasons by container. */
-final Map<Long, String> failedCopies = new ConcurrentHashMap<>();
+    /** Reasons by container. */
+    final Map<Long, String> failedCopies = new ConcurrentHashMap<>();
 
     static final String CLUSTER = "CID-6ba7b810-9dad-11d1-80b4-00c04fd430c8";
 
@@ -181,7 +181,7 @@ final Map<Long, String> failedCopies = new ConcurrentHashMap<>();
 
     @Override
     public void sendHeartbeat(Heartbeat heartbeat, StreamObserver<HeartbeatReply> observer) {
-heartbeat.getFailedCopiesList().forEach(copy -> failedCopies.put(copy.getContainerId(), copy.getReason()));
+        heartbeat.getFailedCopiesList().forEach(copy -> failedCopies.put(copy.getContainerId(), copy.getReason()));
         Seen seen = node(heartbeat.getDatanodeUuid());
         synchronized (seen) {
             seen.heartbeats++;

@@ -1,24 +1,26 @@
 package io.ozone.datanode;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import io.ozone.wire.Block;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.protobuf.ByteString;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.time.Duration;
+import io.ozone.common.error.OzoneException;
+import io.ozone.wire.Block;
+import io.ozone.wire.Pipeline;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import io.ozone.common.error.OzoneException;
-import java.nio.file.Path;
-import io.ozone.wire.Pipeline;
 import java.util.Random;
-import org.junit.jupiter.api.io.TempDir;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import java.net.URI;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Entries reach followers on their lanes, and by Ratis' transport where there is none. */
 class LanePipelineTest {
     @TempDir
@@ -40,20 +42,37 @@ class LanePipelineTest {
                 int follower = leader == 1 ? 2 : 1;
                 nodes.server(follower).kill();
                 write(nodes, pipeline);
-                nodes.settings.set(follower, nodes.settings.get(follower).with(DatanodeSettings.HTTP_ADDRESS, nodes.server(follower).self().getHost() + ":0"));
+                nodes.settings.set(
+                        follower,
+                        nodes.settings
+                                .get(follower)
+                                .with(
+                                        DatanodeSettings.HTTP_ADDRESS,
+                                        nodes.server(follower).self().getHost() + ":0"));
                 nodes.restart(follower);
-                Datanodes.await().pollInterval(Duration.ofMillis(300)).ignoreException(OzoneException.class).until(() -> {
-                    nodes.server(nodes.leader(pipeline).orElse(leader)).transferLeadership(pipeline.getId(), nodes.server(leader).uuid());
-                    write(nodes, pipeline);
-                    return hasLaneCalls(nodes.server(follower));
-                });
+                Datanodes.await()
+                        .pollInterval(Duration.ofMillis(300))
+                        .ignoreException(OzoneException.class)
+                        .until(() -> {
+                            nodes.server(nodes.leader(pipeline).orElse(leader))
+                                    .transferLeadership(
+                                            pipeline.getId(),
+                                            nodes.server(leader).uuid());
+                            write(nodes, pipeline);
+                            return hasLaneCalls(nodes.server(follower));
+                        });
                 write(nodes, pipeline);
             }
 
             for (int member : List.of(0, 1, 2)) {
                 for (Block block : blocks) {
-                    ByteString read = Datanodes.await().pollDelay(Duration.ZERO).ignoreException(OzoneException.class).until(() -> nodes.read(member, block, 0, block.getLength()), Objects::nonNull);
-                    assertThat(read).isEqualTo(Datanodes.data((int) block.getLength(), block.getId().getLocalId()));
+                    ByteString read = Datanodes.await()
+                            .pollDelay(Duration.ZERO)
+                            .ignoreException(OzoneException.class)
+                            .until(() -> nodes.read(member, block, 0, block.getLength()), Objects::nonNull);
+                    assertThat(read)
+                            .isEqualTo(Datanodes.data(
+                                    (int) block.getLength(), block.getId().getLocalId()));
                 }
             }
         }
@@ -63,13 +82,20 @@ class LanePipelineTest {
     private void write(Datanodes nodes, Pipeline pipeline) {
         random.ints(8, 0, 5).boxed().toList().parallelStream().forEach(kind -> {
             int id = ids.incrementAndGet();
-            blocks.add(nodes.write(pipeline, 1, id, Datanodes.data(List.of(1, 4096, 65_537, 128 << 10, 1 << 20).get(kind), id)));
+            blocks.add(nodes.write(
+                    pipeline,
+                    1,
+                    id,
+                    Datanodes.data(List.of(1, 4096, 65_537, 128 << 10, 1 << 20).get(kind), id)));
         });
     }
 
     private static boolean hasLaneCalls(DatanodeServer server) throws IOException {
-        try (InputStream in = URI.create("http://" + server.httpAddress() + "/prom").toURL().openStream()) {
-            return new String(in.readAllBytes(), UTF_8).lines().anyMatch(line -> line.matches("ozone_lane_calls_total [1-9].*"));
+        try (InputStream in =
+                URI.create("http://" + server.httpAddress() + "/prom").toURL().openStream()) {
+            return new String(in.readAllBytes(), UTF_8)
+                    .lines()
+                    .anyMatch(line -> line.matches("ozone_lane_calls_total [1-9].*"));
         }
     }
 }

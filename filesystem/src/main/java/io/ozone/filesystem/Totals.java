@@ -38,7 +38,9 @@ final class Totals {
         if (!status.isDirectory()) {
             files++;
             bytes += status.getLen();
-            replicatedBytes += status instanceof EntryStatus entry ? entry.storedBytes() : status.getLen() * status.getReplication();
+            replicatedBytes += status instanceof EntryStatus entry
+                    ? entry.storedBytes()
+                    : status.getLen() * status.getReplication();
             return;
         }
         directories++;

@@ -75,8 +75,8 @@ final class RocksConfig {
                 .setPinL0FilterAndIndexBlocksInCache(true)
                 .setPinTopLevelIndexAndFilter(true);
         // Most lookups of a write are for rows that are not there. A filter spares them the search of the write buffer.
-family.setMemtablePrefixBloomSizeRatio(0.01).setMemtableWholeKeyFiltering(true);
-family.setTableFormatConfig(tables)
+        family.setMemtablePrefixBloomSizeRatio(0.01).setMemtableWholeKeyFiltering(true);
+        family.setTableFormatConfig(tables)
                 .setWriteBufferSize(options.writeBufferBytes())
                 .setMaxWriteBufferNumber(4)
                 .setArenaBlockSize(Math.max(64L << 10, options.writeBufferBytes() / 64))

@@ -133,7 +133,8 @@ public final class OmServer implements AutoCloseable {
     }
 
     private OmServer(Settings settings, Consumer<Throwable> onFailure, Consumer<String> onWait) {
-        Replications replications = new Replications(OmSettings.defaultReplication(settings), settings.get(OmSettings.LEAST_STRIPED));
+        Replications replications =
+                new Replications(OmSettings.defaultReplication(settings), settings.get(OmSettings.LEAST_STRIPED));
         Limits limits = limits(settings);
         Names names = new Names(settings.get(OmSettings.STRICT_NAMES));
         NotificationTargets targets = new NotificationTargets(

@@ -1,8 +1,8 @@
 package io.ozone.om;
 
-import io.ozone.common.error.OzoneException;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.settings.KerberosSettings;
 import io.ozone.common.settings.Setting;
 import io.ozone.common.settings.Settings;
@@ -10,13 +10,11 @@ import io.ozone.common.settings.TokenSettings;
 import io.ozone.server.HttpListeners;
 import io.ozone.server.security.ProxyUsers;
 import io.ozone.wire.Replication;
-import io.ozone.wire.ReplicationType;
 import io.ozone.wire.om.BucketLayout;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /** The settings of OM. Addresses of a group's members are read by {@link OmPeers}. */
@@ -138,7 +136,9 @@ public final class OmSettings {
             "Most bytes of a key's or bucket's metadata (names and values together), and of a key's tags");
 
     public static final Setting<String> DEFAULT_REPLICATION = Setting.text(
-            "ozone.server.default.replication", "3", "Replication of keys whose bucket names none: 1 (ONE) or 3 (THREE) copies, or an erasure code such as rs-6-3-1024k");
+            "ozone.server.default.replication",
+            "3",
+            "Replication of keys whose bucket names none: 1 (ONE) or 3 (THREE) copies, or an erasure code such as rs-6-3-1024k");
 
     public static final Setting<String> DEFAULT_REPLICATION_TYPE = Setting.text(
             "ozone.server.default.replication.type", "RATIS", "Replication type of keys whose bucket names none");
@@ -190,11 +190,17 @@ public final class OmSettings {
             "How long blocks are kept that a write has not used in the end: a client may still be sending data of"
                     + " them");
 
-    public static final Setting<Long> LEAST_STRIPED = Setting.size("ozone.om.ec.min.key.size", "256KB", "Shorter keys are kept in three copies in place of an erasure code; 0 = none");
+    public static final Setting<Long> LEAST_STRIPED = Setting.size(
+            "ozone.om.ec.min.key.size",
+            "256KB",
+            "Shorter keys are kept in three copies in place of an erasure code; 0 = none");
 
-public static final Setting<Duration> BLOCK_LEASE_EXPIRE = Setting.duration("ozone.om.block.lease.expire.threshold", "1m", "Age at which a lease of blocks ends; those that no key has taken are then deleted");
+    public static final Setting<Duration> BLOCK_LEASE_EXPIRE = Setting.duration(
+            "ozone.om.block.lease.expire.threshold",
+            "1m",
+            "Age at which a lease of blocks ends; those that no key has taken are then deleted");
 
-public static final Setting<Duration> OPEN_KEY_CLEANUP_INTERVAL = Setting.duration(
+    public static final Setting<Duration> OPEN_KEY_CLEANUP_INTERVAL = Setting.duration(
             "ozone.om.open.key.cleanup.service.interval", "24h", "How often abandoned write sessions are deleted");
 
     public static final Setting<Integer> OPEN_KEY_CLEANUP_LIMIT = Setting.integer(
@@ -371,7 +377,9 @@ public static final Setting<Duration> OPEN_KEY_CLEANUP_INTERVAL = Setting.durati
             UNUSED_BLOCK_DELAY,
             OPEN_KEY_CLEANUP_INTERVAL,
             OPEN_KEY_CLEANUP_LIMIT,
-            OPEN_KEY_EXPIRE, BLOCK_LEASE_EXPIRE, LEAST_STRIPED,
+            OPEN_KEY_EXPIRE,
+            BLOCK_LEASE_EXPIRE,
+            LEAST_STRIPED,
             UPLOAD_CLEANUP_INTERVAL,
             UPLOAD_EXPIRE,
             TRASH_INTERVAL,
@@ -409,12 +417,16 @@ public static final Setting<Duration> OPEN_KEY_CLEANUP_INTERVAL = Setting.durati
     /** @throws io.ozone.common.error.OzoneException CONFIGURATION when it is not supported */
     static Replication defaultReplication(Settings settings) {
         try {
-return Schemes.parse(settings.isSet(DEFAULT_REPLICATION_TYPE) ? settings.get(DEFAULT_REPLICATION_TYPE) : null, settings.get(DEFAULT_REPLICATION));
-} catch (OzoneException e) {
-throw ErrorCode.CONFIGURATION.failure("%s with %s: %s", DEFAULT_REPLICATION.name(), DEFAULT_REPLICATION_TYPE.name(), e.getMessage());
-}}
+            return Schemes.parse(
+                    settings.isSet(DEFAULT_REPLICATION_TYPE) ? settings.get(DEFAULT_REPLICATION_TYPE) : null,
+                    settings.get(DEFAULT_REPLICATION));
+        } catch (OzoneException e) {
+            throw ErrorCode.CONFIGURATION.failure(
+                    "%s with %s: %s", DEFAULT_REPLICATION.name(), DEFAULT_REPLICATION_TYPE.name(), e.getMessage());
+        }
+    }
 
-/** @throws io.ozone.common.error.OzoneException CONFIGURATION when it is not supported */
+    /** @throws io.ozone.common.error.OzoneException CONFIGURATION when it is not supported */
     static BucketLayout defaultLayout(Settings settings) {
         String layout = settings.get(DEFAULT_LAYOUT);
         if (layout.equalsIgnoreCase(BucketLayout.FILE_SYSTEM_OPTIMIZED.name())) {

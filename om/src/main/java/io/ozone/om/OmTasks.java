@@ -1,12 +1,12 @@
 package io.ozone.om;
 
-import io.ozone.om.background.LeaseCleanup;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.TokenSettings;
 import io.ozone.common.time.Clock;
 import io.ozone.om.background.DirectoryDeletion;
 import io.ozone.om.background.GroupTime;
 import io.ozone.om.background.KeyDeletion;
+import io.ozone.om.background.LeaseCleanup;
 import io.ozone.om.background.LifecycleExpiry;
 import io.ozone.om.background.OpenKeyCleanup;
 import io.ozone.om.background.Proposals;
@@ -30,7 +30,7 @@ final class OmTasks {
     static final String KEY_DELETION = "key-deletion";
     static final String OPEN_KEY_CLEANUP = "open-key-cleanup";
     static final String LEASE_CLEANUP = "lease-cleanup";
-static final String UPLOAD_CLEANUP = "upload-cleanup";
+    static final String UPLOAD_CLEANUP = "upload-cleanup";
     static final String LIFECYCLE_EXPIRY = "lifecycle-expiry";
     static final String TOKEN_CLEANUP = "token-cleanup";
     static final String NOTIFICATION_CLEANUP = "notification-cleanup";
@@ -83,8 +83,8 @@ static final String UPLOAD_CLEANUP = "upload-cleanup";
         deletion.describe(metrics);
         tasks.add(KEY_DELETION, settings.get(OmSettings.KEY_DELETION_INTERVAL), deletion);
         Duration lease = settings.get(OmSettings.BLOCK_LEASE_EXPIRE);
-tasks.add(LEASE_CLEANUP, lease, new LeaseCleanup(proposals, clock::millis, lease));
-tasks.add(DIRECTORY_DELETION, DIRECTORY_DELETION_INTERVAL, new DirectoryDeletion(proposals));
+        tasks.add(LEASE_CLEANUP, lease, new LeaseCleanup(proposals, clock::millis, lease));
+        tasks.add(DIRECTORY_DELETION, DIRECTORY_DELETION_INTERVAL, new DirectoryDeletion(proposals));
         tasks.add(
                 OPEN_KEY_CLEANUP,
                 settings.get(OmSettings.OPEN_KEY_CLEANUP_INTERVAL),

@@ -1,7 +1,5 @@
 package io.ozone.om;
 
-import io.ozone.wire.om.EndBlockLeasesCommand;
-import io.ozone.wire.om.LeaseBlocksCommand;
 import com.google.protobuf.ByteString;
 import io.ozone.wire.Block;
 import io.ozone.wire.BlockId;
@@ -28,12 +26,14 @@ import io.ozone.wire.om.DeleteBucketConfigurationCommand;
 import io.ozone.wire.om.DeleteKeyCommand;
 import io.ozone.wire.om.DeleteKeysCommand;
 import io.ozone.wire.om.DeleteVolumeCommand;
+import io.ozone.wire.om.EndBlockLeasesCommand;
 import io.ozone.wire.om.ExpireKeysCommand;
 import io.ozone.wire.om.ExpireVersionsCommand;
 import io.ozone.wire.om.ExpiredKey;
 import io.ozone.wire.om.ExpiredVersion;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.KeyLock;
+import io.ozone.wire.om.LeaseBlocksCommand;
 import io.ozone.wire.om.Lifecycle;
 import io.ozone.wire.om.LifecycleRule;
 import io.ozone.wire.om.NotificationEvent;
@@ -486,9 +486,19 @@ public final class Commands {
         return "%032x".formatted(number);
     }
 
-public static OmCommand lease(String volume, String bucket, Block... blocks) {
-return OmCommand.newBuilder().setLeaseBlocks(LeaseBlocksCommand.newBuilder().setVolume(volume).setBucket(bucket).setReplication(THREE).addAllBlocks(List.of(blocks))).build();
-}
+    public static OmCommand lease(String volume, String bucket, Block... blocks) {
+        return OmCommand.newBuilder()
+                .setLeaseBlocks(LeaseBlocksCommand.newBuilder()
+                        .setVolume(volume)
+                        .setBucket(bucket)
+                        .setReplication(THREE)
+                        .addAllBlocks(List.of(blocks)))
+                .build();
+    }
 
-public static OmCommand endLease(long lease) { return OmCommand.newBuilder().setEndBlockLeases(EndBlockLeasesCommand.newBuilder().addLeases(lease)).build(); }
+    public static OmCommand endLease(long lease) {
+        return OmCommand.newBuilder()
+                .setEndBlockLeases(EndBlockLeasesCommand.newBuilder().addLeases(lease))
+                .build();
+    }
 }

@@ -1,6 +1,5 @@
 package io.ozone.om;
 
-import io.ozone.wire.om.BlockLease;
 import com.google.protobuf.ByteString;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Cursor;
@@ -15,6 +14,7 @@ import io.ozone.wire.Block;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.KeyValue;
 import io.ozone.wire.Replication;
+import io.ozone.wire.om.BlockLease;
 import io.ozone.wire.om.BucketConfiguration;
 import io.ozone.wire.om.BucketConfigurationKind;
 import io.ozone.wire.om.CommitKeyCommand;
@@ -168,8 +168,8 @@ public final class RandomCommands {
             Session session = session();
             return Commands.abort(session.volume, session.bucket, session.key, session.number);
         } else if (die < 93) {
-return leaseCommand(rows);
-} else if (die < 94) {
+            return leaseCommand(rows);
+        } else if (die < 94) {
             return OmCommand.newBuilder()
                     .setDeleteOpenKeys(DeleteOpenKeysCommand.newBuilder().addAllRows(some(rows, OmTables.OPEN_KEYS)))
                     .build();
@@ -186,11 +186,14 @@ return leaseCommand(rows);
     }
 
     private OmCommand leaseCommand(Reader rows) {
-try (Cursor<Long, BlockLease> leases = rows.scan(OmTables.BLOCK_LEASES, null, null)) {
-return leases.next() ? Commands.endLease(leases.key()) : Commands.lease(volume(), bucket(), newBlock(), newBlock());
-}}
+        try (Cursor<Long, BlockLease> leases = rows.scan(OmTables.BLOCK_LEASES, null, null)) {
+            return leases.next()
+                    ? Commands.endLease(leases.key())
+                    : Commands.lease(volume(), bucket(), newBlock(), newBlock());
+        }
+    }
 
-/** Records the outcome of a command. */
+    /** Records the outcome of a command. */
     public void applied(OmCommand command, OmReply reply) {
         if (isOver(reply) && random.nextInt(4) > 0) {
             forget(command);

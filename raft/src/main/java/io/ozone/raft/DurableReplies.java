@@ -1,9 +1,5 @@
 package io.ozone.raft;
 
-import org.apache.ratis.server.leader.LogAppender;
-import org.apache.ratis.server.leader.LeaderState;
-import org.apache.ratis.server.leader.FollowerInfo;
-import org.apache.ratis.grpc.server.GrpcLogAppender;
 import io.ozone.common.tls.Credentials;
 import io.ozone.common.tls.Role;
 import java.io.IOException;
@@ -19,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -28,6 +25,9 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 
@@ -84,11 +84,11 @@ public class DurableReplies implements InvocationHandler {
     }
 
     /** What sends this server's entries to a follower. */
-protected LogAppender appender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
-return new GrpcLogAppender(division, leader, follower);
-}
+    protected LogAppender appender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
+        return new GrpcLogAppender(division, leader, follower);
+    }
 
-/** Returns a proxy of the server with these replies. */
+    /** Returns a proxy of the server with these replies. */
     final RaftServer wrap(RaftServer ratis) {
         server = ratis;
         return (RaftServer)
@@ -145,11 +145,12 @@ return new GrpcLogAppender(division, leader, follower);
     }
 
     /** Gives a request with entries to Ratis. */
-protected CompletableFuture<AppendEntriesReplyProto> appendEntries(AppendEntriesRequestProto request, RaftServer.Division division) throws IOException {
-return server.appendEntriesAsync(request);
-}
+    protected CompletableFuture<AppendEntriesReplyProto> appendEntries(
+            AppendEntriesRequestProto request, RaftServer.Division division) throws IOException {
+        return server.appendEntriesAsync(request);
+    }
 
-/** Whether this server has stopped, so that appends are not retried. */
+    /** Whether this server has stopped, so that appends are not retried. */
     boolean hasFailed() {
         return false;
     }

@@ -1,7 +1,5 @@
 package io.ozone.scm;
 
-import io.ozone.scm.balance.Balancer;
-import io.ozone.scm.block.StripedPipelines;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
 import io.ozone.raft.LeaderListener;
@@ -9,10 +7,12 @@ import io.ozone.scm.background.BlockDeletion;
 import io.ozone.scm.background.ContainerCloser;
 import io.ozone.scm.background.PipelineCreation;
 import io.ozone.scm.background.PipelineReconciler;
+import io.ozone.scm.balance.Balancer;
 import io.ozone.scm.block.BlockAllocator;
 import io.ozone.scm.block.Locations;
 import io.ozone.scm.block.OpenContainers;
 import io.ozone.scm.block.SequenceIds;
+import io.ozone.scm.block.StripedPipelines;
 import io.ozone.scm.block.WritablePipelines;
 import io.ozone.scm.health.ClosingProof;
 import io.ozone.scm.health.HealthCheck;
@@ -112,14 +112,22 @@ public final class ScmComponents {
         // Background
         PipelineCreation creation =
                 new PipelineCreation(space, nodes, watch, safeMode, placement, pipelineLimits(settings), random);
-        StripedPipelines striped = new StripedPipelines(space, nodes, pipelines, placement, settings.get(ScmSettings.EC_PIPELINES), random, () -> tasks.trigger(ScmTasks.PIPELINES));
-PipelineReconciler reconciler = new PipelineReconciler(
+        StripedPipelines striped = new StripedPipelines(
+                space,
+                nodes,
+                pipelines,
+                placement,
+                settings.get(ScmSettings.EC_PIPELINES),
+                random,
+                () -> tasks.trigger(ScmTasks.PIPELINES));
+        PipelineReconciler reconciler = new PipelineReconciler(
                 space,
                 nodes,
                 watch,
                 commands,
                 pipelines,
-                creation, striped,
+                creation,
+                striped,
                 clock,
                 settings.get(ScmSettings.PIPELINE_ALLOCATED_TIMEOUT),
                 settings.get(ScmSettings.PIPELINE_DESTROY_TIMEOUT));
@@ -136,7 +144,7 @@ PipelineReconciler reconciler = new PipelineReconciler(
                 settings.get(ScmSettings.DELETIONS_IN_MEMORY),
                 repairs.containers::isCopied);
         Balancer balancer = new Balancer(settings, space, nodes, repairs.moves, clock);
-RepairStart repairStart = new RepairStart(safeMode, nodes, clock, settings.get(ScmSettings.SAFE_MODE_WAIT));
+        RepairStart repairStart = new RepairStart(safeMode, nodes, clock, settings.get(ScmSettings.SAFE_MODE_WAIT));
         ScmTasks background = new ScmTasks(
                 tasks,
                 gate,
@@ -147,7 +155,9 @@ RepairStart repairStart = new RepairStart(safeMode, nodes, clock, settings.get(S
                 closer,
                 containers,
                 deletion,
-                repairs, balancer, repairStart,
+                repairs,
+                balancer,
+                repairStart,
                 commands);
         background.schedule(settings);
         background.scheduleLookups(lookups, racks);
@@ -167,7 +177,8 @@ RepairStart repairStart = new RepairStart(safeMode, nodes, clock, settings.get(S
                 new PipelineChanges(space, nodes, creation, striped, pipelines),
                 safeMode,
                 closer,
-                repairs, balancer,
+                repairs,
+                balancer,
                 deletion,
                 background,
                 this::info);

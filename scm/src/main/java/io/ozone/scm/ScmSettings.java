@@ -1,10 +1,10 @@
 package io.ozone.scm;
 
-import io.ozone.scm.balance.BalancerSettings;
 import io.ozone.common.settings.Setting;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.TokenSettings;
 import io.ozone.common.settings.Units;
+import io.ozone.scm.balance.BalancerSettings;
 import io.ozone.server.HttpListeners;
 import io.ozone.server.ServerSettings;
 import java.net.InetSocketAddress;
@@ -131,8 +131,14 @@ public final class ScmSettings {
     // Pipelines
     public static final Setting<Integer> DATANODE_PIPELINE_LIMIT = own(Setting.integer(
             "ozone.scm.datanode.pipeline.limit", 2, 1, 1000, "Most RATIS/THREE pipelines of one datanode"));
-    public static final Setting<Integer> EC_PIPELINES = own(Setting.integer("ozone.scm.ec.pipeline.minimum", 2, 1, 1000, "Least pipelines of an erasure code that is in use; a large cluster has more, so that each datanode is in one"));
-public static final Setting<Integer> PIPELINE_LIMIT = own(Setting.integer(
+    public static final Setting<Integer> EC_PIPELINES = own(
+            Setting.integer(
+                    "ozone.scm.ec.pipeline.minimum",
+                    2,
+                    1,
+                    1000,
+                    "Least pipelines of an erasure code that is in use; a large cluster has more, so that each datanode is in one"));
+    public static final Setting<Integer> PIPELINE_LIMIT = own(Setting.integer(
             "ozone.scm.ratis.pipeline.limit",
             0,
             0,
@@ -324,7 +330,7 @@ public static final Setting<Integer> PIPELINE_LIMIT = own(Setting.integer(
     private static List<Setting<?>> all() {
         List<Setting<?>> all = new ArrayList<>(OWN);
         all.addAll(BalancerSettings.ALL);
-all.addAll(ServerSettings.ALL);
+        all.addAll(ServerSettings.ALL);
         return List.copyOf(all);
     }
 }

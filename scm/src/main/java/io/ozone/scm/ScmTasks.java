@@ -1,10 +1,10 @@
 package io.ozone.scm;
 
-import io.ozone.scm.balance.Balancer;
 import io.ozone.common.settings.Settings;
 import io.ozone.scm.background.BlockDeletion;
 import io.ozone.scm.background.ContainerCloser;
 import io.ozone.scm.background.PipelineReconciler;
+import io.ozone.scm.balance.Balancer;
 import io.ozone.scm.block.OpenContainers;
 import io.ozone.scm.node.Changes;
 import io.ozone.scm.node.CommandQueues;
@@ -45,7 +45,7 @@ final class ScmTasks implements DatanodeService.Reports, AdminService.Background
     private final OpenContainers openContainers;
     private final BlockDeletion deletion;
     private final Repairs repairs;
-private final Balancer balancer;
+    private final Balancer balancer;
     private final RepairStart repairStart;
     private final CommandQueues commands;
 
@@ -59,7 +59,8 @@ private final Balancer balancer;
             ContainerCloser containers,
             OpenContainers openContainers,
             BlockDeletion deletion,
-            Repairs repairs, Balancer balancer,
+            Repairs repairs,
+            Balancer balancer,
             RepairStart repairStart,
             CommandQueues commands) {
         this.tasks = tasks;
@@ -71,7 +72,8 @@ private final Balancer balancer;
         this.containers = containers;
         this.openContainers = openContainers;
         this.deletion = deletion;
-        this.repairs = repairs; this.balancer = balancer;
+        this.repairs = repairs;
+        this.balancer = balancer;
         this.repairStart = repairStart;
         this.commands = commands;
     }
@@ -103,7 +105,8 @@ private final Balancer balancer;
     /** Called when this SCM begins to lead: no task has acted yet on what datanodes reported to the follower. */
     void begin() {
         containers.begin();
-        repairs.containers.begin(); balancer.begin();
+        repairs.containers.begin();
+        balancer.begin();
         runSoon();
     }
 
@@ -163,7 +166,8 @@ private final Balancer balancer;
     private void repair() {
         repairs.datanodes.run();
         boolean more = repairs.containers.run(repairStart.isOpen());
-        repairs.service.run(); balancer.run();
+        repairs.service.run();
+        balancer.run();
         if (more) {
             tasks.trigger(REPAIR);
         }

@@ -1,32 +1,33 @@
 package io.ozone.scm;
 
-import org.junit.jupiter.api.AfterEach;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ozone.common.erasure.Schemes;
+import io.ozone.common.settings.Settings;
+import io.ozone.wire.BlockLocation;
+import io.ozone.wire.Replication;
 import io.ozone.wire.scm.BalancedDatanode;
 import io.ozone.wire.scm.BalancerOptions;
 import io.ozone.wire.scm.BalancerRow;
 import io.ozone.wire.scm.BalancerStatus;
-import org.junit.jupiter.api.BeforeEach;
-import io.ozone.wire.BlockLocation;
-import java.util.stream.Collectors;
+import io.ozone.wire.scm.ReplicationManagerRequest.Action;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
 import java.util.Random;
-import io.ozone.wire.Replication;
-import io.ozone.common.erasure.Schemes;
 import java.util.Set;
-import io.ozone.common.settings.Settings;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.util.LongSummaryStatistics;
-import io.ozone.wire.scm.ReplicationManagerRequest.Action;
 
 /** Ten datanodes in virtual time, two of them new. The others have containers in copies and in stripes. */
 class BalancerTest {
@@ -43,7 +44,13 @@ class BalancerTest {
 
     @BeforeEach
     void fill() {
-        scm = new SimulatedScm(directory.resolve("scm.db"), Settings.defaults().with(ScmSettings.CONTAINER_SIZE, CONTAINER_BYTES).with(ScmSettings.CREATE_FACTOR_ONE, false), 10, new Random(1));
+        scm = new SimulatedScm(
+                directory.resolve("scm.db"),
+                Settings.defaults()
+                        .with(ScmSettings.CONTAINER_SIZE, CONTAINER_BYTES)
+                        .with(ScmSettings.CREATE_FACTOR_ONE, false),
+                10,
+                new Random(1));
         scm.cluster.datanodes.forEach(node -> node.capacity = CAPACITY);
         fresh = scm.cluster.datanodes.subList(8, 10);
         fresh.forEach(scm.cluster::die);
@@ -51,7 +58,8 @@ class BalancerTest {
             Replication replication = Schemes.parse(i % 3 == 0 ? "rs-3-2" : "3");
             BlockLocation block = scm.awaitBlock(replication);
             long id = block.getBlock().getId().getContainerId();
-            assertThat(scm.cluster.write(block.getPipeline(), id, 1, CONTAINER_BYTES)).isTrue();
+            assertThat(scm.cluster.write(block.getPipeline(), id, 1, CONTAINER_BYTES))
+                    .isTrue();
             containers.put(id, replication);
             scm.live(Duration.ofSeconds(1));
         }
@@ -70,14 +78,22 @@ class BalancerTest {
     }
 
     private List<Integer> indexes(long id) {
-        return scm.cluster.datanodes.stream().map(node -> node.replicas.get(id)).filter(Objects::nonNull).map(replica -> replica.index).toList();
+        return scm.cluster.datanodes.stream()
+                .map(node -> node.replicas.get(id))
+                .filter(Objects::nonNull)
+                .map(replica -> replica.index)
+                .toList();
     }
 
     /** No container lacks a replica at any time. */
     private void live(int seconds) {
         for (int i = 0; i < seconds; i++) {
             scm.live(Duration.ofSeconds(1));
-            containers.forEach((id, replication) -> assertThat(Schemes.isStriped(replication) ? Set.copyOf(indexes(id)).size() : indexes(id).size()).isGreaterThanOrEqualTo(replication.getFactor()));
+            containers.forEach((id, replication) -> assertThat(
+                            Schemes.isStriped(replication)
+                                    ? Set.copyOf(indexes(id)).size()
+                                    : indexes(id).size())
+                    .isGreaterThanOrEqualTo(replication.getFactor()));
         }
     }
 
@@ -93,7 +109,8 @@ class BalancerTest {
     }
 
     private void assertEven(List<SimulatedDatanode> datanodes) {
-        LongSummaryStatistics used = datanodes.stream().mapToLong(SimulatedDatanode::usedBytes).summaryStatistics();
+        LongSummaryStatistics used =
+                datanodes.stream().mapToLong(SimulatedDatanode::usedBytes).summaryStatistics();
         assertThat(used.getMax() - used.getMin()).isLessThanOrEqualTo(CAPACITY / 20);
     }
 
@@ -132,7 +149,9 @@ class BalancerTest {
     @ValueSource(booleans = {true, false})
     void aMoveThatIsStoppedOrTimesOutIsCancelledAndLeavesNoFourthCopy(boolean stopped) {
         scm.cluster.datanodes.forEach(node -> node.stalled = true);
-        scm.balancer(Action.START, options.setMoveTimeoutMillis(20_000).setIterations(1).setMovedBytes(2 * CONTAINER_BYTES));
+        scm.balancer(
+                Action.START,
+                options.setMoveTimeoutMillis(20_000).setIterations(1).setMovedBytes(2 * CONTAINER_BYTES));
         live(5);
         assertThat(fresh).allMatch(node -> node.copying.size() == 1);
 
@@ -146,7 +165,8 @@ class BalancerTest {
 
     @Test
     void anIterationKeepsItsLimits() {
-        scm.balancer(Action.START, options.setIterations(1).setDatanodesPercent(20).setEnteringBytes(3 * CONTAINER_BYTES));
+        scm.balancer(
+                Action.START, options.setIterations(1).setDatanodesPercent(20).setEnteringBytes(3 * CONTAINER_BYTES));
 
         assertThat(finish().getMovedContainers()).isEqualTo(3);
         assertThat(fresh).extracting(SimulatedDatanode::usedBytes).containsExactlyInAnyOrder(0L, 3L * CONTAINER_BYTES);
@@ -155,14 +175,20 @@ class BalancerTest {
     @Test
     void whatIsExcludedStaysAndEachDatanodeHasItsReason() {
         List<Long> some = containers.keySet().stream().limit(6).toList();
-        scm.balancer(Action.START, options.addExcludeDatanodes("host9").addAllIncludeContainers(some).addExcludeContainers(some.get(0)));
+        scm.balancer(
+                Action.START,
+                options.addExcludeDatanodes("host9")
+                        .addAllIncludeContainers(some)
+                        .addExcludeContainers(some.get(0)));
 
         assertThat(finish().getResult()).startsWith("No container can be moved");
         assertThat(fresh.get(0).replicas).isEmpty();
         assertThat(fresh.get(1).replicas.keySet()).isNotEmpty().isSubsetOf(some.subList(1, 6));
-        Map<String, String> reasons = status().getDatanodesList().stream().collect(Collectors.toMap(one -> one.getDatanode().getHost(), BalancedDatanode::getReason));
+        Map<String, String> reasons = status().getDatanodesList().stream()
+                .collect(Collectors.toMap(one -> one.getDatanode().getHost(), BalancedDatanode::getReason));
         assertThat(reasons.get("host9")).isEqualTo("excluded");
         assertThat(reasons.get("host10")).startsWith("too empty; no closed, healthy container");
-        assertThatThrownBy(() -> scm.balancer(Action.START, options.setThreshold(Double.NaN))).hasMessageContaining("threshold can't be NaN");
+        assertThatThrownBy(() -> scm.balancer(Action.START, options.setThreshold(Double.NaN)))
+                .hasMessageContaining("threshold can't be NaN");
     }
 }

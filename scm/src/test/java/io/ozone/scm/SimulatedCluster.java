@@ -1,6 +1,5 @@
 package io.ozone.scm;
 
-import java.util.HashSet;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.Datanode;
@@ -18,6 +17,7 @@ import io.ozone.wire.scm.RegisterRequest;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,9 +35,9 @@ final class SimulatedCluster {
     private final Map<String, String> leaders = new HashMap<>();
 
     /** Pipelines whose members are each a group alone. */
-private final Set<String> striped = new HashSet<>();
+    private final Set<String> striped = new HashSet<>();
 
-private long term = 1;
+    private long term = 1;
 
     SimulatedCluster(int count) {
         for (int i = 1; i <= count; i++) {
@@ -58,13 +58,14 @@ private long term = 1;
     /** Writes a block through its pipeline; false when there is no majority. */
     boolean write(Pipeline pipeline, long container, long localId, long bytes) {
         List<SimulatedDatanode> living = majority(pipeline.getId());
-        boolean open = (striped.contains(pipeline.getId()) ? living.size() == pipeline.getMembersCount() : !living.isEmpty()) && living.stream().allMatch(node -> isOpen(node, container));
+        boolean open =
+                (striped.contains(pipeline.getId()) ? living.size() == pipeline.getMembersCount() : !living.isEmpty())
+                        && living.stream().allMatch(node -> isOpen(node, container));
         if (!open) {
             return false;
         }
         for (SimulatedDatanode node : living) {
-            SimulatedDatanode.Replica replica =
-                    replica(node, pipeline.getId(), container);
+            SimulatedDatanode.Replica replica = replica(node, pipeline.getId(), container);
             replica.blocks.add(localId);
             replica.bcsid++;
             replica.applied++;
@@ -74,20 +75,28 @@ private long term = 1;
     }
 
     private SimulatedDatanode.Replica replica(SimulatedDatanode node, String pipelineId, long container) {
-return node.replicas.computeIfAbsent(container, id -> {
-SimulatedDatanode.Replica created = new SimulatedDatanode.Replica(pipelineId);
-created.index = striped.contains(pipelineId) ? members.get(pipelineId).stream().map(Datanode::getUuid).toList().indexOf(node.uuid()) + 1 : 0;
-return created;
-});
-}
+        return node.replicas.computeIfAbsent(container, id -> {
+            SimulatedDatanode.Replica created = new SimulatedDatanode.Replica(pipelineId);
+            created.index = striped.contains(pipelineId)
+                    ? members.get(pipelineId).stream()
+                                    .map(Datanode::getUuid)
+                                    .toList()
+                                    .indexOf(node.uuid())
+                            + 1
+                    : 0;
+            return created;
+        });
+    }
 
-/** The members with which the datanode shares the pipeline's log now. */
-private List<SimulatedDatanode> group(SimulatedDatanode node, String pipelineId) {
-if (striped.contains(pipelineId)) { return node.pipelines.contains(pipelineId) ? List.of(node) : List.of(); }
-return majority(pipelineId);
-}
+    /** The members with which the datanode shares the pipeline's log now. */
+    private List<SimulatedDatanode> group(SimulatedDatanode node, String pipelineId) {
+        if (striped.contains(pipelineId)) {
+            return node.pipelines.contains(pipelineId) ? List.of(node) : List.of();
+        }
+        return majority(pipelineId);
+    }
 
-void die(SimulatedDatanode node) {
+    void die(SimulatedDatanode node) {
         node.alive = false;
         node.registered = false;
         node.copying.clear();
@@ -102,7 +111,9 @@ void die(SimulatedDatanode node) {
     void obey(SimulatedDatanode node, DatanodeCommand command) {
         switch (command.getCommandCase()) {
             case CREATE_PIPELINE -> {
-if (Schemes.isStriped(command.getCreatePipeline().getReplication())) { striped.add(command.getCreatePipeline().getId()); }
+                if (Schemes.isStriped(command.getCreatePipeline().getReplication())) {
+                    striped.add(command.getCreatePipeline().getId());
+                }
                 members.put(
                         command.getCreatePipeline().getId(),
                         command.getCreatePipeline().getMembersList());
@@ -162,8 +173,16 @@ if (Schemes.isStriped(command.getCreatePipeline().getReplication())) { striped.a
 
     Heartbeat heartbeat(SimulatedDatanode node) {
         Heartbeat.Builder heartbeat = Heartbeat.newBuilder();
-        if (!node.stalled) { List.copyOf(node.copying.values()).forEach(copy -> copy(node, copy, heartbeat)); }
-if (node.capacity > 0) { heartbeat.getNodeBuilder().addVolumesBuilder().setCapacity(node.capacity).setRemaining(node.capacity - node.usedBytes()); }
+        if (!node.stalled) {
+            List.copyOf(node.copying.values()).forEach(copy -> copy(node, copy, heartbeat));
+        }
+        if (node.capacity > 0) {
+            heartbeat
+                    .getNodeBuilder()
+                    .addVolumesBuilder()
+                    .setCapacity(node.capacity)
+                    .setRemaining(node.capacity - node.usedBytes());
+        }
         heartbeat
                 .setDatanodeUuid(node.uuid())
                 .setTerm(node.term)
@@ -180,10 +199,13 @@ if (node.capacity > 0) { heartbeat.getNodeBuilder().addVolumesBuilder().setCapac
     private void copy(SimulatedDatanode target, CopyContainerCommand command, Heartbeat.Builder heartbeat) {
         long id = command.getContainerId();
         target.copying.remove(id);
-if (command.getShardsCount() > 0 && compute(target, command)) { return; }
+        if (command.getShardsCount() > 0 && compute(target, command)) {
+            return;
+        }
         Optional<SimulatedDatanode> source = datanodes.stream()
                 .filter(node -> node.alive && node.isIn(command.getSourcesList()))
-                .filter(node -> node.replicas.containsKey(id)).filter(node -> node.replicas.get(id).index == command.getReplicaIndex())
+                .filter(node -> node.replicas.containsKey(id))
+                .filter(node -> node.replicas.get(id).index == command.getReplicaIndex())
                 .filter(node -> !node.replicas.get(id).isWritable()
                         && node.replicas.get(id).state != ContainerState.CONTAINER_UNHEALTHY
                         && node.replicas.get(id).bcsid >= command.getBcsid())
@@ -225,7 +247,11 @@ if (command.getShardsCount() > 0 && compute(target, command)) { return; }
 
     private void close(SimulatedDatanode node, CloseContainerCommand command) {
         List<SimulatedDatanode> living = group(node, command.getPipelineId());
-if (striped.contains(command.getPipelineId()) && !living.isEmpty() && !node.deletedReplicas.containsKey(command.getContainerId())) { replica(node, command.getPipelineId(), command.getContainerId()); }
+        if (striped.contains(command.getPipelineId())
+                && !living.isEmpty()
+                && !node.deletedReplicas.containsKey(command.getContainerId())) {
+            replica(node, command.getPipelineId(), command.getContainerId());
+        }
         if (!living.contains(node)) {
             node.closeAlone(command);
             return;
@@ -281,13 +307,23 @@ if (striped.contains(command.getPipelineId()) && !living.isEmpty() && !node.dele
         return replica == null || replica.state == ContainerState.CONTAINER_OPEN;
     }
 
-/** Returns whether there were enough indexes. */
-private boolean compute(SimulatedDatanode target, CopyContainerCommand command) {
-List<SimulatedDatanode.Replica> sources = command.getShardsList().stream().flatMap(shard -> datanodes.stream().filter(node -> node.alive && node.isIn(List.of(shard.getDatanode()))).map(node -> node.replicas.get(command.getContainerId())).filter(replica -> replica != null && replica.index == shard.getReplicaIndex() && replica.state == ContainerState.CONTAINER_CLOSED)).toList();
-if (sources.stream().map(replica -> replica.index).distinct().count() < command.getCode().getData()) { return false; }
-SimulatedDatanode.Replica computed = sources.get(0).copy("");
-computed.index = command.getReplicaIndex();
-target.replicas.put(command.getContainerId(), computed);
-return true;
-}
+    /** Returns whether there were enough indexes. */
+    private boolean compute(SimulatedDatanode target, CopyContainerCommand command) {
+        List<SimulatedDatanode.Replica> sources = command.getShardsList().stream()
+                .flatMap(shard -> datanodes.stream()
+                        .filter(node -> node.alive && node.isIn(List.of(shard.getDatanode())))
+                        .map(node -> node.replicas.get(command.getContainerId()))
+                        .filter(replica -> replica != null
+                                && replica.index == shard.getReplicaIndex()
+                                && replica.state == ContainerState.CONTAINER_CLOSED))
+                .toList();
+        if (sources.stream().map(replica -> replica.index).distinct().count()
+                < command.getCode().getData()) {
+            return false;
+        }
+        SimulatedDatanode.Replica computed = sources.get(0).copy("");
+        computed.index = command.getReplicaIndex();
+        target.replicas.put(command.getContainerId(), computed);
+        return true;
+    }
 }

@@ -25,7 +25,7 @@ final class SimulatedDatanode {
         ContainerState state = ContainerState.CONTAINER_OPEN;
         long bcsid;
         long applied;
-int index;
+        int index;
         long usedBytes;
         /** Highest deletion transaction; all earlier ones of the container are applied, too. */
         long deletedTransaction;
@@ -49,7 +49,8 @@ int index;
         Replica copy(String source) {
             Replica copy = new Replica(pipelineId);
             copy.blocks.addAll(blocks);
-            copy.state = state; copy.index = index;
+            copy.state = state;
+            copy.index = index;
             copy.bcsid = bcsid;
             copy.applied = applied;
             copy.usedBytes = usedBytes;
@@ -101,11 +102,11 @@ int index;
 
     boolean registered;
 
-/** Of its disk; 0 = it reports none. */
-long capacity;
+    /** Of its disk; 0 = it reports none. */
+    long capacity;
 
-/** Whether its copies make no progress. */
-boolean stalled;
+    /** Whether its copies make no progress. */
+    boolean stalled;
 
     SimulatedDatanode(int number) {
         identity = Datanode.newBuilder()
@@ -113,13 +114,18 @@ boolean stalled;
                 .setHost("host" + number)
                 .setDataPort(9859)
                 .setReplicationPort(9886)
-                .setRatisPort(9858).setErasureCoding(true)
+                .setRatisPort(9858)
+                .setErasureCoding(true)
                 .build();
     }
 
-    long usedBytes() { return replicas.values().stream().mapToLong(replica -> replica.usedBytes).sum(); }
+    long usedBytes() {
+        return replicas.values().stream()
+                .mapToLong(replica -> replica.usedBytes)
+                .sum();
+    }
 
-String uuid() {
+    String uuid() {
         return identity.getUuid();
     }
 
@@ -155,7 +161,8 @@ String uuid() {
                 .setContainerId(id)
                 .setState(replica.state)
                 .setPipelineId(replica.pipelineId)
-                .setBcsid(replica.bcsid).setReplicaIndex(replica.index)
+                .setBcsid(replica.bcsid)
+                .setReplicaIndex(replica.index)
                 .setUsedBytes(replica.usedBytes)
                 .setKeyCount(replica.blocks.size())
                 .setDeletedTransaction(replica.deletedTransaction)

@@ -1,8 +1,5 @@
 package io.ozone.scm;
 
-import io.ozone.wire.scm.BalancerOptions;
-import io.ozone.wire.scm.BalancerRequest;
-import io.ozone.wire.scm.BalancerStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.stub.StreamObserver;
@@ -23,6 +20,9 @@ import io.ozone.wire.Replication;
 import io.ozone.wire.ReplicationType;
 import io.ozone.wire.scm.AllocateBlocksReply;
 import io.ozone.wire.scm.AllocateBlocksRequest;
+import io.ozone.wire.scm.BalancerOptions;
+import io.ozone.wire.scm.BalancerRequest;
+import io.ozone.wire.scm.BalancerStatus;
 import io.ozone.wire.scm.ChangePipelinesReply;
 import io.ozone.wire.scm.ChangePipelinesRequest;
 import io.ozone.wire.scm.ContainerFinding;
@@ -134,24 +134,44 @@ final class SimulatedScm implements AutoCloseable {
     }
 
     /** @throws OzoneException the service's error */
-    List<BlockLocation> allocate(int factor, int count) { return allocate(AllocateBlocksRequest.newBuilder().setCount(count).setReplication(replication(factor))); }
+    List<BlockLocation> allocate(int factor, int count) {
+        return allocate(AllocateBlocksRequest.newBuilder().setCount(count).setReplication(replication(factor)));
+    }
 
-List<BlockLocation> allocate(AllocateBlocksRequest.Builder request) {
-return SimulatedScm.<AllocateBlocksReply>call(observer -> components.blockService.allocateBlocks(request.setOwner("om").build(), observer)).getBlocksList();
-}
+    List<BlockLocation> allocate(AllocateBlocksRequest.Builder request) {
+        return SimulatedScm.<AllocateBlocksReply>call(observer -> components.blockService.allocateBlocks(
+                        request.setOwner("om").build(), observer))
+                .getBlocksList();
+    }
 
-/** Asks again for some seconds while a pipeline is made, as clients do. */
-BlockLocation awaitBlock(Replication replication, String... excludedDatanodes) {
-for (int second = 0; ; second++) {
-try { return allocate(AllocateBlocksRequest.newBuilder().setCount(1).setReplication(replication).addAllExcludeDatanodes(List.of(excludedDatanodes))).get(0); }
-catch (OzoneException e) { if (second == 10) { throw e; } live(Duration.ofSeconds(1)); }
-}}
+    /** Asks again for some seconds while a pipeline is made, as clients do. */
+    BlockLocation awaitBlock(Replication replication, String... excludedDatanodes) {
+        for (int second = 0; ; second++) {
+            try {
+                return allocate(AllocateBlocksRequest.newBuilder()
+                                .setCount(1)
+                                .setReplication(replication)
+                                .addAllExcludeDatanodes(List.of(excludedDatanodes)))
+                        .get(0);
+            } catch (OzoneException e) {
+                if (second == 10) {
+                    throw e;
+                }
+                live(Duration.ofSeconds(1));
+            }
+        }
+    }
 
-BalancerStatus balancer(ReplicationManagerRequest.Action action, BalancerOptions.Builder options) {
-return call(observer -> components.adminService.controlBalancer(BalancerRequest.newBuilder().setAction(action).setOptions(options).build(), observer));
-}
+    BalancerStatus balancer(ReplicationManagerRequest.Action action, BalancerOptions.Builder options) {
+        return call(observer -> components.adminService.controlBalancer(
+                BalancerRequest.newBuilder()
+                        .setAction(action)
+                        .setOptions(options)
+                        .build(),
+                observer));
+    }
 
-ContainerLocation locate(long container) {
+    ContainerLocation locate(long container) {
         return SimulatedScm.<LocateContainersReply>call(observer -> components.blockService.locateContainers(
                         LocateContainersRequest.newBuilder()
                                 .addContainerIds(container)

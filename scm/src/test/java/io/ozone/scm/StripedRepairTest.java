@@ -1,32 +1,34 @@
 package io.ozone.scm;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import org.junit.jupiter.api.BeforeEach;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ozone.common.erasure.Schemes;
+import io.ozone.common.settings.Settings;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.BlockLocation;
+import io.ozone.wire.ContainerState;
+import io.ozone.wire.Replication;
 import io.ozone.wire.scm.ChangePipelinesRequest;
 import io.ozone.wire.scm.ContainerFinding;
 import io.ozone.wire.scm.ContainerHealth;
-import io.ozone.wire.ContainerState;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.time.Duration;
-import java.util.stream.IntStream;
-import java.util.List;
 import io.ozone.wire.scm.OperationalState;
-import org.junit.jupiter.params.ParameterizedTest;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
-import io.ozone.wire.Replication;
-import io.ozone.common.erasure.Schemes;
 import java.util.Set;
-import io.ozone.common.settings.Settings;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 /** Erasure-coded containers in virtual time, on eight datanodes in four racks. */
 class StripedRepairTest {
     private static final Replication CODE = Schemes.parse("rs-3-2");
@@ -40,7 +42,16 @@ class StripedRepairTest {
 
     @BeforeEach
     void start() {
-        scm = new SimulatedScm(directory.resolve("scm.db"), Settings.defaults().with(ScmSettings.CONTAINER_SIZE, 1000).with(ScmSettings.STALE_NODE_INTERVAL, "60s").with(ScmSettings.DEAD_NODE_INTERVAL, "120s").with(ScmSettings.SAFE_MODE_WAIT, "30s").with(ScmSettings.CREATE_FACTOR_ONE, false), 8, new Random(1));
+        scm = new SimulatedScm(
+                directory.resolve("scm.db"),
+                Settings.defaults()
+                        .with(ScmSettings.CONTAINER_SIZE, 1000)
+                        .with(ScmSettings.STALE_NODE_INTERVAL, "60s")
+                        .with(ScmSettings.DEAD_NODE_INTERVAL, "120s")
+                        .with(ScmSettings.SAFE_MODE_WAIT, "30s")
+                        .with(ScmSettings.CREATE_FACTOR_ONE, false),
+                8,
+                new Random(1));
         IntStream.range(0, 8).forEach(i -> locate(scm.datanode(i), "/rack" + i / 2));
         scm.live(SHORT);
     }
@@ -59,17 +70,26 @@ class StripedRepairTest {
     private BlockId write(int bytes) {
         BlockLocation block = scm.awaitBlock(CODE);
         BlockId id = block.getBlock().getId();
-        assertThat(scm.cluster.write(block.getPipeline(), id.getContainerId(), id.getLocalId(), bytes)).isTrue();
+        assertThat(scm.cluster.write(block.getPipeline(), id.getContainerId(), id.getLocalId(), bytes))
+                .isTrue();
         scm.live(SHORT);
         return id;
     }
 
     private List<SimulatedDatanode> holders(BlockId block) {
-        return scm.cluster.datanodes.stream().filter(node -> node.alive && node.replicas.containsKey(block.getContainerId())).toList();
+        return scm.cluster.datanodes.stream()
+                .filter(node -> node.alive && node.replicas.containsKey(block.getContainerId()))
+                .toList();
     }
 
     private List<Integer> indexes(BlockId block) {
-        return holders(block).stream().map(node -> node.replicas.get(block.getContainerId())).filter(replica -> replica.blocks.contains(block.getLocalId()) && replica.state != ContainerState.CONTAINER_UNHEALTHY).map(replica -> replica.index).sorted().toList();
+        return holders(block).stream()
+                .map(node -> node.replicas.get(block.getContainerId()))
+                .filter(replica -> replica.blocks.contains(block.getLocalId())
+                        && replica.state != ContainerState.CONTAINER_UNHEALTHY)
+                .map(replica -> replica.index)
+                .sorted()
+                .toList();
     }
 
     private void assertWhole(BlockId block) {
@@ -85,11 +105,16 @@ class StripedRepairTest {
         List<BlockId> blocks = new ArrayList<>();
         for (int round = 0; round < 8; round++) {
             blocks.addAll(List.of(write(1000), write(10), write(10)));
-            List<SimulatedDatanode> victims = random.ints(0, 8).distinct().limit(2).mapToObj(scm::datanode).toList();
+            List<SimulatedDatanode> victims = random.ints(0, 8)
+                    .distinct()
+                    .limit(2)
+                    .mapToObj(scm::datanode)
+                    .toList();
             for (SimulatedDatanode victim : victims) {
                 switch (random.nextInt(4)) {
                     case 0 -> victim.wipe();
-                    case 1 -> victim.replicas.values().forEach(replica -> replica.state = ContainerState.CONTAINER_UNHEALTHY);
+                    case 1 ->
+                        victim.replicas.values().forEach(replica -> replica.state = ContainerState.CONTAINER_UNHEALTHY);
                     default -> scm.cluster.die(victim);
                 }
             }
@@ -132,20 +157,27 @@ class StripedRepairTest {
         SimulatedDatanode dead = holders(write(10)).get(0);
         scm.cluster.die(dead);
 
-        assertThat(dead.isIn(scm.awaitBlock(CODE, dead.uuid()).getPipeline().getMembersList())).isFalse();
-        assertThat(Stream.generate(() -> scm.awaitBlock(CODE)).limit(20)).noneMatch(block -> dead.isIn(block.getPipeline().getMembersList()));
+        assertThat(dead.isIn(scm.awaitBlock(CODE, dead.uuid()).getPipeline().getMembersList()))
+                .isFalse();
+        assertThat(Stream.generate(() -> scm.awaitBlock(CODE)).limit(20))
+                .noneMatch(block -> dead.isIn(block.getPipeline().getMembersList()));
     }
 
     @Test
     void replicasAreScatteredAgainWhenTheirDatanodesMoveToOneRack() {
         BlockId block = write(1000);
-        assertThat(holders(block).stream().map(node -> node.identity.getLocation()).distinct()).hasSize(4);
+        assertThat(holders(block).stream()
+                        .map(node -> node.identity.getLocation())
+                        .distinct())
+                .hasSize(4);
 
         holders(block).subList(0, 4).forEach(node -> locate(node, "/new"));
         scm.live(LONG);
 
         assertWhole(block);
-        assertThat(holders(block)).filteredOn(node -> node.identity.getLocation().equals("/new")).hasSize(2);
+        assertThat(holders(block))
+                .filteredOn(node -> node.identity.getLocation().equals("/new"))
+                .hasSize(2);
     }
 
     @Test
@@ -155,7 +187,8 @@ class StripedRepairTest {
         scm.cluster.datanodes.stream().filter(node -> !holders.contains(node)).forEach(scm.cluster::die);
         scm.live(LONG);
 
-        holders.subList(0, 2).forEach(node -> node.replicas.get(block.getContainerId()).state = ContainerState.CONTAINER_UNHEALTHY);
+        holders.subList(0, 2)
+                .forEach(node -> node.replicas.get(block.getContainerId()).state = ContainerState.CONTAINER_UNHEALTHY);
         scm.live(LONG);
 
         assertWhole(block);
@@ -170,7 +203,9 @@ class StripedRepairTest {
         scm.live(LONG);
 
         leaving.forEach(scm.cluster::die);
-        assertThat(scm.datanodes()).filteredOn(info -> info.getOperationalState() == reached).hasSize(2);
+        assertThat(scm.datanodes())
+                .filteredOn(info -> info.getOperationalState() == reached)
+                .hasSize(2);
         assertThat(indexes(block)).doesNotHaveDuplicates().hasSize(left);
     }
 
@@ -182,6 +217,7 @@ class StripedRepairTest {
         }
         scm.live(LONG);
 
-        assertThatThrownBy(() -> scm.awaitBlock(CODE)).hasMessageContaining("EC/rs-3-2-1024k needs 5 datanodes, and 4 are healthy");
+        assertThatThrownBy(() -> scm.awaitBlock(CODE))
+                .hasMessageContaining("EC/rs-3-2-1024k needs 5 datanodes, and 4 are healthy");
     }
 }

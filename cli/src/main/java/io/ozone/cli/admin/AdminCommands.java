@@ -22,7 +22,8 @@ public final class AdminCommands {
                 .add(word("printTopology", "The datanodes of each rack", PrintTopology::new))
                 .add(word("cert", "The certificates of a secure cluster", AdminCommands::certificates))
                 .add(word("namespace", "Where the space is, from Recon", AdminCommands::namespace))
-                .add(word("containerbalancer", "Even usage of datanodes: start, status, stop", AdminCommands::balancer)).add(absent("reconfig"))
+                .add(word("containerbalancer", "Even usage of datanodes: start, status, stop", AdminCommands::balancer))
+                .add(absent("reconfig"))
                 .example("ozone admin safemode wait --timeout 60s")
                 .example("ozone admin datanode list --json");
     }
@@ -89,10 +90,13 @@ public final class AdminCommands {
     }
 
     private static Group balancer() {
-return new Group("SCM moves closed containers from full datanodes to empty ones.").add(word("start", "Begin a run", ContainerBalancer.Start::new)).add(word("status", "The current or last run", ContainerBalancer.Status::new)).add(word("stop", "End it, and cancel its moves", ContainerBalancer.Stop::new));
-}
+        return new Group("SCM moves closed containers from full datanodes to empty ones.")
+                .add(word("start", "Begin a run", ContainerBalancer.Start::new))
+                .add(word("status", "The current or last run", ContainerBalancer.Status::new))
+                .add(word("stop", "End it, and cancel its moves", ContainerBalancer.Stop::new));
+    }
 
-private static Group container() {
+    private static Group container() {
         return new Group("Containers: the units of replication.")
                 .add(word("list ls", "Containers with their state and replicas", ListContainers::new))
                 .add(word("info", "One container", ContainerInfoCommand::new))

@@ -66,8 +66,10 @@ final class ContainerInfoCommand extends ScmAction {
             Map<String, Object> one = new LinkedHashMap<>();
             one.put("datanode", Wire.host(replica.getDatanode()));
             one.put("uuid", replica.getDatanode().getUuid());
-            if (replica.getReport().getReplicaIndex() > 0) { one.put("index", replica.getReport().getReplicaIndex()); }
-one.put("state", Wire.state(replica.getReport().getState(), "CONTAINER_"));
+            if (replica.getReport().getReplicaIndex() > 0) {
+                one.put("index", replica.getReport().getReplicaIndex());
+            }
+            one.put("state", Wire.state(replica.getReport().getState(), "CONTAINER_"));
             one.put("used", new Size(replica.getReport().getUsedBytes()));
             one.put("keys", replica.getReport().getKeyCount());
             one.put("bcsid", replica.getReport().getBcsid());

@@ -1,7 +1,5 @@
 package io.ozone.cli.debug;
 
-import io.ozone.wire.scm.BalancerRow;
-import io.ozone.wire.om.BlockLease;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -13,6 +11,7 @@ import io.ozone.wire.datanode.ChunkRow;
 import io.ozone.wire.datanode.ContainerStats;
 import io.ozone.wire.datanode.Extent;
 import io.ozone.wire.datanode.ReclaimRow;
+import io.ozone.wire.om.BlockLease;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.BucketConfiguration;
 import io.ozone.wire.om.DelegationTokenRow;
@@ -32,6 +31,7 @@ import io.ozone.wire.recon.Amount;
 import io.ozone.wire.recon.CapacitySample;
 import io.ozone.wire.recon.CopyProgress;
 import io.ozone.wire.recon.DirectoryRow;
+import io.ozone.wire.scm.BalancerRow;
 import io.ozone.wire.scm.ContainerRow;
 import io.ozone.wire.scm.DeletedBlocksTx;
 import io.ozone.wire.scm.NodeRow;
@@ -70,7 +70,7 @@ final class RowForm {
             Map.entry("keyVersionTable", Key.getDefaultInstance()),
             Map.entry("openKeyTable", Key.getDefaultInstance()),
             Map.entry("blockLeaseTable", BlockLease.getDefaultInstance()),
-Map.entry("multipartInfoTable", Upload.getDefaultInstance()),
+            Map.entry("multipartInfoTable", Upload.getDefaultInstance()),
             Map.entry("multipartPartsTable", Part.getDefaultInstance()),
             Map.entry("prefixTable", Prefix.getDefaultInstance()),
             Map.entry("deletedTable", DeletedBlocks.getDefaultInstance()),
@@ -87,7 +87,7 @@ Map.entry("multipartInfoTable", Upload.getDefaultInstance()),
             Map.entry("sequenceId", Sequence.getDefaultInstance()),
             Map.entry("deletedBlocks", DeletedBlocksTx.getDefaultInstance()),
             Map.entry("statefulServiceConfig", BalancerRow.getDefaultInstance()),
-Map.entry("nodes", NodeRow.getDefaultInstance()),
+            Map.entry("nodes", NodeRow.getDefaultInstance()),
             Map.entry("directorySumTable", DirectoryRow.getDefaultInstance()),
             Map.entry("totalTable", Amount.getDefaultInstance()),
             Map.entry("copyProgressTable", CopyProgress.getDefaultInstance()),

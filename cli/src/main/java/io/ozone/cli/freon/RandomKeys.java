@@ -1,7 +1,7 @@
 package io.ozone.cli.freon;
 
-import io.ozone.cli.ReplicationOptions;
 import io.ozone.cli.Connection;
+import io.ozone.cli.ReplicationOptions;
 import io.ozone.cli.sh.LayoutText;
 import io.ozone.cli.sh.Recursion;
 import io.ozone.client.BucketOptions;
@@ -9,14 +9,11 @@ import io.ozone.client.KeyOutputStream;
 import io.ozone.client.OzoneBucket;
 import io.ozone.client.OzoneClient;
 import io.ozone.client.PutOptions;
-import io.ozone.common.error.ErrorCode;
 import io.ozone.wire.Replication;
-import io.ozone.wire.ReplicationType;
 import io.ozone.wire.om.BucketLayout;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -193,7 +190,6 @@ final class RandomKeys extends LoadAction {
 
     private Replication replication() {
         // RATIS alone leaves the number of copies to the bucket.
-return factor == null && "RATIS".equalsIgnoreCase(type) ? null : ReplicationOptions.of(type, factor);
-}
-
+        return factor == null && "RATIS".equalsIgnoreCase(type) ? null : ReplicationOptions.of(type, factor);
+    }
 }

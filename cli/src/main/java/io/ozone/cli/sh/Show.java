@@ -1,10 +1,10 @@
 package io.ozone.cli.sh;
 
-import io.ozone.common.erasure.Schemes;
 import io.ozone.cli.Size;
 import io.ozone.client.BucketInfo;
 import io.ozone.client.KeyInfo;
 import io.ozone.client.VolumeInfo;
+import io.ozone.common.erasure.Schemes;
 import io.ozone.common.settings.Units;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.Replication;
@@ -89,9 +89,7 @@ final class Show {
 
     /** Null when none is set. */
     static String replication(Replication replication) {
-        return replication == null || replication.getFactor() == 0
-                ? null
-                : Schemes.name(replication);
+        return replication == null || replication.getFactor() == 0 ? null : Schemes.name(replication);
     }
 
     static Instant time(long millis) {

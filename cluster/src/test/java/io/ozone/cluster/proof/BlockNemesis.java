@@ -33,17 +33,24 @@ final class BlockNemesis {
 
     private final ProcessCluster cluster;
     private final Redundancy redundancy;
-private final Groups groups;
+    private final Groups groups;
     private final BlockSpace space;
     private final Churn churn;
     private final Random random;
     private final EventLog log;
     private final Deque<Harm> next = new ArrayDeque<>();
 
-    BlockNemesis(ProcessCluster cluster, Redundancy redundancy, Groups groups, BlockSpace space, Churn churn, Random random, EventLog log) {
+    BlockNemesis(
+            ProcessCluster cluster,
+            Redundancy redundancy,
+            Groups groups,
+            BlockSpace space,
+            Churn churn,
+            Random random,
+            EventLog log) {
         this.cluster = cluster;
         this.redundancy = redundancy;
-this.groups = groups;
+        this.groups = groups;
         this.space = space;
         this.churn = churn;
         this.random = random;
@@ -51,32 +58,38 @@ this.groups = groups;
     }
 
     /** @param whileHarmed runs when clients were served, before the harm ends */
-void round(Runnable whileHarmed) {
-List<Harm> harms = new ArrayList<>(List.of(draw()));
-// The rack has as many datanodes as may be lost.
-while (harms.size() < redundancy.victims && harms.get(0) != Harm.KILL_RACK) {
-Harm other = draw();
-harms.add(other == Harm.KILL_RACK ? Harm.REPLACE_DISK : other);
-}
-List<Daemon> spared = new ArrayList<>(cluster.all(Role.DATANODE));
-Collections.shuffle(spared, random);
-List<Runnable> ends = new ArrayList<>();
-for (Harm harm : harms) {
-Daemon victim = spared.stream().filter(datanode -> harm != Harm.CORRUPT || !closed(datanode).isEmpty()).findFirst().orElse(spared.get(0));
-spared.remove(victim);
-log.note("%s: %s", victim.host(), harm);
-// The end of a corruption waits for repair, which may need the other datanode.
-ends.add(harm == Harm.CORRUPT ? ends.size() : 0, begin(harm, victim));
-}
-Runnable leaderBack = random.nextDouble() < LEADER_CHANGES ? killLeader() : () -> {};
-awaitAnswers(harms);
-whileHarmed.run();
-log.note("end of %s", harms);
-ends.forEach(Runnable::run);
-leaderBack.run();
-if (redundancy.victims > 1) { churn.whileIdle(() -> space.awaitReports(cluster.all(Role.DATANODE))); } 
+    void round(Runnable whileHarmed) {
+        List<Harm> harms = new ArrayList<>(List.of(draw()));
+        // The rack has as many datanodes as may be lost.
+        while (harms.size() < redundancy.victims && harms.get(0) != Harm.KILL_RACK) {
+            Harm other = draw();
+            harms.add(other == Harm.KILL_RACK ? Harm.REPLACE_DISK : other);
+        }
+        List<Daemon> spared = new ArrayList<>(cluster.all(Role.DATANODE));
+        Collections.shuffle(spared, random);
+        List<Runnable> ends = new ArrayList<>();
+        for (Harm harm : harms) {
+            Daemon victim = spared.stream()
+                    .filter(datanode ->
+                            harm != Harm.CORRUPT || !closed(datanode).isEmpty())
+                    .findFirst()
+                    .orElse(spared.get(0));
+            spared.remove(victim);
+            log.note("%s: %s", victim.host(), harm);
+            // The end of a corruption waits for repair, which may need the other datanode.
+            ends.add(harm == Harm.CORRUPT ? ends.size() : 0, begin(harm, victim));
+        }
+        Runnable leaderBack = random.nextDouble() < LEADER_CHANGES ? killLeader() : () -> {};
+        awaitAnswers(harms);
+        whileHarmed.run();
+        log.note("end of %s", harms);
+        ends.forEach(Runnable::run);
+        leaderBack.run();
+        if (redundancy.victims > 1) {
+            churn.whileIdle(() -> space.awaitReports(cluster.all(Role.DATANODE)));
+        }
 
-churn.whileIdle(space::awaitHealthy);
+        churn.whileIdle(space::awaitHealthy);
         log.note("every container is healthy");
     }
 
@@ -120,8 +133,7 @@ churn.whileIdle(space::awaitHealthy);
             }
             case KILL_RACK -> {
                 List<Daemon> rack = cluster.all(Role.DATANODE).stream()
-                        .filter(datanode ->
-                                redundancy.rack(datanode.host()).equals(Redundancy.SMALL_RACK))
+                        .filter(datanode -> redundancy.rack(datanode.host()).equals(Redundancy.SMALL_RACK))
                         .toList();
                 rack.forEach(Daemon::kill);
                 return () -> {

@@ -1,11 +1,11 @@
 package io.ozone.cluster.proof;
 
-import io.ozone.common.erasure.Schemes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.client.BucketOptions;
 import io.ozone.client.OzoneClient;
 import io.ozone.client.VolumeOptions;
+import io.ozone.common.erasure.Schemes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,7 +30,7 @@ final class BlockProof implements AutoCloseable {
 
     private final Path directory;
     private final long seed;
-private final Redundancy redundancy;
+    private final Redundancy redundancy;
     private final EventLog log;
     private final Surprises surprises;
     private final ProcessCluster cluster;
@@ -40,7 +40,7 @@ private final Redundancy redundancy;
 
     /** @param name of the directory below target/proof */
     BlockProof(String name, long seed, Redundancy redundancy) throws Exception {
-this.redundancy = redundancy;
+        this.redundancy = redundancy;
         this.directory = Path.of("target", "proof", name).toAbsolutePath();
         this.seed = seed;
         Daemon.delete(directory);
@@ -49,7 +49,8 @@ this.redundancy = redundancy;
         surprises = new Surprises(log);
         log.note("seed %d", seed);
         cluster = ProcessCluster.in(directory)
-                .shape(new Shape(1, 3, redundancy.datanodes(), 0)).with("ozone.om.ec.min.key.size", "0")
+                .shape(new Shape(1, 3, redundancy.datanodes(), 0))
+                .with("ozone.om.ec.min.key.size", "0")
                 .with("ozone.scm.container.size", Long.toString(CONTAINER_BYTES))
                 .with("ozone.scm.datanode.pipeline.limit", "2")
                 .with("ozone.block.deleting.unused.delay", "30s")
@@ -87,17 +88,20 @@ this.redundancy = redundancy;
             BlockNemesis nemesis = new BlockNemesis(cluster, redundancy, groups, space, churn, new Random(seed), log);
             do {
                 nemesis.round(() -> {
-if (redundancy == Redundancy.STRIPES) {
-// These reads are degraded.
-churn.whileIdle(() -> readBack(churn));
-}});
+                    if (redundancy == Redundancy.STRIPES) {
+                        // These reads are degraded.
+                        churn.whileIdle(() -> readBack(churn));
+                    }
+                });
             } while (!enough.getAsBoolean());
             churn.end();
             log.note("%d calls were answered", churn.answers());
             space.awaitHealthy();
             awaitFreed(readBack(churn));
-            if (redundancy == Redundancy.COPIES) { BlockCommands.runAll(cluster, space);
-            log.note("each command has worked"); }
+            if (redundancy == Redundancy.COPIES) {
+                BlockCommands.runAll(cluster, space);
+                log.note("each command has worked");
+            }
             // Nothing that is still needed was freed.
             readBack(churn);
         }
@@ -123,15 +127,23 @@ churn.whileIdle(() -> readBack(churn));
                 .atMost(LONGEST_DELETION)
                 .pollInterval(Duration.ofSeconds(1))
                 .untilAsserted(() -> {
-assertThat(space.usedBytes()).isEqualTo(bytes);
-assertThat(space.containers()).as("containers whose replicas have different numbers of blocks").noneMatch(container -> container.getReplicasList().stream().map(replica -> replica.getReport().getKeyCount()).distinct().count() > 1);
-});
+                    assertThat(space.usedBytes()).isEqualTo(bytes);
+                    assertThat(space.containers())
+                            .as("containers whose replicas have different numbers of blocks")
+                            .noneMatch(container -> container.getReplicasList().stream()
+                                            .map(replica -> replica.getReport().getKeyCount())
+                                            .distinct()
+                                            .count()
+                                    > 1);
+                });
         space.awaitHealthy();
         long pipelines = 2L * redundancy.datanodes();
         Awaitility.await("the disks have space again")
                 .atMost(LONGEST_DELETION)
                 .pollInterval(Duration.ofSeconds(1))
-                .untilAsserted(() -> assertThat(allocatedBytes()).isLessThan(Schemes.storedBytes(bytes, Schemes.parse(redundancy.scheme)) + pipelines * CONTAINER_BYTES));
+                .untilAsserted(() -> assertThat(allocatedBytes())
+                        .isLessThan(Schemes.storedBytes(bytes, Schemes.parse(redundancy.scheme))
+                                + pipelines * CONTAINER_BYTES));
         log.note("%d bytes in keys, %d on disks", bytes, allocatedBytes());
     }
 

@@ -23,14 +23,16 @@ final class BlockProofSoakIT {
     @ParameterizedTest
     @MethodSource("seeds")
     void everyBlockSurvivesAndHasAllCopiesAgain(long seed) throws Exception {
-prove(seed, Redundancy.COPIES);
-}
+        prove(seed, Redundancy.COPIES);
+    }
 
-@ParameterizedTest
-@MethodSource("seeds")
-void everyStripeSurvivesTheLossOfTwoDatanodesAtATime(long seed) throws Exception { prove(seed, Redundancy.STRIPES); }
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void everyStripeSurvivesTheLossOfTwoDatanodesAtATime(long seed) throws Exception {
+        prove(seed, Redundancy.STRIPES);
+    }
 
-private static void prove(long seed, Redundancy redundancy) throws Exception {
+    private static void prove(long seed, Redundancy redundancy) throws Exception {
         Duration duration = Units.parseDuration(System.getProperty("proof.duration", "1h"));
         try (BlockProof proof = new BlockProof(redundancy + "-" + seed, seed, redundancy)) {
             long end = System.nanoTime() + duration.toNanos();

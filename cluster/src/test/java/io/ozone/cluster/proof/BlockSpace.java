@@ -1,13 +1,12 @@
 package io.ozone.cluster.proof;
 
-import java.util.stream.Collectors;
-import io.ozone.wire.scm.ContainerReport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.common.rpc.Channels;
 import io.ozone.wire.scm.ContainerHealth;
 import io.ozone.wire.scm.ContainerHealthCount;
 import io.ozone.wire.scm.ContainerInfo;
+import io.ozone.wire.scm.ContainerReport;
 import io.ozone.wire.scm.ContainerReportReply;
 import io.ozone.wire.scm.ContainerReportRequest;
 import io.ozone.wire.scm.DatanodeInfo;
@@ -24,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 
 /** What SCM's leader says of containers and datanodes. */
@@ -86,20 +86,34 @@ final class BlockSpace implements AutoCloseable {
     }
 
     /** Bytes of blocks: of one copy of each container, or of one replica of each of its indexes with data. */
-long usedBytes() {
-return containers().stream().flatMap(container -> container.getReplicasList().stream().map(ReplicaInfo::getReport)
-.filter(report -> report.getReplicaIndex() <= container.getRow().getReplication().getCode().getData())
-.collect(Collectors.toMap(ContainerReport::getReplicaIndex, ContainerReport::getUsedBytes, Math::max)).values().stream()).mapToLong(bytes -> bytes).sum();
-}
+    long usedBytes() {
+        return containers().stream()
+                .flatMap(container -> container.getReplicasList().stream()
+                        .map(ReplicaInfo::getReport)
+                        .filter(report -> report.getReplicaIndex()
+                                <= container.getRow().getReplication().getCode().getData())
+                        .collect(Collectors.toMap(
+                                ContainerReport::getReplicaIndex, ContainerReport::getUsedBytes, Math::max))
+                        .values()
+                        .stream())
+                .mapToLong(bytes -> bytes)
+                .sum();
+    }
 
-/** Waits until SCM has heard twice from each datanode, so that its verdicts are of what they have now. */
-void awaitReports(List<Daemon> datanodes) {
-for (int i = 0; i < 2; i++) {
-long now = System.currentTimeMillis();
-Awaitility.await("datanodes report").atMost(LONGEST_REPAIR).pollInterval(Duration.ofMillis(200)).ignoreExceptions().until(() -> datanodes.stream().allMatch(daemon -> datanode(daemon).getLastHeartbeatMillis() > now));
-}}
+    /** Waits until SCM has heard twice from each datanode, so that its verdicts are of what they have now. */
+    void awaitReports(List<Daemon> datanodes) {
+        for (int i = 0; i < 2; i++) {
+            long now = System.currentTimeMillis();
+            Awaitility.await("datanodes report")
+                    .atMost(LONGEST_REPAIR)
+                    .pollInterval(Duration.ofMillis(200))
+                    .ignoreExceptions()
+                    .until(() -> datanodes.stream()
+                            .allMatch(daemon -> datanode(daemon).getLastHeartbeatMillis() > now));
+        }
+    }
 
-DatanodeInfo datanode(Daemon daemon) {
+    DatanodeInfo datanode(Daemon daemon) {
         return scm().listDatanodes(ListDatanodesRequest.getDefaultInstance()).getDatanodesList().stream()
                 .filter(info ->
                         info.getDatanode().getHost().equals(daemon.host().address()))

@@ -39,7 +39,10 @@ final class JavaCommand {
         List<String> flags = new ArrayList<>(List.of(
                 "-Xms64m",
                 "-Xmx1g",
-                "-XX:+UseG1GC", "-XX:MaxInlineLevel=6", "-XX:FreqInlineSize=100", "-XX:InlineSmallCode=800",
+                "-XX:+UseG1GC",
+                "-XX:MaxInlineLevel=6",
+                "-XX:FreqInlineSize=100",
+                "-XX:InlineSmallCode=800",
                 "-XX:G1PeriodicGCInterval=300000",
                 "-XX:+ExitOnOutOfMemoryError",
                 "--add-opens=java.base/java.nio=ALL-UNNAMED"));

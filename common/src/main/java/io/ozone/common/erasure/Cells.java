@@ -1,18 +1,20 @@
 package io.ozone.common.erasure;
 
-import io.ozone.common.lane.BufferPool;
-import java.nio.ByteBuffer;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.lane.BufferPool;
+import io.ozone.common.lane.SharedBuffer;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.Semaphore;
-import io.ozone.common.lane.SharedBuffer;
 import java.util.stream.Stream;
+
 /**
  * Memory for the cells of one stripe. All writers and repairs of a process share one bounded pool, and wait for it. Each
  * takes what it needs at once and gives it back after the stripe, so none waits while it holds some.
  */
 public final class Cells implements AutoCloseable {
-    private static final int LIMIT = (int) Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 16);
+    private static final int LIMIT =
+            (int) Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 16);
     private static final Semaphore FREE = new Semaphore(LIMIT, true);
 
     /** Its buffers are up to twice as long as their cells. */
@@ -24,7 +26,9 @@ public final class Cells implements AutoCloseable {
     private final int permits;
 
     private Cells(int count, int width, int permits) {
-        this.cells = Stream.generate(() -> SharedBuffer.allocate(POOL, width)).limit(count).toList();
+        this.cells = Stream.generate(() -> SharedBuffer.allocate(POOL, width))
+                .limit(count)
+                .toList();
         this.permits = permits;
     }
 

@@ -1,10 +1,11 @@
 package io.ozone.common.erasure;
 
-import java.util.Arrays;
-import java.nio.ByteBuffer;
 import io.ozone.wire.ErasureCode;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+
 /** Computes cells of a stripe from others: parity from data, or lost cells from those that are left. Thread-safe. */
 public interface Coder {
     /**
@@ -38,8 +39,11 @@ public interface Coder {
         if (known.size() != code.getData() || wanted.size() > code.getParity()) {
             throw new IllegalArgumentException(wanted + " can't be computed from " + known);
         }
-        int[][] toData = Galois.inverse(known.stream().map(index -> row(code, index)).toArray(int[][]::new));
-        return wanted.stream().map(index -> Galois.times(row(code, index), toData)).toArray(int[][]::new);
+        int[][] toData =
+                Galois.inverse(known.stream().map(index -> row(code, index)).toArray(int[][]::new));
+        return wanted.stream()
+                .map(index -> Galois.times(row(code, index), toData))
+                .toArray(int[][]::new);
     }
 
     /** A cell as a sum of the data cells. Parity is a Cauchy matrix, so any rows are independent. This is stored format. */
@@ -48,7 +52,8 @@ public interface Coder {
         if (index <= code.getData()) {
             row[index - 1] = 1;
         } else {
-            Arrays.setAll(row, column -> code.getCodec() == ErasureCode.Codec.XOR ? 1 : Galois.inverse((index - 1) ^ column));
+            Arrays.setAll(
+                    row, column -> code.getCodec() == ErasureCode.Codec.XOR ? 1 : Galois.inverse((index - 1) ^ column));
         }
         return row;
     }

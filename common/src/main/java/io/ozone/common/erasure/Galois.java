@@ -2,6 +2,7 @@ package io.ozone.common.erasure;
 
 import java.util.Arrays;
 import java.util.stream.IntStream;
+
 /** Arithmetic in GF(2^8) with the polynomial 0x11d, as ISA-L has it. Addition is XOR. */
 final class Galois {
     private static final int POLYNOMIAL = 0x11d;
@@ -47,7 +48,9 @@ final class Galois {
         }
         for (int i = 0; i < size; i++) {
             int column = i;
-            int found = IntStream.range(i, size).filter(row -> rows[row][column] != 0).findFirst()
+            int found = IntStream.range(i, size)
+                    .filter(row -> rows[row][column] != 0)
+                    .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException("the rows depend on each other"));
             int[] pivot = new int[2 * size];
             addMultiple(pivot, inverse(rows[found][i]), rows[found]);
@@ -57,7 +60,9 @@ final class Galois {
             }
             rows[i] = pivot;
         }
-        return Arrays.stream(rows).map(row -> Arrays.copyOfRange(row, size, 2 * size)).toArray(int[][]::new);
+        return Arrays.stream(rows)
+                .map(row -> Arrays.copyOfRange(row, size, 2 * size))
+                .toArray(int[][]::new);
     }
 
     private static void addMultiple(int[] sum, int factor, int[] row) {

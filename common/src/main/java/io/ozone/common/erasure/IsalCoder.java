@@ -1,13 +1,13 @@
 package io.ozone.common.erasure;
 
-import java.nio.ByteBuffer;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.stream.Stream;
 import com.sun.jna.Native;
 import com.sun.jna.Pointer;
 import java.lang.ref.Reference;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Intel's ISA-L, which uses the vector instructions of x86 and ARM. It takes direct buffers; Java does the others. */
 final class IsalCoder implements Coder {
@@ -46,12 +46,14 @@ final class IsalCoder implements Coder {
     public void compute(List<ByteBuffer> known, List<ByteBuffer> wanted) {
         int length = known.get(0).remaining();
         boolean fits = tables.length == TABLE_BYTES * known.size() * wanted.size()
-                && Stream.concat(known.stream(), wanted.stream()).allMatch(cell -> cell.isDirect() && cell.remaining() == length);
+                && Stream.concat(known.stream(), wanted.stream())
+                        .allMatch(cell -> cell.isDirect() && cell.remaining() == length);
         if (!fits) {
             forHeap.compute(known, wanted);
             return;
         }
-        Library.ec_encode_data(length, known.size(), wanted.size(), tables, Library.addresses(known), Library.addresses(wanted));
+        Library.ec_encode_data(
+                length, known.size(), wanted.size(), tables, Library.addresses(known), Library.addresses(wanted));
         Reference.reachabilityFence(known);
         Reference.reachabilityFence(wanted);
     }
@@ -64,7 +66,9 @@ final class IsalCoder implements Coder {
         }
 
         static long[] addresses(List<ByteBuffer> cells) {
-            return cells.stream().mapToLong(cell -> Pointer.nativeValue(Native.getDirectBufferPointer(cell)) + cell.position()).toArray();
+            return cells.stream()
+                    .mapToLong(cell -> Pointer.nativeValue(Native.getDirectBufferPointer(cell)) + cell.position())
+                    .toArray();
         }
 
         static native void ec_init_tables(int known, int wanted, byte[] factors, byte[] tables);

@@ -1,27 +1,32 @@
 package io.ozone.common.erasure;
 
-import io.ozone.wire.ErasureCode;
 import io.ozone.common.error.ErrorCode;
-import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.regex.Pattern;
+import io.ozone.wire.ErasureCode;
 import io.ozone.wire.Replication;
 import io.ozone.wire.ReplicationType;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /** The replications that there are, and their names. */
 public final class Schemes {
     public static final Replication ONE_COPY = copies(1);
     public static final Replication THREE_COPIES = copies(3);
 
-    private static final String KNOWN = "1 or 3 copies, or rs-3-2, rs-6-3, rs-10-4 or xor-2-1 with cells of 512k, 1024k, 2048k or 4096k, such as rs-6-3-1024k";
+    private static final String KNOWN =
+            "1 or 3 copies, or rs-3-2, rs-6-3, rs-10-4 or xor-2-1 with cells of 512k, 1024k, 2048k or 4096k, such as rs-6-3-1024k";
     private static final Pattern CODE = Pattern.compile("(rs-3-2|rs-6-3|rs-10-4|xor-2-1)(?:-(512|1024|2048|4096)k)?");
     private static final int KILOBYTE = 1024;
 
     private Schemes() {}
 
     private static Replication copies(int count) {
-        return Replication.newBuilder().setType(ReplicationType.RATIS).setFactor(count).build();
+        return Replication.newBuilder()
+                .setType(ReplicationType.RATIS)
+                .setFactor(count)
+                .build();
     }
 
     public static boolean isStriped(Replication replication) {
@@ -43,14 +48,21 @@ public final class Schemes {
      */
     public static Replication parse(String type, String scheme) {
         ReplicationType wanted = type == null ? null : type(type);
-        String name = scheme != null ? scheme.strip().toLowerCase(Locale.ROOT) : wanted == ReplicationType.EC ? "rs-3-2" : "3";
+        String name = scheme != null
+                ? scheme.strip().toLowerCase(Locale.ROOT)
+                : wanted == ReplicationType.EC ? "rs-3-2" : "3";
         Replication parsed = switch (name) {
             case "1", "one" -> ONE_COPY;
             case "3", "three" -> THREE_COPIES;
-            default -> code(name).orElseThrow(() -> ErrorCode.INVALID_ARGUMENT.failure("'%s' is not a number of copies or an erasure code; use %s", scheme, KNOWN));
+            default ->
+                code(name)
+                        .orElseThrow(() -> ErrorCode.INVALID_ARGUMENT.failure(
+                                "'%s' is not a number of copies or an erasure code; use %s", scheme, KNOWN));
         };
         if (wanted != null && wanted != parsed.getType()) {
-            throw ErrorCode.INVALID_ARGUMENT.failure("'%s' is a replication of the type %s, not %s; there are %s", scheme, parsed.getType(), wanted, KNOWN);
+            throw ErrorCode.INVALID_ARGUMENT.failure(
+                    "'%s' is a replication of the type %s, not %s; there are %s",
+                    scheme, parsed.getType(), wanted, KNOWN);
         }
         return parsed;
     }
@@ -60,8 +72,11 @@ public final class Schemes {
         return switch (name) {
             case "RATIS" -> ReplicationType.RATIS;
             case "EC" -> ReplicationType.EC;
-            case "STAND_ALONE", "STANDALONE" -> throw ErrorCode.NOT_IMPLEMENTED.failure("replication type %s is not in this release; use RATIS or EC", name);
-            default -> throw ErrorCode.INVALID_ARGUMENT.failure("'%s' is not a replication type; use RATIS or EC", type);
+            case "STAND_ALONE", "STANDALONE" ->
+                throw ErrorCode.NOT_IMPLEMENTED.failure(
+                        "replication type %s is not in this release; use RATIS or EC", name);
+            default ->
+                throw ErrorCode.INVALID_ARGUMENT.failure("'%s' is not a replication type; use RATIS or EC", type);
         };
     }
 
@@ -76,7 +91,11 @@ public final class Schemes {
                 .setData(Integer.parseInt(words[1]))
                 .setParity(Integer.parseInt(words[2]))
                 .setCellBytes(KILOBYTE * Integer.parseInt(Objects.requireNonNullElse(matcher.group(2), "1024")));
-        return Optional.of(Replication.newBuilder().setType(ReplicationType.EC).setFactor(code.getData() + code.getParity()).setCode(code).build());
+        return Optional.of(Replication.newBuilder()
+                .setType(ReplicationType.EC)
+                .setFactor(code.getData() + code.getParity())
+                .setCode(code)
+                .build());
     }
 
     /** @throws OzoneException NOT_IMPLEMENTED or INVALID_ARGUMENT unless {@link #parse} could have returned it */
@@ -98,12 +117,15 @@ public final class Schemes {
     private static String scheme(Replication replication) {
         ErasureCode code = replication.getCode();
         return replication.hasCode()
-                ? code.getCodec().name().toLowerCase(Locale.ROOT) + "-" + code.getData() + "-" + code.getParity() + "-" + code.getCellBytes() / KILOBYTE + "k"
+                ? code.getCodec().name().toLowerCase(Locale.ROOT) + "-" + code.getData() + "-" + code.getParity() + "-"
+                        + code.getCellBytes() / KILOBYTE + "k"
                 : Integer.toString(replication.getFactor());
     }
 
     /** What a key of this length takes on the disks. Quotas count it, so it never changes. */
     public static long storedBytes(long length, Replication replication) {
-        return isStriped(replication) ? new StripeLayout(replication.getCode(), length).storedBytes() : length * Math.max(1, replication.getFactor());
+        return isStriped(replication)
+                ? new StripeLayout(replication.getCode(), length).storedBytes()
+                : length * Math.max(1, replication.getFactor());
     }
 }

@@ -1,6 +1,7 @@
 package io.ozone.common.erasure;
 
 import io.ozone.wire.ErasureCode;
+
 /**
  * Where the bytes of an erasure-coded block lie. This is stored format.
  *
@@ -44,7 +45,9 @@ public record StripeLayout(ErasureCode code, long length) {
     }
 
     public int cellLength(long stripe, int index) {
-        return index > code.getData() ? width(stripe) : (int) Math.max(0, Math.min(width(stripe), length - cellStart(stripe, index)));
+        return index > code.getData()
+                ? width(stripe)
+                : (int) Math.max(0, Math.min(width(stripe), length - cellStart(stripe, index)));
     }
 
     /** Offset in the block of a cell with data. */
@@ -67,7 +70,8 @@ public record StripeLayout(ErasureCode code, long length) {
             return shardLength(index);
         }
         long stripe = stripeAt(offset);
-        return shardOffset(stripe) + Math.max(0, Math.min(cellLength(stripe, index), offset - cellStart(stripe, index)));
+        return shardOffset(stripe)
+                + Math.max(0, Math.min(cellLength(stripe, index), offset - cellStart(stripe, index)));
     }
 
     /** Of all shards. */

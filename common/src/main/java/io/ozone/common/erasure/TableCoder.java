@@ -1,8 +1,9 @@
 package io.ozone.common.erasure;
 
-import java.util.Arrays;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
+
 /** Plain Java. One lookup for a known byte gives what it adds to all wanted cells, of which an int holds four. */
 final class TableCoder implements Coder {
     /** Bytes and sums of a piece stay in the processor's first cache. */

@@ -1,13 +1,13 @@
 package io.ozone.common.lane;
 
-import java.util.concurrent.atomic.AtomicLong;
-import java.nio.ByteBuffer;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Deque;
-import java.util.Map;
 import java.lang.ref.Cleaner;
 import java.lang.ref.SoftReference;
+import java.nio.ByteBuffer;
+import java.util.Deque;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Direct buffers that sockets and O_DIRECT use without a copy, within a limit. Thread-safe.
@@ -48,9 +48,9 @@ public final class BufferPool {
         }
         if (allocated.addAndGet(capacity) > limit) {
             allocated.addAndGet(-capacity);
-// Other sizes are in demand now.
-idle.values().forEach(Deque::clear);
-return null;
+            // Other sizes are in demand now.
+            idle.values().forEach(Deque::clear);
+            return null;
         }
         ByteBuffer memory = ByteBuffer.allocateDirect(capacity + ALIGNMENT);
         CLEANER.register(memory, () -> allocated.addAndGet(-capacity));

@@ -1,11 +1,11 @@
 package io.ozone.common.lane;
 
-import java.time.Duration;
+import com.google.protobuf.Message;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
+import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import io.ozone.common.error.OzoneException;
-import com.google.protobuf.Message;
 
 /**
  * A call to a datanode, on the lane or by gRPC. One thread at a time uses it. All failures are OzoneExceptions that name
@@ -43,13 +43,13 @@ public abstract class DataCall<Q extends Message, A extends Message> implements 
     abstract Reply<A> next();
 
     /** Called when the patience has ended without a reply. */
-void silent() {}
+    void silent() {}
 
-/** Waits for the next reply, which must come. */
+    /** Waits for the next reply, which must come. */
     public final Reply<A> take() {
         if (!patience.await(this::arrives)) {
             silent();
-throw timeout("sent");
+            throw timeout("sent");
         }
         Reply<A> reply = next();
         if (reply == null) {
@@ -75,6 +75,8 @@ throw timeout("sent");
     public abstract void close();
 
     final OzoneException timeout(String verb) {
-        return ErrorCode.TIMEOUT.failure("Datanode %s %s nothing for %d ms", address, verb, patience.limit().toMillis());
+        return ErrorCode.TIMEOUT.failure(
+                "Datanode %s %s nothing for %d ms",
+                address, verb, patience.limit().toMillis());
     }
 }

@@ -1,12 +1,12 @@
 package io.ozone.common.lane;
 
-import java.nio.ByteBuffer;
+import com.google.protobuf.MessageLite;
 import io.ozone.common.rpc.Channels;
 import java.io.IOException;
-import java.util.List;
-import com.google.protobuf.MessageLite;
-import java.util.Optional;
 import java.net.ProtocolException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * The lane's format. A frame is a byte for its kind, the lengths of its message and of its data in four bytes each,
@@ -111,7 +111,8 @@ public final class Frames {
         ByteBuffer bytes = ByteBuffer.allocate(Math.min(length, FIRST_HEAP_BYTES));
         readAll(bytes, patience);
         while (bytes.position() < length) {
-            bytes = ByteBuffer.allocate(Math.min(length, GROWTH * bytes.position())).put(bytes.flip());
+            bytes = ByteBuffer.allocate(Math.min(length, GROWTH * bytes.position()))
+                    .put(bytes.flip());
             readAll(bytes, patience);
         }
         return bytes.flip();

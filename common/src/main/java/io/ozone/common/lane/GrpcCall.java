@@ -1,16 +1,16 @@
 package io.ozone.common.lane;
 
-import java.util.ArrayDeque;
+import com.google.protobuf.Message;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
-import io.ozone.common.error.OzoneException;
-import java.util.Queue;
-import io.ozone.common.rpc.Rpc;
 import io.grpc.Status;
-import com.google.protobuf.Message;
+import io.ozone.common.error.OzoneException;
+import io.ozone.common.rpc.Rpc;
+import java.util.ArrayDeque;
+import java.util.Queue;
 
 /** A call that gRPC carries. */
 final class GrpcCall<Q extends Message, A extends Message> extends DataCall<Q, A> {
@@ -26,7 +26,10 @@ final class GrpcCall<Q extends Message, A extends Message> extends DataCall<Q, A
         super(address, patience);
         MethodDescriptor.Marshaller<A> standard = method.getResponseMarshaller();
         call = channel.newCall(
-                method.toBuilder(method.getRequestMarshaller(), new AliasingMarshaller<>(standard, DataField.parser(standard))).build(),
+                method.toBuilder(
+                                method.getRequestMarshaller(),
+                                new AliasingMarshaller<>(standard, DataField.parser(standard)))
+                        .build(),
                 CallOptions.DEFAULT.withExecutor(thread));
         call.start(new Listener(), new Metadata());
         call.request(ahead);

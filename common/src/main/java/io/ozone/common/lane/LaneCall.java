@@ -1,14 +1,14 @@
 package io.ozone.common.lane;
 
-import io.ozone.common.error.ErrorCode;
-import io.ozone.wire.ErrorDetail;
-import java.io.IOException;
-import io.ozone.wire.datanode.LaneCallStart;
+import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
+import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.RequestTrace;
 import io.ozone.common.rpc.Rpc;
-import com.google.protobuf.Message;
+import io.ozone.wire.ErrorDetail;
+import io.ozone.wire.datanode.LaneCallStart;
+import java.io.IOException;
 import java.net.ProtocolException;
 import java.net.SocketTimeoutException;
 
@@ -37,7 +37,9 @@ public final class LaneCall<Q extends Message, A extends Message> extends DataCa
             if (!begun) {
                 begun = true;
                 LaneCallStart.Builder start = LaneCallStart.newBuilder().setMethod(method.getFullMethodName());
-                RequestTrace.current().ifPresent(trace -> start.setRequestId(trace.requestId()).setTraceParent(trace.parent()));
+                RequestTrace.current()
+                        .ifPresent(
+                                trace -> start.setRequestId(trace.requestId()).setTraceParent(trace.parent()));
                 frames.write(Frames.Kind.CALL, start.build(), SharedBuffer.EMPTY, patience);
             }
             frames.write(last ? Frames.Kind.LAST : Frames.Kind.MESSAGE, request, data, patience);
@@ -69,7 +71,8 @@ public final class LaneCall<Q extends Message, A extends Message> extends DataCa
         try {
             Frames.Frame frame = frames.read(patience);
             if (frame.kind() == Frames.Kind.MESSAGE) {
-                return new Reply<>(DataField.parser(method.getResponseMarshaller()).parseFrom(frame.message()), frame.data());
+                return new Reply<>(
+                        DataField.parser(method.getResponseMarshaller()).parseFrom(frame.message()), frame.data());
             }
             if (frame.kind() != Frames.Kind.END) {
                 throw new ProtocolException("it sent " + frame.kind() + " for a reply");
@@ -91,8 +94,12 @@ public final class LaneCall<Q extends Message, A extends Message> extends DataCa
             return ErrorCode.IO_ERROR.failure("The thread was interrupted while it waited for a datanode");
         }
         peer.doubt();
-        return cause instanceof SocketTimeoutException ? timeout(verb)
-                : new OzoneException(ErrorCode.UNREACHABLE, "Datanode " + address + " can't be reached: " + cause.getMessage(), cause);
+        return cause instanceof SocketTimeoutException
+                ? timeout(verb)
+                : new OzoneException(
+                        ErrorCode.UNREACHABLE,
+                        "Datanode " + address + " can't be reached: " + cause.getMessage(),
+                        cause);
     }
 
     @Override

@@ -1,17 +1,17 @@
 package io.ozone.common.lane;
 
-import io.ozone.common.rpc.Channels;
-import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
-import java.util.concurrent.Executor;
-import java.util.Map;
+import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
-import java.util.Optional;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
+import io.ozone.common.rpc.Channels;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import com.google.protobuf.Message;
-import java.util.concurrent.SynchronousQueue;
 
 /** Makes calls to datanodes: on their lanes where it can, else by gRPC. Thread-safe. */
 public final class Lanes implements AutoCloseable {
@@ -24,11 +24,12 @@ public final class Lanes implements AutoCloseable {
     /** About the most data in a reply. */
     private static final long REPLY_BYTES = 1 << 20;
 
-    private static final Executor BACKGROUND = new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), task -> {
-        Thread thread = new Thread(task, "lane-connect");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private static final Executor BACKGROUND =
+            new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), task -> {
+                Thread thread = new Thread(task, "lane-connect");
+                thread.setDaemon(true);
+                return thread;
+            });
 
     private final Channels channels;
     private final SslContext tls;
@@ -44,18 +45,22 @@ public final class Lanes implements AutoCloseable {
      * @param address of the datanode's gRPC service
      * @param window about how many bytes of the call will be under way at a time
      */
-    public <Q extends Message, A extends Message> DataCall<Q, A> call(String address, MethodDescriptor<Q, A> method, long window, Patience patience) {
+    public <Q extends Message, A extends Message> DataCall<Q, A> call(
+            String address, MethodDescriptor<Q, A> method, long window, Patience patience) {
         PeerLane peer = peer(address);
         Frames frames = peer.take(window >= LONG_CALL_BYTES);
         return frames != null
                 ? new LaneCall<>(address, peer, frames, method, patience)
-                : new GrpcCall<>(address, channels.to(address), method, patience, (int) Math.max(2, window / REPLY_BYTES));
+                : new GrpcCall<>(
+                        address, channels.to(address), method, patience, (int) Math.max(2, window / REPLY_BYTES));
     }
 
     /** A long call that is of use only on the lane; empty when there is none now. */
-    public <Q extends Message, A extends Message> Optional<LaneCall<Q, A>> onLane(String address, MethodDescriptor<Q, A> method, Patience patience) {
+    public <Q extends Message, A extends Message> Optional<LaneCall<Q, A>> onLane(
+            String address, MethodDescriptor<Q, A> method, Patience patience) {
         PeerLane peer = peer(address);
-        return Optional.ofNullable(peer.take(true)).map(frames -> new LaneCall<>(address, peer, frames, method, patience));
+        return Optional.ofNullable(peer.take(true))
+                .map(frames -> new LaneCall<>(address, peer, frames, method, patience));
     }
 
     private PeerLane peer(String address) {

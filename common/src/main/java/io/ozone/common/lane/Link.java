@@ -1,21 +1,21 @@
 package io.ozone.common.lane;
 
 import io.grpc.Attributes;
-import java.nio.ByteBuffer;
-import java.io.EOFException;
 import io.grpc.Grpc;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.net.StandardSocketOptions;
 import java.net.SocketTimeoutException;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
 import java.nio.channels.CancelledKeyException;
 import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import jdk.net.ExtendedSocketOptions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A TCP connection whose waits have limits. One thread reads and waits. One thread at a time writes; when that is
@@ -53,7 +53,9 @@ public class Link implements AutoCloseable {
 
     /** Who the peer is, as gRPC's interceptors expect it. */
     public Attributes attributes() throws IOException {
-        return Attributes.newBuilder().set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, socket.getRemoteAddress()).build();
+        return Attributes.newBuilder()
+                .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, socket.getRemoteAddress())
+                .build();
     }
 
     /** Whether the kernel can send a file's bytes as they are. */

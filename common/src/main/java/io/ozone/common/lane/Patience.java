@@ -1,8 +1,9 @@
 package io.ozone.common.lane;
 
-import java.util.function.Consumer;
-import java.time.Duration;
 import io.ozone.common.rpc.WaitNotices;
+import java.time.Duration;
+import java.util.function.Consumer;
+
 /**
  * How long a peer may make no progress.
  *

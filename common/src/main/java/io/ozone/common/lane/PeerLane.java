@@ -1,27 +1,27 @@
 package io.ozone.common.lane;
 
-import java.util.ArrayDeque;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.ozone.common.rpc.CallIdentity;
 import io.ozone.common.rpc.Channels;
-import java.util.concurrent.CompletableFuture;
-import java.util.Deque;
-import java.time.Duration;
-import java.util.concurrent.Executor;
+import io.ozone.common.settings.Units;
+import io.ozone.common.tls.Role;
 import io.ozone.wire.datanode.FindLaneRequest;
-import java.util.HashSet;
-import java.io.IOException;
-import java.net.InetSocketAddress;
 import io.ozone.wire.datanode.LaneGrpc;
 import io.ozone.wire.datanode.LaneOffer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import io.ozone.common.tls.Role;
-import java.util.Set;
-import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
-import java.util.concurrent.TimeUnit;
-import io.ozone.common.settings.Units;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.ProtocolException;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The connections to the lane of one server. Thread-safe.
@@ -171,7 +171,11 @@ final class PeerLane {
             }
             return frames;
         } catch (IOException | RuntimeException e) {
-            LOG.info("Datanode {} takes no connection at its lane's port {} ({}); calls go by gRPC", address, to.getPort(), e.toString());
+            LOG.info(
+                    "Datanode {} takes no connection at its lane's port {} ({}); calls go by gRPC",
+                    address,
+                    to.getPort(),
+                    e.toString());
             synchronized (this) {
                 offer = null;
             }
@@ -214,7 +218,8 @@ final class PeerLane {
     private void sweepLater() {
         if (!sweeping && !idle.isEmpty()) {
             sweeping = true;
-            CompletableFuture.delayedExecutor(Lanes.KEPT.toNanos(), TimeUnit.NANOSECONDS, background).execute(this::sweep);
+            CompletableFuture.delayedExecutor(Lanes.KEPT.toNanos(), TimeUnit.NANOSECONDS, background)
+                    .execute(this::sweep);
         }
     }
 

@@ -1,11 +1,12 @@
 package io.ozone.common.lane;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.nio.ByteBuffer;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.Optional;
-import com.google.protobuf.UnsafeByteOperations;
+import java.util.concurrent.atomic.AtomicInteger;
+
 /**
  * Bytes whose memory is used again when all holders have released them. Thread-safe.
  *
@@ -15,7 +16,8 @@ import com.google.protobuf.UnsafeByteOperations;
 public final class SharedBuffer {
     public static final SharedBuffer EMPTY = wrap(ByteBuffer.allocate(0));
 
-    private static final BufferPool POOL = new BufferPool(Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 8));
+    private static final BufferPool POOL =
+            new BufferPool(Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 8));
 
     private final ByteBuffer memory;
     private final int length;
@@ -23,10 +25,10 @@ public final class SharedBuffer {
     /** Null = not of the pool. */
     private final BufferPool pool;
 
-private final AtomicInteger holders;
+    private final AtomicInteger holders;
 
     private SharedBuffer(ByteBuffer memory, int length, BufferPool pool, AtomicInteger holders) {
-this.pool = pool;
+        this.pool = pool;
         this.memory = memory;
         this.length = length;
         this.holders = holders;
@@ -35,19 +37,22 @@ this.pool = pool;
     /** With any content. It is on the heap when it is small, or the pool is used up. */
     public static SharedBuffer allocate(int length) {
         return allocate(POOL, length);
-}
+    }
 
-public static SharedBuffer allocate(BufferPool pool, int length) {
-return pooled(pool, length).orElseGet(() -> wrap(ByteBuffer.allocate(length)));
-}
+    public static SharedBuffer allocate(BufferPool pool, int length) {
+        return pooled(pool, length).orElseGet(() -> wrap(ByteBuffer.allocate(length)));
+    }
 
-static Optional<SharedBuffer> pooled(int length) { return pooled(POOL, length); }
+    static Optional<SharedBuffer> pooled(int length) {
+        return pooled(POOL, length);
+    }
 
-private static Optional<SharedBuffer> pooled(BufferPool pool, int length) {
-return Optional.ofNullable(pool.take(length)).map(memory -> new SharedBuffer(memory, length, pool, new AtomicInteger(1)));
-}
+    private static Optional<SharedBuffer> pooled(BufferPool pool, int length) {
+        return Optional.ofNullable(pool.take(length))
+                .map(memory -> new SharedBuffer(memory, length, pool, new AtomicInteger(1)));
+    }
 
-/** @param bytes whose remaining ones nobody else changes any more */
+    /** @param bytes whose remaining ones nobody else changes any more */
     public static SharedBuffer wrap(ByteBuffer bytes) {
         return new SharedBuffer(bytes.slice(), bytes.remaining(), null, null);
     }

@@ -1,17 +1,17 @@
 package io.ozone.common.lane;
 
 import io.grpc.Attributes;
-import java.nio.ByteBuffer;
-import java.io.EOFException;
 import io.grpc.Grpc;
-import java.io.IOException;
-import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLException;
-import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
+import javax.net.ssl.SSLException;
 
 /** A connection with the TLS that gRPC has: the same library, certificates and checks. */
 public final class TlsLink extends Link {
@@ -41,7 +41,9 @@ public final class TlsLink extends Link {
                 case NEED_TASK -> runTasks();
                 case NEED_WRAP -> write(ByteBuffer.allocate(0), patience);
                 case NEED_UNWRAP, NEED_UNWRAP_AGAIN -> {
-                    if (!decryptAside() && engine.getHandshakeStatus() == SSLEngineResult.HandshakeStatus.NEED_UNWRAP && !receive()) {
+                    if (!decryptAside()
+                            && engine.getHandshakeStatus() == SSLEngineResult.HandshakeStatus.NEED_UNWRAP
+                            && !receive()) {
                         awaitBytes(patience);
                     }
                 }
@@ -54,7 +56,9 @@ public final class TlsLink extends Link {
 
     @Override
     public Attributes attributes() throws IOException {
-        return super.attributes().toBuilder().set(Grpc.TRANSPORT_ATTR_SSL_SESSION, engine.getSession()).build();
+        return super.attributes().toBuilder()
+                .set(Grpc.TRANSPORT_ATTR_SSL_SESSION, engine.getSession())
+                .build();
     }
 
     @Override

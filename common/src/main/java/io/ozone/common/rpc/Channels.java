@@ -1,6 +1,5 @@
 package io.ozone.common.rpc;
 
-import io.ozone.common.lane.Lanes;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -12,6 +11,7 @@ import io.grpc.NameResolverRegistry;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
+import io.ozone.common.lane.Lanes;
 import io.ozone.common.tls.Credentials;
 import io.ozone.common.tls.Tls;
 import java.util.Map;
@@ -41,7 +41,7 @@ public final class Channels implements AutoCloseable {
     private final SslContext tls;
 
     private final CallIdentity identity;
-private final Lanes lanes;
+    private final Lanes lanes;
     private volatile boolean closed;
 
     /** Of a cluster without security. */
@@ -53,13 +53,13 @@ private final Lanes lanes;
     public Channels(Credentials credentials) {
         tls = credentials == null ? null : Tls.forClient(credentials);
         identity = credentials == null ? null : new CallIdentity(credentials);
-lanes = new Lanes(this, tls);
-}
+        lanes = new Lanes(this, tls);
+    }
 
-/** For calls that carry data to datanodes or from them. */
-public Lanes lanes() {
-return lanes;
-}
+    /** For calls that carry data to datanodes or from them. */
+    public Lanes lanes() {
+        return lanes;
+    }
 
     /** Called by a server that also serves in-process under {@code address} (host:port). */
     public static void localServerStarted(String address) {
@@ -93,7 +93,7 @@ return lanes;
     @Override
     public void close() {
         closed = true;
-lanes.close();
+        lanes.close();
         connections.values().forEach(connection -> connection.channel.shutdownNow());
         connections.clear();
     }

@@ -39,9 +39,13 @@ public record RequestTrace(String requestId, String parent) {
     }
 
     public void addTo(Metadata headers) {
-headers.put(ID, requestId); if (!parent.isEmpty()) { headers.put(PARENT, parent); }}
+        headers.put(ID, requestId);
+        if (!parent.isEmpty()) {
+            headers.put(PARENT, parent);
+        }
+    }
 
-/** The current context, in which this is {@link #current}. */
+    /** The current context, in which this is {@link #current}. */
     public Context context() {
         return Context.current().withValue(CURRENT, this);
     }

@@ -106,13 +106,14 @@ public final class Rpc {
         return new OzoneException(error.code(), message, cause);
     }
 
-/** The error that a client throws for what a server has answered. */
-public static OzoneException fromDetail(ErrorDetail detail, Throwable cause) {
-            ErrorCode code = ErrorCode.find(detail.getCode()).orElse(ErrorCode.INTERNAL_ERROR);
-            return code == ErrorCode.NOT_LEADER
-                    ? OzoneException.notLeader(
-                            detail.getMessage(), detail.getLeader().isEmpty() ? null : detail.getLeader())
-                    : new OzoneException(code, detail.getMessage(), cause);}
+    /** The error that a client throws for what a server has answered. */
+    public static OzoneException fromDetail(ErrorDetail detail, Throwable cause) {
+        ErrorCode code = ErrorCode.find(detail.getCode()).orElse(ErrorCode.INTERNAL_ERROR);
+        return code == ErrorCode.NOT_LEADER
+                ? OzoneException.notLeader(
+                        detail.getMessage(), detail.getLeader().isEmpty() ? null : detail.getLeader())
+                : new OzoneException(code, detail.getMessage(), cause);
+    }
 
     /** The error that a call ends with, for logs. Its code is that of the status when the service gave none. */
     public static ErrorDetail detail(Status status, Metadata trailers) {

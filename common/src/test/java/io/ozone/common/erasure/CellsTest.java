@@ -1,13 +1,15 @@
 package io.ozone.common.erasure;
 
-import org.awaitility.Awaitility;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
-import java.util.stream.IntStream;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 class CellsTest {
     @Test
     void takersWaitWhenThePoolIsUsedUp() throws InterruptedException {

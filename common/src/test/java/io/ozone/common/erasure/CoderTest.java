@@ -1,20 +1,22 @@
 package io.ozone.common.erasure;
 
-import java.util.ArrayList;
-import java.nio.ByteBuffer;
-import java.util.Collections;
-import io.ozone.wire.ErasureCode;
-import java.util.HexFormat;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Random;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.ozone.wire.ErasureCode;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 class CoderTest {
     private final Random random = new Random(1);
 
@@ -25,10 +27,12 @@ class CoderTest {
     /** They begin within their buffers. */
     private List<ByteBuffer> cells(int count, int length) {
         return Stream.generate(() -> {
-            byte[] bytes = new byte[3 + length];
-            random.nextBytes(bytes);
-            return ByteBuffer.allocateDirect(bytes.length).put(bytes).position(3);
-        }).limit(count).toList();
+                    byte[] bytes = new byte[3 + length];
+                    random.nextBytes(bytes);
+                    return ByteBuffer.allocateDirect(bytes.length).put(bytes).position(3);
+                })
+                .limit(count)
+                .toList();
     }
 
     @ParameterizedTest
@@ -38,19 +42,33 @@ class CoderTest {
         int data = code.getData();
         int all = data + code.getParity();
         List<ByteBuffer> stripe = cells(all, 2049);
-        Coder.ofJava(code, indexes(1, data), indexes(data + 1, all)).compute(stripe.subList(0, data), stripe.subList(data, all));
+        Coder.ofJava(code, indexes(1, data), indexes(data + 1, all))
+                .compute(stripe.subList(0, data), stripe.subList(data, all));
 
-        IntStream.range(0, 1 << all).filter(bits -> Integer.bitCount(bits) == code.getParity()).forEach(bits -> {
-            List<Integer> lost = indexes(1, all).stream().filter(index -> (bits & (1 << (index - 1))) != 0).toList();
-            List<Integer> left = new ArrayList<>(indexes(1, all));
-            left.removeAll(lost);
-            Collections.shuffle(left, random);
-            List<ByteBuffer> computed = cells(lost.size(), 2049);
+        IntStream.range(0, 1 << all)
+                .filter(bits -> Integer.bitCount(bits) == code.getParity())
+                .forEach(bits -> {
+                    List<Integer> lost = indexes(1, all).stream()
+                            .filter(index -> (bits & (1 << (index - 1))) != 0)
+                            .toList();
+                    List<Integer> left = new ArrayList<>(indexes(1, all));
+                    left.removeAll(lost);
+                    Collections.shuffle(left, random);
+                    List<ByteBuffer> computed = cells(lost.size(), 2049);
 
-            Coder.ofJava(code, left, lost).compute(left.stream().map(index -> stripe.get(index - 1)).toList(), computed);
+                    Coder.ofJava(code, left, lost)
+                            .compute(
+                                    left.stream()
+                                            .map(index -> stripe.get(index - 1))
+                                            .toList(),
+                                    computed);
 
-            assertThat(computed).as("%s from %s", lost, left).isEqualTo(lost.stream().map(index -> stripe.get(index - 1)).toList());
-        });
+                    assertThat(computed)
+                            .as("%s from %s", lost, left)
+                            .isEqualTo(lost.stream()
+                                    .map(index -> stripe.get(index - 1))
+                                    .toList());
+                });
     }
 
     @ParameterizedTest
@@ -73,11 +91,16 @@ class CoderTest {
     /** Stored parity depends on them. They are those of ISA-L's gf_gen_cauchy1_matrix. */
     @Test
     void theFactorsOfParityNeverChange() {
-        List<ByteBuffer> units = IntStream.range(0, 3).mapToObj(i -> ByteBuffer.allocate(3).put(i, (byte) 1)).toList();
+        List<ByteBuffer> units = IntStream.range(0, 3)
+                .mapToObj(i -> ByteBuffer.allocate(3).put(i, (byte) 1))
+                .toList();
         List<ByteBuffer> parity = List.of(ByteBuffer.allocate(3), ByteBuffer.allocate(3));
 
-        Coder.of(Schemes.parse("rs-3-2").getCode(), indexes(1, 3), indexes(4, 5)).compute(units, parity);
+        Coder.of(Schemes.parse("rs-3-2").getCode(), indexes(1, 3), indexes(4, 5))
+                .compute(units, parity);
 
-        assertThat(parity).extracting(cell -> HexFormat.of().formatHex(cell.array())).containsExactly("f48e01", "47a77a");
+        assertThat(parity)
+                .extracting(cell -> HexFormat.of().formatHex(cell.array()))
+                .containsExactly("f48e01", "47a77a");
     }
 }

@@ -1,17 +1,25 @@
 package io.ozone.common.erasure;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.List;
-import io.ozone.common.error.OzoneException;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.ozone.wire.Replication;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ozone.common.error.OzoneException;
+import io.ozone.wire.Replication;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 class SchemesTest {
     @ParameterizedTest
-    @CsvSource({"three, RATIS/3", "ratis/ONE, RATIS/1", "RS-6-3, EC/rs-6-3-1024k", "EC/rs-10-4-4096K, EC/rs-10-4-4096k", "' xor-2-1-512k ', EC/xor-2-1-512k"})
+    @CsvSource({
+        "three, RATIS/3",
+        "ratis/ONE, RATIS/1",
+        "RS-6-3, EC/rs-6-3-1024k",
+        "EC/rs-10-4-4096K, EC/rs-10-4-4096k",
+        "' xor-2-1-512k ', EC/xor-2-1-512k"
+    })
     void eachSpellingHasOneName(String text, String name) {
         Replication parsed = Schemes.parse(text);
 
@@ -30,7 +38,12 @@ class SchemesTest {
     void aMessageThatContradictsItselfIsRefused() {
         Replication code = Schemes.parse("rs-3-2");
 
-        assertThat(List.of(code.toBuilder().setFactor(3), code.toBuilder().clearCode(), code.toBuilder().setCode(code.getCode().toBuilder().setCellBytes((1 << 20) + 1)), Schemes.THREE_COPIES.toBuilder().setCode(code.getCode())))
-                .allSatisfy(wrong -> assertThatThrownBy(() -> Schemes.check(wrong.build())).isInstanceOf(OzoneException.class));
+        assertThat(List.of(
+                        code.toBuilder().setFactor(3),
+                        code.toBuilder().clearCode(),
+                        code.toBuilder().setCode(code.getCode().toBuilder().setCellBytes((1 << 20) + 1)),
+                        Schemes.THREE_COPIES.toBuilder().setCode(code.getCode())))
+                .allSatisfy(wrong ->
+                        assertThatThrownBy(() -> Schemes.check(wrong.build())).isInstanceOf(OzoneException.class));
     }
 }

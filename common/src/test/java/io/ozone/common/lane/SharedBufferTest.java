@@ -1,12 +1,14 @@
 package io.ozone.common.lane;
 
-import org.awaitility.Awaitility;
-import java.nio.ByteBuffer;
-import com.google.protobuf.ByteString;
-import java.time.Duration;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+
 class SharedBufferTest {
     private static final int LENGTH = 1 << 20;
 
@@ -20,7 +22,9 @@ class SharedBufferTest {
         assertThat(first.retain()).isTrue();
 
         first.release();
-        assertThat(SharedBuffer.allocate(pool, LENGTH).bytes().isDirect()).as("beyond the limit").isFalse();
+        assertThat(SharedBuffer.allocate(pool, LENGTH).bytes().isDirect())
+                .as("beyond the limit")
+                .isFalse();
         first.release();
         ByteBuffer again = SharedBuffer.allocate(pool, LENGTH - 1).bytes();
 

@@ -102,8 +102,10 @@ public final class BlockChanges {
         }
         BlockRow.Builder committed =
                 BlockRow.newBuilder().setLength(length + added).setBcsid(index);
-        if (chunk.hasStripes()) { committed.setStripes(chunk.getStripes()); }
-committed.addAllChunks(open.remove(batch, block.getLocalId()));
+        if (chunk.hasStripes()) {
+            committed.setStripes(chunk.getStripes());
+        }
+        committed.addAllChunks(open.remove(batch, block.getLocalId()));
         // A client may end a block with an empty chunk, when it learns of the end after the last data.
         if (added > 0) {
             committed.addChunks(row);
@@ -147,7 +149,9 @@ committed.addAllChunks(open.remove(batch, block.getLocalId()));
     public static boolean delete(
             Container container, BlockDeletion deletion, String pipelineId, long index, AppliedIndex applied) {
         synchronized (container) {
-if (container.isDeleted()) { return false; }
+            if (container.isDeleted()) {
+                return false;
+            }
             Batch batch = container.volume().store().batch();
             if (applied != null) {
                 batch.put(VolumeTables.APPLIED, pipelineId, applied);

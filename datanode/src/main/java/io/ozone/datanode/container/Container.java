@@ -1,6 +1,5 @@
 package io.ozone.datanode.container;
 
-import io.ozone.wire.datanode.ExportedReplica;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.datanode.volume.RowKey;
@@ -13,6 +12,7 @@ import io.ozone.wire.ContainerState;
 import io.ozone.wire.datanode.AppliedIndex;
 import io.ozone.wire.datanode.BlockRow;
 import io.ozone.wire.datanode.ContainerStats;
+import io.ozone.wire.datanode.ExportedReplica;
 import io.ozone.wire.scm.ContainerReport;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -130,18 +130,23 @@ public final class Container {
     }
 
     /** Of an erasure-coded container; else 0. */
-public int replicaIndex() { return descriptor.replicaIndex(); }
+    public int replicaIndex() {
+        return descriptor.replicaIndex();
+    }
 
-/**
- * Call it after rows were read. A replica that is deleted or moved loses its rows, and must not pass for one with fewer.
- *
- * @throws OzoneException CONTAINER_NOT_FOUND
- */
-public void requirePresent() {
-if (isDeleted()) { throw ErrorCode.CONTAINER_NOT_FOUND.failure("The replica of container %d has just been deleted or moved", id); }
-}
+    /**
+     * Call it after rows were read. A replica that is deleted or moved loses its rows, and must not pass for one with fewer.
+     *
+     * @throws OzoneException CONTAINER_NOT_FOUND
+     */
+    public void requirePresent() {
+        if (isDeleted()) {
+            throw ErrorCode.CONTAINER_NOT_FOUND.failure(
+                    "The replica of container %d has just been deleted or moved", id);
+        }
+    }
 
-public Provenance provenance() {
+    public Provenance provenance() {
         return descriptor.provenance();
     }
 
@@ -299,7 +304,7 @@ public Provenance provenance() {
                     "Container %d is damaged here and lacks block %d; read another replica", id, block.getLocalId());
         }
         // The commit id of a shard does not tell whether a restart has still to apply it from the log.
-if (row.isPresent() || bcsid > applied || open || replicaIndex() > 0 && isOpen()) {
+        if (row.isPresent() || bcsid > applied || open || replicaIndex() > 0 && isOpen()) {
             throw ErrorCode.BLOCK_NOT_COMMITTED.failure(
                     "Block %d/%d at commit %d has not reached this replica, which is at %d; read another one",
                     id, block.getLocalId(), bcsid, applied);
@@ -407,12 +412,22 @@ if (row.isPresent() || bcsid > applied || open || replicaIndex() > 0 && isOpen()
     }
 
     /** What a copy of it takes over. */
-public ExportedReplica describe() {
-Provenance from = provenance();
-return ExportedReplica.newBuilder().setState(state()).setPipelineId(pipelineId()).setCreatedMillis(createdMillis()).setOrigin(from.origin()).setIncomplete(from.incomplete()).setLogTerm(from.logTerm()).setLogIndex(from.logIndex()).setReplicaIndex(replicaIndex()).setStats(stats).build();
-}
+    public ExportedReplica describe() {
+        Provenance from = provenance();
+        return ExportedReplica.newBuilder()
+                .setState(state())
+                .setPipelineId(pipelineId())
+                .setCreatedMillis(createdMillis())
+                .setOrigin(from.origin())
+                .setIncomplete(from.incomplete())
+                .setLogTerm(from.logTerm())
+                .setLogIndex(from.logIndex())
+                .setReplicaIndex(replicaIndex())
+                .setStats(stats)
+                .build();
+    }
 
-public ContainerReport report() {
+    public ContainerReport report() {
         ContainerStats now = stats;
         Provenance provenance = descriptor.provenance();
         return ContainerReport.newBuilder()
@@ -427,7 +442,8 @@ public ContainerReport report() {
                 .setIncomplete(provenance.incomplete())
                 .setLogTerm(provenance.logTerm())
                 .setLogIndex(provenance.logIndex())
-                .setReplicaIndex(replicaIndex()).setSlow(volume.isSlow())
+                .setReplicaIndex(replicaIndex())
+                .setSlow(volume.isSlow())
                 .setDataChecksum(isDamaged() ? 0 : now.getDataChecksum())
                 .build();
     }

@@ -144,19 +144,24 @@ public final class Containers {
     }
 
     /**
- * As {@link #get(long)}, for a caller that expects a replica index. This datanode may have got another one since.
- *
- * @param replicaIndex 0 = the caller expects a whole copy
- */
-public Container get(long id, int replicaIndex) {
-Container container = get(id);
-if (container.replicaIndex() != replicaIndex) {
-throw ErrorCode.CONTAINER_NOT_FOUND.failure("This datanode has index %d of container %d, not index %d%s", container.replicaIndex(), id, replicaIndex, replicaIndex == 0 ? ": it is erasure-coded, which takes a newer client" : "");
-}
-return container;
-}
+     * As {@link #get(long)}, for a caller that expects a replica index. This datanode may have got another one since.
+     *
+     * @param replicaIndex 0 = the caller expects a whole copy
+     */
+    public Container get(long id, int replicaIndex) {
+        Container container = get(id);
+        if (container.replicaIndex() != replicaIndex) {
+            throw ErrorCode.CONTAINER_NOT_FOUND.failure(
+                    "This datanode has index %d of container %d, not index %d%s",
+                    container.replicaIndex(),
+                    id,
+                    replicaIndex,
+                    replicaIndex == 0 ? ": it is erasure-coded, which takes a newer client" : "");
+        }
+        return container;
+    }
 
-public Collection<Container> all() {
+    public Collection<Container> all() {
         return containers.values();
     }
 
@@ -205,16 +210,18 @@ public Collection<Container> all() {
             }
         }
         return prepare(volume, id, bytes);
-}
+    }
 
-/** As {@link #receive}, for a copy of one of this datanode's replicas on another volume. */
-IncomingReplica receiveOwn(Container replica, Volume volume) {
-if (volume == replica.volume() || !incoming.add(replica.id())) { throw ErrorCode.INVALID_STATE.failure("Container %d can't be moved to %s now", replica.id(), volume); }
-return prepare(volume, replica.id(), replica.stats().getUsedBytes());
-}
+    /** As {@link #receive}, for a copy of one of this datanode's replicas on another volume. */
+    IncomingReplica receiveOwn(Container replica, Volume volume) {
+        if (volume == replica.volume() || !incoming.add(replica.id())) {
+            throw ErrorCode.INVALID_STATE.failure("Container %d can't be moved to %s now", replica.id(), volume);
+        }
+        return prepare(volume, replica.id(), replica.stats().getUsedBytes());
+    }
 
-private IncomingReplica prepare(Volume volume, long id, long bytes) {
-try {
+    private IncomingReplica prepare(Volume volume, long id, long bytes) {
+        try {
             return new IncomingReplica(this, volume, id, bytes);
         } catch (RuntimeException e) {
             incoming.remove(id);
@@ -245,7 +252,8 @@ try {
         }
         Volume volume = volumes.choose();
         Path directory = directory(volume, id);
-        Descriptor descriptor = new Descriptor(id, ContainerState.CONTAINER_OPEN, pipelineId, clock.millis(), 0, Provenance.UNKNOWN, replicaIndex);
+        Descriptor descriptor = new Descriptor(
+                id, ContainerState.CONTAINER_OPEN, pipelineId, clock.millis(), 0, Provenance.UNKNOWN, replicaIndex);
         try {
             DurableFiles.createDirectories(directory);
             Path data = DataFile.pathIn(directory, id);
@@ -316,11 +324,11 @@ try {
             return;
         }
         synchronized (container) {
-if (container.isDeleted()) {
-// It has just been moved. SCM asks again.
-return;
-}
-if (onlyIfEmpty && (container.isOpen() || container.hasBlocks())) {
+            if (container.isDeleted()) {
+                // It has just been moved. SCM asks again.
+                return;
+            }
+            if (onlyIfEmpty && (container.isOpen() || container.hasBlocks())) {
                 LOG.warn("Container {} is not deleted, because it is not empty", id);
                 changed(id);
                 return;
@@ -329,12 +337,12 @@ if (onlyIfEmpty && (container.isOpen() || container.hasBlocks())) {
             container.markDeleted();
         }
         erase(container);
-}
+    }
 
-/** Deletes the files and rows of a replica that is not used any more. */
-void erase(Container container) {
-long id = container.id();
-Volume volume = container.volume();
+    /** Deletes the files and rows of a replica that is not used any more. */
+    void erase(Container container) {
+        long id = container.id();
+        Volume volume = container.volume();
         if (volume.isFailed()) {
             LOG.info("Container {} is given up with its disk {}", id, volume);
             changed(id);
@@ -352,7 +360,7 @@ Volume volume = container.volume();
                 dropRows(volume, id);
             }
             volume.spaceChanged();
-LOG.info("Container {} is deleted from {}", id, volume);
+            LOG.info("Container {} is deleted from {}", id, volume);
         } catch (IOException e) {
             throw new OzoneException(ErrorCode.IO_ERROR, "Container " + id + " can't be deleted: " + e, e);
         }

@@ -1,6 +1,5 @@
 package io.ozone.datanode.container;
 
-import java.nio.channels.WritableByteChannel;
 import com.sun.nio.file.ExtendedOpenOption;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -8,6 +7,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.WritableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -119,12 +119,17 @@ public final class DataFile {
     }
 
     private static void writeBlocks(FileChannel file, long position, ByteBuffer rest) throws IOException {
-        int end = rest.limit(); long at = position;
-if (rest.isDirect() && rest.alignmentOffset(rest.position(), BLOCK_BYTES) == 0 && rest.remaining() % BLOCK_BYTES == 0) {
-while (rest.hasRemaining()) { at += file.write(rest, at); }
-return;
-}
-ByteBuffer blocks = DIRECT_BUFFER.get();
+        int end = rest.limit();
+        long at = position;
+        if (rest.isDirect()
+                && rest.alignmentOffset(rest.position(), BLOCK_BYTES) == 0
+                && rest.remaining() % BLOCK_BYTES == 0) {
+            while (rest.hasRemaining()) {
+                at += file.write(rest, at);
+            }
+            return;
+        }
+        ByteBuffer blocks = DIRECT_BUFFER.get();
         while (rest.position() < end) {
             rest.limit(Math.min(end, rest.position() + DIRECT_BYTES));
             blocks.clear().put(rest);
@@ -141,37 +146,41 @@ ByteBuffer blocks = DIRECT_BUFFER.get();
     /** @throws EOFException when the file ends before so many bytes */
     public ByteBuffer read(long position, int length) throws IOException {
         ByteBuffer data = ByteBuffer.allocate(length);
-read(position, data);
-return data;
-}
+        read(position, data);
+        return data;
+    }
 
-/** Fills the buffer's remaining bytes, as the other method would; its position does not move. */
-public void read(long position, ByteBuffer into) throws IOException {
-ByteBuffer data = into.slice();
-int length = data.remaining();
-use(file -> {
-while (data.position() < length) {
-data.limit(data.isDirect() ? length : Math.min(length, data.position() + SLICE_BYTES));
-if (file.read(data, position + data.position()) < 0) { throw endsBefore(file, position + length); }
-}
-return null;
-});
-}
+    /** Fills the buffer's remaining bytes, as the other method would; its position does not move. */
+    public void read(long position, ByteBuffer into) throws IOException {
+        ByteBuffer data = into.slice();
+        int length = data.remaining();
+        use(file -> {
+            while (data.position() < length) {
+                data.limit(data.isDirect() ? length : Math.min(length, data.position() + SLICE_BYTES));
+                if (file.read(data, position + data.position()) < 0) {
+                    throw endsBefore(file, position + length);
+                }
+            }
+            return null;
+        });
+    }
 
-/** Has the kernel send as much of a range as the socket takes without waiting, and returns how much that was. */
-public long sendTo(WritableByteChannel socket, long position, long length) throws IOException {
-return use(file -> {
-long sent = file.transferTo(position, length, socket);
-if (sent == 0 && file.size() < position + length) { throw endsBefore(file, position + length); }
-return sent;
-});
-}
+    /** Has the kernel send as much of a range as the socket takes without waiting, and returns how much that was. */
+    public long sendTo(WritableByteChannel socket, long position, long length) throws IOException {
+        return use(file -> {
+            long sent = file.transferTo(position, length, socket);
+            if (sent == 0 && file.size() < position + length) {
+                throw endsBefore(file, position + length);
+            }
+            return sent;
+        });
+    }
 
-private EOFException endsBefore(FileChannel file, long end) throws IOException {
-return new EOFException(path + " ends at " + file.size() + ", before " + end);
-}
+    private EOFException endsBefore(FileChannel file, long end) throws IOException {
+        return new EOFException(path + " ends at " + file.size() + ", before " + end);
+    }
 
-/**
+    /**
      * Whether a failed read proves that the data is damaged. Otherwise it could not take place, such as without a free
      * file handle or after {@link #close}, and says nothing about the data.
      */

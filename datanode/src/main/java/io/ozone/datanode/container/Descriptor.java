@@ -25,9 +25,10 @@ record Descriptor(
         String pipelineId,
         long createdMillis,
         long scannedMillis,
-        Provenance provenance, int replicaIndex) {
+        Provenance provenance,
+        int replicaIndex) {
     /** Only one with a replica index has it. Earlier releases then refuse it, and serve no shard as if it were a block. */
-private static final int FORMAT_VERSION = 2;
+    private static final int FORMAT_VERSION = 2;
 
     private static final String CHECKSUM = "checksum: ";
 
@@ -75,7 +76,8 @@ private static final int FORMAT_VERSION = 2;
                             values.getOrDefault("origin", ""),
                             Boolean.parseBoolean(values.get("incomplete")),
                             Long.parseLong(values.getOrDefault("logTerm", "0")),
-                            Long.parseLong(values.getOrDefault("logIndex", "0"))), Integer.parseInt(values.getOrDefault("replicaIndex", "0")));
+                            Long.parseLong(values.getOrDefault("logIndex", "0"))),
+                    Integer.parseInt(values.getOrDefault("replicaIndex", "0")));
         } catch (IllegalArgumentException | NullPointerException e) {
             throw ErrorCode.CORRUPT.failure("%s lacks a value: %s", file, e.getMessage());
         }
@@ -83,10 +85,11 @@ private static final int FORMAT_VERSION = 2;
 
     /** Replaces the file atomically. The new one is on stable storage when this returns. */
     void write(Path file) throws IOException {
-        String text = "formatVersion: " + (replicaIndex == 0 ? 1 : FORMAT_VERSION) + "\ncontainerId: " + containerId + "\nstate: " + state
+        String text = "formatVersion: " + (replicaIndex == 0 ? 1 : FORMAT_VERSION) + "\ncontainerId: " + containerId
+                + "\nstate: " + state
                 + "\npipelineId: " + pipelineId + "\ncreatedMillis: " + createdMillis + "\n"
                 + (replicaIndex == 0 ? "" : "replicaIndex: " + replicaIndex + "\n")
-+ (scannedMillis == 0 ? "" : "scannedMillis: " + scannedMillis + "\n")
+                + (scannedMillis == 0 ? "" : "scannedMillis: " + scannedMillis + "\n")
                 + (provenance.equals(Provenance.UNKNOWN) ? "" : provenanceLines());
         DurableFiles.replace(file, (text + CHECKSUM + checksum(text) + "\n").getBytes(StandardCharsets.UTF_8));
     }

@@ -1,7 +1,5 @@
 package io.ozone.datanode.container;
 
-import io.ozone.wire.Checksum;
-import java.util.List;
 import io.ozone.common.checksum.Checksums;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -10,6 +8,7 @@ import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.VolumeTables;
 import io.ozone.kv.Batch;
 import io.ozone.server.DurableFiles;
+import io.ozone.wire.Checksum;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.datanode.BlockRow;
 import io.ozone.wire.datanode.ChunkRow;
@@ -23,6 +22,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -125,7 +125,7 @@ public final class IncomingReplica implements AutoCloseable {
             throw corrupt("the stream does not begin with the replica");
         }
         position = DataFile.aligned(position);
-        
+
         ByteBuffer data = all.duplicate();
         long start = position;
         Batch batch = volume.store().batch();
@@ -140,27 +140,33 @@ public final class IncomingReplica implements AutoCloseable {
     }
 
     /** Stores a chunk that was computed here, and returns its row. It counts with {@link #addBlock}. */
-public ChunkRow addChunk(long offset, Checksum checksum, ByteBuffer data) {
-long start = DataFile.aligned(position);
-position = start + data.remaining();
-write(data, start);
-return ChunkRow.newBuilder().setOffset(offset).setChecksum(checksum).setExtent(Extent.newBuilder().setPosition(start).setLength(data.remaining())).build();
-}
+    public ChunkRow addChunk(long offset, Checksum checksum, ByteBuffer data) {
+        long start = DataFile.aligned(position);
+        position = start + data.remaining();
+        write(data, start);
+        return ChunkRow.newBuilder()
+                .setOffset(offset)
+                .setChecksum(checksum)
+                .setExtent(Extent.newBuilder().setPosition(start).setLength(data.remaining()))
+                .build();
+    }
 
-/** Takes back the latest chunks of {@link #addChunk}. */
-public void dropChunks(List<ChunkRow> chunks) {
-if (!chunks.isEmpty()) { position = ChunkRun.position(chunks.get(0)); }
-}
+    /** Takes back the latest chunks of {@link #addChunk}. */
+    public void dropChunks(List<ChunkRow> chunks) {
+        if (!chunks.isEmpty()) {
+            position = ChunkRun.position(chunks.get(0));
+        }
+    }
 
-public void addBlock(long localId, BlockRow row) {
-Batch batch = volume.store().batch();
-batch.put(VolumeTables.BLOCKS, RowKey.of(id, localId), row);
-volume.store().write(batch);
-usedBytes += row.getLength();
-blocks++;
-}
+    public void addBlock(long localId, BlockRow row) {
+        Batch batch = volume.store().batch();
+        batch.put(VolumeTables.BLOCKS, RowKey.of(id, localId), row);
+        volume.store().write(batch);
+        usedBytes += row.getLength();
+        blocks++;
+    }
 
-/** The next stream sends the block that has arrived in part again. */
+    /** The next stream sends the block that has arrived in part again. */
     private void dropPartial() {
         if (partial != null) {
             position = partialPosition;
@@ -169,7 +175,7 @@ blocks++;
     }
 
     /** Before the blocks of a source. */
-public void begin(ExportedReplica replica) {
+    public void begin(ExportedReplica replica) {
         dropPartial();
         long deleted = replica.getStats().getDeletedTransaction();
         if (source == null) {
@@ -245,11 +251,11 @@ public void begin(ExportedReplica replica) {
 
     /** Makes the replica durable and visible. */
     public void finish() {
-containers.received(id, complete());
-}
+        containers.received(id, complete());
+    }
 
-/** Makes the replica durable; the caller makes it visible, or else erases it. */
-Container complete() {
+    /** Makes the replica durable; the caller makes it visible, or else erases it. */
+    Container complete() {
         if (source == null || partial != null) {
             throw corrupt("the stream ended too early");
         }
@@ -266,14 +272,15 @@ Container complete() {
                 "",
                 source.getCreatedMillis(),
                 0,
-                new Provenance(source.getOrigin(), source.getIncomplete(), source.getLogTerm(), source.getLogIndex()), source.getReplicaIndex());
+                new Provenance(source.getOrigin(), source.getIncomplete(), source.getLogTerm(), source.getLogIndex()),
+                source.getReplicaIndex());
         Path target = Containers.directory(volume, id);
         try {
             file.truncate(position);
-if (file.size() < position) {
-// The last reply had no bytes, and nothing has filled the last block.
-file.write(position - 1, ByteBuffer.allocate(1));
-}
+            if (file.size() < position) {
+                // The last reply had no bytes, and nothing has filled the last block.
+                file.write(position - 1, ByteBuffer.allocate(1));
+            }
             file.sync();
             file.close();
             Batch batch = volume.store().batch();
@@ -289,9 +296,9 @@ file.write(position - 1, ByteBuffer.allocate(1));
         }
         finished = true;
         expect(0);
-volume.spaceChanged();
+        volume.spaceChanged();
         LOG.info("Container {} is copied: {} bytes in {} blocks", id, usedBytes, blocks);
-return new Container(descriptor, volume, target, containers.dataFile(volume, target, id));
+        return new Container(descriptor, volume, target, containers.dataFile(volume, target, id));
     }
 
     /** Removes an unfinished copy. */

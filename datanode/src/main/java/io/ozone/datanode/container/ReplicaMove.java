@@ -1,11 +1,12 @@
 package io.ozone.datanode.container;
 
-import java.util.ArrayList;
 import io.ozone.common.error.ErrorCode;
-import java.util.List;
 import io.ozone.datanode.volume.RowKey;
 import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.VolumeTables;
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * Moves a closed replica to another volume of this datanode. The old one serves until the new one is durable. After a
  * crash in between there are two, and the start keeps the one that has applied more deletions.
@@ -59,7 +60,10 @@ public final class ReplicaMove implements AutoCloseable {
             List<Long> deleted = new ArrayList<>();
             for (CommittedBlocks blocks = new CommittedBlocks(moved, 0); blocks.hasNext(); ) {
                 long localId = blocks.next().localId();
-                if (old.volume().store().get(VolumeTables.BLOCKS, RowKey.of(old.id(), localId)).isEmpty()) {
+                if (old.volume()
+                        .store()
+                        .get(VolumeTables.BLOCKS, RowKey.of(old.id(), localId))
+                        .isEmpty()) {
                     deleted.add(localId);
                 }
             }

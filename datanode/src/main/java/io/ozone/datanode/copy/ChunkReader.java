@@ -1,7 +1,5 @@
 package io.ozone.datanode.copy;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.UnsafeByteOperations;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.datanode.container.ChunkRun;
@@ -25,23 +23,33 @@ final class ChunkReader {
 
     /** @throws OzoneException CONTAINER_UNHEALTHY when a chunk is damaged; the replica is then marked */
     void read(List<ChunkRow> chunks, ByteBuffer into) {
-int first = 0;
-for (int i = 1; i <= chunks.size(); i++) {
-if (i == chunks.size() || ChunkRun.end(chunks.get(i - 1)) != ChunkRun.position(chunks.get(i))) {
-ChunkRun run = new ChunkRun(chunks.subList(first, i));
-ByteBuffer part = into.slice(into.position(), run.length());
-read(run, (position, length) -> { container.data().read(position, part); return part; });
-into.position(into.position() + run.length());
-first = i;
-}}}
+        int first = 0;
+        for (int i = 1; i <= chunks.size(); i++) {
+            if (i == chunks.size() || ChunkRun.end(chunks.get(i - 1)) != ChunkRun.position(chunks.get(i))) {
+                ChunkRun run = new ChunkRun(chunks.subList(first, i));
+                ByteBuffer part = into.slice(into.position(), run.length());
+                read(run, (position, length) -> {
+                    container.data().read(position, part);
+                    return part;
+                });
+                into.position(into.position() + run.length());
+                first = i;
+            }
+        }
+    }
 
-private void read(ChunkRun run, ChunkRun.Source file) {
-try { run.read(file, container.id()); } catch (OzoneException | IOException e) {
-// A bus or memory error may be gone the second time.
-readAgain(run, file);
-}}
+    private void read(ChunkRun run, ChunkRun.Source file) {
+        try {
+            run.read(file, container.id());
+        } catch (OzoneException | IOException e) {
+            // A bus or memory error may be gone the second time.
+            readAgain(run, file);
+        }
+    }
 
-private void readAgain(ChunkRun run, ChunkRun.Source file) { try { run.read(file, container.id());
+    private void readAgain(ChunkRun run, ChunkRun.Source file) {
+        try {
+            run.read(file, container.id());
         } catch (OzoneException | IOException e) {
             if (!DataFile.showsDamage(e)) {
                 throw ErrorCode.IO_ERROR.failure("Container %d can't be read now: %s", container.id(), e);

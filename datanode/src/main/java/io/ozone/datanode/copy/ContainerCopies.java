@@ -1,18 +1,14 @@
 package io.ozone.datanode.copy;
 
-import io.ozone.datanode.erasure.Reconstruction;
-import io.ozone.common.lane.DataCall;
-import java.time.Duration;
-import io.ozone.common.lane.Patience;
-import io.grpc.Context;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.lane.DataCall;
+import io.ozone.common.lane.Patience;
 import io.ozone.common.rpc.Channels;
-import io.ozone.common.rpc.Rpc;
 import io.ozone.common.settings.Units;
-import io.ozone.common.time.Clock;
 import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.container.IncomingReplica;
+import io.ozone.datanode.erasure.Reconstruction;
 import io.ozone.datanode.volume.DiskPace;
 import io.ozone.server.DaemonThreads;
 import io.ozone.wire.Datanode;
@@ -21,8 +17,8 @@ import io.ozone.wire.datanode.ExportReply;
 import io.ozone.wire.datanode.ExportRequest;
 import io.ozone.wire.scm.CopyContainerCommand;
 import io.ozone.wire.scm.CopyFailure;
+import java.time.Duration;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -44,7 +40,7 @@ public final class ContainerCopies implements AutoCloseable {
     /** A source that sends nothing for so long is given up. It may be paused or cut off. */
     private static final Duration SILENCE = Duration.ofSeconds(30);
 
-private static final long WINDOW_BYTES = 2 << 20;
+    private static final long WINDOW_BYTES = 2 << 20;
     /** Also an empty replica costs the disk several syncs. */
     private static final long LEAST_BYTES = 1 << 20;
     /** Times that every source is tried without any progress. */
@@ -53,7 +49,7 @@ private static final long WINDOW_BYTES = 2 << 20;
     private final Containers containers;
     private final Channels channels;
     private final DiskPace pace;
-    
+
     private final int queueLimit;
     private final Consumer<CopyFailure> onFailure;
     private final Map<Long, Copy> copies = new ConcurrentHashMap<>();
@@ -64,7 +60,6 @@ private static final long WINDOW_BYTES = 2 << 20;
         final CopyContainerCommand command;
         final long number = numbers.incrementAndGet();
         volatile boolean cancelled;
-        
 
         Copy(CopyContainerCommand command) {
             this.command = command;
@@ -85,15 +80,20 @@ private static final long WINDOW_BYTES = 2 << 20;
 
         void cancel() {
             cancelled = true;
+        }
+
+        Patience patience() {
+            return new Patience(SILENCE, waited -> requireWanted());
+        }
+
+        void requireWanted() {
+            if (cancelled) {
+                throw ErrorCode.INVALID_STATE.failure("the copy is not needed any more");
             }
+        }
+    }
 
-Patience patience() { return new Patience(SILENCE, waited -> requireWanted()); }
-
-void requireWanted() {
-if (cancelled) { throw ErrorCode.INVALID_STATE.failure("the copy is not needed any more"); }
-}}
-
-/**
+    /**
      * @param streams copies at a time
      * @param queueLimit most copies that wait
      */
@@ -101,14 +101,13 @@ if (cancelled) { throw ErrorCode.INVALID_STATE.failure("the copy is not needed a
             Containers containers,
             Channels channels,
             DiskPace pace,
-            
             int streams,
             int queueLimit,
             Consumer<CopyFailure> onFailure) {
         this.containers = containers;
         this.channels = channels;
         this.pace = pace;
-        
+
         this.queueLimit = queueLimit;
         this.onFailure = onFailure;
         this.threads = new ThreadPoolExecutor(
@@ -160,10 +159,16 @@ if (cancelled) { throw ErrorCode.INVALID_STATE.failure("the copy is not needed a
             pace.await(
                     LEAST_BYTES, !copy.command.getUrgent() && replica.volume().servesClients());
             if (copy.command.getSourcesCount() == 0) {
-new Reconstruction(copy.command, channels, replica, copy.patience(), bytes -> progress(copy, replica, bytes)).run();
-return null;
-}
-Datanode last = null;
+                new Reconstruction(
+                                copy.command,
+                                channels,
+                                replica,
+                                copy.patience(),
+                                bytes -> progress(copy, replica, bytes))
+                        .run();
+                return null;
+            }
+            Datanode last = null;
             for (int round = 0; round < ROUNDS; ) {
                 long before = replica.nextLocalId();
                 for (Datanode source : copy.command.getSourcesList()) {
@@ -204,26 +209,33 @@ Datanode last = null;
                 .setContainerId(copy.command.getContainerId())
                 .setBcsid(copy.command.getBcsid())
                 .setFromLocalId(replica.nextLocalId())
-                .setUrgent(copy.command.getUrgent()).setReplicaIndex(copy.command.getReplicaIndex())
+                .setUrgent(copy.command.getUrgent())
+                .setReplicaIndex(copy.command.getReplicaIndex())
                 .build();
-        try (DataCall<ExportRequest, ExportReply> call = channels.lanes().call(Units.format(source.getHost(), source.getReplicationPort()), DatanodeCopiesGrpc.getExportMethod(), WINDOW_BYTES, copy.patience())) {
-call.send(request);
-DataCall.Reply<ExportReply> reply;
-do {
-reply = call.take();
-replica.add(reply.message(), reply.data().bytes());
-reply.data().release();
-progress(copy, replica, reply.data().length());
-} while (!reply.message().getEnd());
-call.finish();
-}}
+        try (DataCall<ExportRequest, ExportReply> call = channels.lanes()
+                .call(
+                        Units.format(source.getHost(), source.getReplicationPort()),
+                        DatanodeCopiesGrpc.getExportMethod(),
+                        WINDOW_BYTES,
+                        copy.patience())) {
+            call.send(request);
+            DataCall.Reply<ExportReply> reply;
+            do {
+                reply = call.take();
+                replica.add(reply.message(), reply.data().bytes());
+                reply.data().release();
+                progress(copy, replica, reply.data().length());
+            } while (!reply.message().getEnd());
+            call.finish();
+        }
+    }
 
-private void progress(Copy copy, IncomingReplica replica, long bytes) {
-pace.await(bytes, !copy.command.getUrgent() && replica.volume().servesClients());
-copy.requireWanted();
-}
+    private void progress(Copy copy, IncomingReplica replica, long bytes) {
+        pace.await(bytes, !copy.command.getUrgent() && replica.volume().servesClients());
+        copy.requireWanted();
+    }
 
-@Override
+    @Override
     public void close() {
         threads.shutdownNow();
         copies.values().forEach(Copy::cancel);

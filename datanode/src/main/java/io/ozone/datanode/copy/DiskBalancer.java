@@ -1,27 +1,27 @@
 package io.ozone.datanode.copy;
 
-import java.util.function.Predicate;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.Collections;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import io.ozone.datanode.container.Container;
-import io.ozone.wire.ContainerState;
-import io.ozone.datanode.container.Containers;
-import io.ozone.datanode.pipeline.Detachment;
-import io.ozone.datanode.volume.DiskPace;
-import java.util.HashSet;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
-import java.util.Optional;
 import io.ozone.common.error.OzoneException;
-import io.ozone.server.PeriodicTasks;
-import io.ozone.datanode.container.ReplicaMove;
-import java.util.Set;
 import io.ozone.common.lane.SharedBuffer;
+import io.ozone.datanode.container.Container;
+import io.ozone.datanode.container.Containers;
+import io.ozone.datanode.container.ReplicaMove;
+import io.ozone.datanode.volume.DiskPace;
 import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.Volumes;
+import io.ozone.server.PeriodicTasks;
+import io.ozone.wire.ContainerState;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * Moves closed replicas from the fuller disks of this datanode to the emptiest, while a disk is further from their
  * common usage than a threshold. So a new disk fills by itself. Directories of one file system are always equal.
@@ -37,10 +37,11 @@ public final class DiskBalancer implements PeriodicTasks.Task {
     private final AtomicLong movedBytes = new AtomicLong();
 
     /**
- * @param detach separates a replica from its pipeline's log, and says whether it could
- * @param threshold as a share of a disk's capacity
- */
-    public DiskBalancer(Volumes volumes, Containers containers, Predicate<Container> detach, DiskPace pace, double threshold) {
+     * @param detach separates a replica from its pipeline's log, and says whether it could
+     * @param threshold as a share of a disk's capacity
+     */
+    public DiskBalancer(
+            Volumes volumes, Containers containers, Predicate<Container> detach, DiskPace pace, double threshold) {
         this.volumes = volumes;
         this.containers = containers;
         this.detach = detach;
@@ -63,16 +64,24 @@ public final class DiskBalancer implements PeriodicTasks.Task {
 
     /** Returns false when there is nothing to move. */
     private boolean moveOne(Set<Long> tried) {
-        Map<Volume, Double> shares = volumes.working().stream().filter(volume -> !volume.isSlow()).collect(Collectors.toMap(volume -> volume, Volume::usedShare));
-        double mean = shares.keySet().stream().mapToDouble(volume -> shares.get(volume) * volume.capacity()).sum() / shares.keySet().stream().mapToLong(Volume::capacity).sum();
+        Map<Volume, Double> shares = volumes.working().stream()
+                .filter(volume -> !volume.isSlow())
+                .collect(Collectors.toMap(volume -> volume, Volume::usedShare));
+        double mean = shares.keySet().stream()
+                        .mapToDouble(volume -> shares.get(volume) * volume.capacity())
+                        .sum()
+                / shares.keySet().stream().mapToLong(Volume::capacity).sum();
         if (shares.values().stream().allMatch(share -> Math.abs(share - mean) <= threshold)) {
             return false;
         }
         Volume target = Collections.min(shares.keySet(), Comparator.comparing(shares::get));
         Optional<Container> next = containers.all().stream()
-                .filter(container -> container.state() == ContainerState.CONTAINER_CLOSED && !container.isExported() && !tried.contains(container.id()))
+                .filter(container -> container.state() == ContainerState.CONTAINER_CLOSED
+                        && !container.isExported()
+                        && !tried.contains(container.id()))
                 .filter(container -> shares.getOrDefault(container.volume(), 0.0) > mean && evensOut(container, target))
-                .max(Comparator.comparing((Container container) -> shares.get(container.volume())).thenComparing(container -> container.stats().getUsedBytes()));
+                .max(Comparator.comparing((Container container) -> shares.get(container.volume()))
+                        .thenComparing(container -> container.stats().getUsedBytes()));
         next.ifPresent(container -> {
             tried.add(container.id());
             try {
@@ -90,7 +99,10 @@ public final class DiskBalancer implements PeriodicTasks.Task {
     private static boolean evensOut(Container container, Volume target) {
         long bytes = container.stats().getUsedBytes();
         Volume source = container.volume();
-        return bytes > 0 && target.hasRoom(bytes) && target.usedShare() + (double) bytes / target.capacity() <= source.usedShare() - (double) bytes / source.capacity();
+        return bytes > 0
+                && target.hasRoom(bytes)
+                && target.usedShare() + (double) bytes / target.capacity()
+                        <= source.usedShare() - (double) bytes / source.capacity();
     }
 
     private void move(Container container, Volume target) {

@@ -1,29 +1,22 @@
 package io.ozone.datanode.copy;
 
-import io.ozone.server.lane.CallData;
-import io.ozone.common.lane.SharedBuffer;
-import com.google.protobuf.ByteString;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.lane.SharedBuffer;
 import io.ozone.common.rpc.Rpc;
-import io.ozone.datanode.container.CommittedBlocks;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
-import io.ozone.datanode.container.Provenance;
 import io.ozone.datanode.volume.DiskPace;
+import io.ozone.server.lane.CallData;
 import io.ozone.wire.ContainerState;
-import io.ozone.wire.datanode.ChunkRow;
 import io.ozone.wire.datanode.ExportReply;
 import io.ozone.wire.datanode.ExportRequest;
-import io.ozone.wire.datanode.ExportedBlock;
 import io.ozone.wire.datanode.ExportedReplica;
-import java.util.ArrayList;
-import java.util.List;
 
 /** Sends the blocks of a closed replica, as fast as the receiver takes them. */
 final class ExportCall {
-private final Container container;
+    private final Container container;
     private final ExportedReplica replica;
     private final DiskPace pace;
     private final ServerCallStreamObserver<ExportReply> receiver;
@@ -43,7 +36,8 @@ private final Container container;
         this.container = container;
         this.replica = replica;
         this.request = request;
-        this.pages = new ReplicaPages(container, request.getFromLocalId(), request.getOneBlock() ? request.getFromLocalId() : Long.MAX_VALUE);
+        this.pages = new ReplicaPages(
+                container, request.getFromLocalId(), request.getOneBlock() ? request.getFromLocalId() : Long.MAX_VALUE);
         this.pace = pace;
         this.receiver = receiver;
         this.reader = reader;
@@ -92,10 +86,12 @@ private final Container container;
                     container.id(), container.stats().getBcsid(), request.getBcsid());
         }
         ExportedReplica replica = container.describe();
-return replica.getOrigin().isEmpty() ? replica.toBuilder().setOrigin(selfUuid).build() : replica;
-}
+        return replica.getOrigin().isEmpty()
+                ? replica.toBuilder().setOrigin(selfUuid).build()
+                : replica;
+    }
 
-private synchronized void send() {
+    private synchronized void send() {
         try {
             while (!closed && receiver.isReady()) {
                 if (!sendNext()) {
@@ -117,18 +113,17 @@ private synchronized void send() {
     }
 
     /** Returns whether more replies follow. */
-private boolean sendNext() {
-if (!begun) {
-begun = true;
-receiver.onNext(ExportReply.newBuilder().setReplica(replica).build());
-return true;
-}
-ReplicaPages.Page page = pages.next();
-pace.await(page.bytes(), !request.getUrgent() && container.volume().servesClients());
-SharedBuffer data = CallData.allocate(page.bytes());
-reader.read(page.chunks(), data.bytes());
-CallData.send(receiver, page.reply(), data);
-return !page.reply().getEnd();
-}
-
+    private boolean sendNext() {
+        if (!begun) {
+            begun = true;
+            receiver.onNext(ExportReply.newBuilder().setReplica(replica).build());
+            return true;
+        }
+        ReplicaPages.Page page = pages.next();
+        pace.await(page.bytes(), !request.getUrgent() && container.volume().servesClients());
+        SharedBuffer data = CallData.allocate(page.bytes());
+        reader.read(page.chunks(), data.bytes());
+        CallData.send(receiver, page.reply(), data);
+        return !page.reply().getEnd();
+    }
 }

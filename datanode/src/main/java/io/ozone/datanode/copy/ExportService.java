@@ -47,7 +47,9 @@ public final class ExportService extends DatanodeCopiesGrpc.DatanodeCopiesImplBa
     @Override
     public void listBlocks(ListBlocksRequest request, StreamObserver<ListBlocksReply> replies) {
         try {
-            Rpc.reply(replies, list(opened().get(request.getContainerId(), request.getReplicaIndex()), request.getFromLocalId()));
+            Rpc.reply(
+                    replies,
+                    list(opened().get(request.getContainerId(), request.getReplicaIndex()), request.getFromLocalId()));
         } catch (OzoneException e) {
             Rpc.fail(replies, e);
         }
@@ -55,10 +57,10 @@ public final class ExportService extends DatanodeCopiesGrpc.DatanodeCopiesImplBa
 
     private static ListBlocksReply list(Container container, long fromLocalId) {
         if (container.isDamaged() && container.replicaIndex() > 0) {
-// A repair would leave out the blocks that it has lost.
-throw ErrorCode.CONTAINER_UNHEALTHY.failure("Container %d is damaged here", container.id());
-}
-if (container.isOpen()) {
+            // A repair would leave out the blocks that it has lost.
+            throw ErrorCode.CONTAINER_UNHEALTHY.failure("Container %d is damaged here", container.id());
+        }
+        if (container.isOpen()) {
             throw ErrorCode.INVALID_STATE.failure("Container %d is open here; close it first", container.id());
         }
         // Before the rows: a block that a deletion has removed here must not look as if it had survived that one.
@@ -74,8 +76,8 @@ if (container.isOpen()) {
                     .setHash(ContentChecksum.ofBlock(row.localId(), row.block())));
         }
         reply.setTruncated(blocks.hasNext());
-container.requirePresent();
-return reply.build();
+        container.requirePresent();
+        return reply.build();
     }
 
     private Containers opened() {

@@ -1,12 +1,13 @@
 package io.ozone.datanode.copy;
 
-import java.util.ArrayList;
-import io.ozone.wire.datanode.ChunkRow;
 import io.ozone.datanode.container.CommittedBlocks;
 import io.ozone.datanode.container.Container;
+import io.ozone.wire.datanode.ChunkRow;
 import io.ozone.wire.datanode.ExportReply;
 import io.ozone.wire.datanode.ExportedBlock;
+import java.util.ArrayList;
 import java.util.List;
+
 /** The blocks of a replica in the order of their local ids, as replies of about a megabyte. */
 final class ReplicaPages {
     private static final int PAGE_BYTES = 1 << 20;
@@ -33,7 +34,10 @@ final class ReplicaPages {
         long bytes = 0;
         // Shards may be empty, so the rows count as well.
         long rowBytes = 0;
-        while (bytes < PAGE_BYTES && rowBytes < PAGE_BYTES && blocks.hasNext() && blocks.peek().localId() <= lastLocalId) {
+        while (bytes < PAGE_BYTES
+                && rowBytes < PAGE_BYTES
+                && blocks.hasNext()
+                && blocks.peek().localId() <= lastLocalId) {
             CommittedBlocks.Row row = blocks.peek();
             int first = doneChunks;
             while (doneChunks < row.block().getChunksCount() && bytes < PAGE_BYTES) {
@@ -41,7 +45,8 @@ final class ReplicaPages {
                 chunks.add(chunk);
                 bytes += chunk.getExtent().getLength();
             }
-            ExportedBlock.Builder block = reply.addBlocksBuilder().setLocalId(row.localId()).setChunks(doneChunks - first);
+            ExportedBlock.Builder block =
+                    reply.addBlocksBuilder().setLocalId(row.localId()).setChunks(doneChunks - first);
             if (first == 0) {
                 block.setRow(row.block());
                 rowBytes += row.block().getSerializedSize();

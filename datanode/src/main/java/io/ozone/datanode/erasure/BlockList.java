@@ -1,14 +1,15 @@
 package io.ozone.datanode.erasure;
 
+import io.grpc.StatusRuntimeException;
 import io.ozone.common.rpc.Channels;
+import io.ozone.common.rpc.Rpc;
+import io.ozone.common.settings.Units;
 import io.ozone.wire.datanode.DatanodeCopiesGrpc;
 import io.ozone.wire.datanode.ListBlocksReply;
 import io.ozone.wire.datanode.ListBlocksRequest;
-import io.ozone.common.rpc.Rpc;
 import io.ozone.wire.scm.ShardSource;
-import io.grpc.StatusRuntimeException;
 import java.util.concurrent.TimeUnit;
-import io.ozone.common.settings.Units;
+
 /** The local ids of the blocks of another datanode's replica, in order, a page at a time. Failures are OzoneExceptions. */
 final class BlockList {
     private static final int SECONDS = 30;
@@ -34,8 +35,13 @@ final class BlockList {
 
     private void load(long from) {
         try {
-            page = DatanodeCopiesGrpc.newBlockingStub(channels.to(address(source))).withDeadlineAfter(SECONDS, TimeUnit.SECONDS)
-                    .listBlocks(ListBlocksRequest.newBuilder().setContainerId(containerId).setReplicaIndex(source.getReplicaIndex()).setFromLocalId(from).build());
+            page = DatanodeCopiesGrpc.newBlockingStub(channels.to(address(source)))
+                    .withDeadlineAfter(SECONDS, TimeUnit.SECONDS)
+                    .listBlocks(ListBlocksRequest.newBuilder()
+                            .setContainerId(containerId)
+                            .setReplicaIndex(source.getReplicaIndex())
+                            .setFromLocalId(from)
+                            .build());
             next = 0;
         } catch (StatusRuntimeException e) {
             throw Rpc.fromStatus(e, "Datanode " + address(source));

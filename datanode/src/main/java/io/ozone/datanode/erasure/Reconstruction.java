@@ -1,34 +1,35 @@
 package io.ozone.datanode.erasure;
 
-import java.util.ArrayList;
-import io.ozone.wire.datanode.BlockRow;
-import java.nio.ByteBuffer;
-import io.ozone.common.erasure.Cells;
-import io.ozone.common.rpc.Channels;
-import io.ozone.wire.Checksum;
 import io.ozone.common.checksum.Checksums;
-import io.ozone.wire.datanode.ChunkRow;
+import io.ozone.common.erasure.Cells;
 import io.ozone.common.erasure.Coder;
-import java.util.Comparator;
-import io.ozone.wire.ContainerState;
-import io.ozone.wire.datanode.ContainerStats;
-import io.ozone.wire.scm.CopyContainerCommand;
-import io.ozone.wire.ErasureCode;
+import io.ozone.common.erasure.StripeLayout;
 import io.ozone.common.error.ErrorCode;
-import io.ozone.wire.datanode.ExportedReplica;
-import io.ozone.datanode.container.IncomingReplica;
-import java.util.LinkedHashMap;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.function.LongConsumer;
-import java.util.Map;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.Patience;
-import io.ozone.wire.scm.ShardSource;
-import java.util.stream.Stream;
-import io.ozone.common.erasure.StripeLayout;
+import io.ozone.common.rpc.Channels;
+import io.ozone.datanode.container.IncomingReplica;
+import io.ozone.wire.Checksum;
+import io.ozone.wire.ContainerState;
+import io.ozone.wire.ErasureCode;
+import io.ozone.wire.datanode.BlockRow;
+import io.ozone.wire.datanode.ChunkRow;
+import io.ozone.wire.datanode.ContainerStats;
+import io.ozone.wire.datanode.ExportedReplica;
 import io.ozone.wire.datanode.Stripes;
+import io.ozone.wire.scm.CopyContainerCommand;
+import io.ozone.wire.scm.ShardSource;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * Makes one index of a closed container on this datanode, block by block, from other indexes.
  *
@@ -54,7 +55,12 @@ public final class Reconstruction {
     private ShardSource reading;
 
     /** @param progress is told of the bytes that are written; it may wait, or throw */
-    public Reconstruction(CopyContainerCommand command, Channels channels, IncomingReplica replica, Patience patience, LongConsumer progress) {
+    public Reconstruction(
+            CopyContainerCommand command,
+            Channels channels,
+            IncomingReplica replica,
+            Patience patience,
+            LongConsumer progress) {
         this.command = command;
         this.code = command.getCode();
         this.channels = channels;
@@ -68,14 +74,20 @@ public final class Reconstruction {
     public void run() {
         List<BlockList> lists = lists();
         // SCM sends the later deletions again.
-        long deleted = lists.stream().mapToLong(BlockList::deletedTransaction).min().orElseThrow();
-        replica.begin(ExportedReplica.newBuilder().setState(ContainerState.CONTAINER_CLOSED).setReplicaIndex(command.getReplicaIndex()).setStats(ContainerStats.newBuilder().setBcsid(1).setDeletedTransaction(deleted)).build());
+        long deleted =
+                lists.stream().mapToLong(BlockList::deletedTransaction).min().orElseThrow();
+        replica.begin(ExportedReplica.newBuilder()
+                .setState(ContainerState.CONTAINER_CLOSED)
+                .setReplicaIndex(command.getReplicaIndex())
+                .setStats(ContainerStats.newBuilder().setBcsid(1).setDeletedTransaction(deleted))
+                .build());
         while (true) {
             long localId = lists.stream().mapToLong(BlockList::peek).min().orElseThrow();
             if (localId == Long.MAX_VALUE) {
                 break;
             }
-            List<BlockList> having = lists.stream().filter(list -> list.peek() == localId).toList();
+            List<BlockList> having =
+                    lists.stream().filter(list -> list.peek() == localId).toList();
             List<ShardSource> untried = new ArrayList<>(sources);
             lists.stream().filter(list -> !having.contains(list)).forEach(list -> untried.remove(list.source()));
             rebuild(localId, untried, having.size() == lists.size());
@@ -104,7 +116,12 @@ public final class Reconstruction {
     }
 
     private void demote(ShardSource source, OzoneException failure) {
-        LOG.info("Index {} of container {} at {} fails as a source: {}", source.getReplicaIndex(), command.getContainerId(), BlockList.address(source), failure.getMessage());
+        LOG.info(
+                "Index {} of container {} at {} fails as a source: {}",
+                source.getReplicaIndex(),
+                command.getContainerId(),
+                BlockList.address(source),
+                failure.getMessage());
         sources.remove(source);
         sources.add(source);
     }
@@ -127,7 +144,8 @@ public final class Reconstruction {
             }
         }
         if (required) {
-            throw ErrorCode.IO_ERROR.failure("fewer than %d shards of block %d can be read%s", code.getData(), localId, reason);
+            throw ErrorCode.IO_ERROR.failure(
+                    "fewer than %d shards of block %d can be read%s", code.getData(), localId, reason);
         }
     }
 
@@ -155,9 +173,15 @@ public final class Reconstruction {
                 stream.finish();
             }
             reading = null;
-            BlockRow row = BlockRow.newBuilder().setLength(layout.shardLength(command.getReplicaIndex())).setBcsid(1).setStripes(stripes).addAllChunks(chunks).build();
+            BlockRow row = BlockRow.newBuilder()
+                    .setLength(layout.shardLength(command.getReplicaIndex()))
+                    .setBcsid(1)
+                    .setStripes(stripes)
+                    .addAllChunks(chunks)
+                    .build();
             if (!ShardStream.isAsWritten(row, command.getReplicaIndex())) {
-                throw ErrorCode.CHECKSUM_MISMATCH.failure("the computed shard of block %d is not the one that was written", localId);
+                throw ErrorCode.CHECKSUM_MISMATCH.failure(
+                        "the computed shard of block %d is not the one that was written", localId);
             }
             replica.addBlock(localId, row);
             chunks.clear();
@@ -173,10 +197,16 @@ public final class Reconstruction {
         int index = command.getReplicaIndex();
         // A damaged replica of the wanted index may be a source; the others can give back only that.
         streams.sort(Comparator.comparing(stream -> stream.source().getReplicaIndex() != index));
-        List<Integer> indexes = Stream.concat(streams.stream().map(stream -> stream.source().getReplicaIndex()), Stream.of(index)).toList();
+        List<Integer> indexes = Stream.concat(
+                        streams.stream().map(stream -> stream.source().getReplicaIndex()), Stream.of(index))
+                .toList();
         Coder forth = Coder.of(code, indexes.subList(0, known), List.of(index));
         Coder back = Coder.of(code, indexes.subList(1, known + 1), indexes.subList(0, 1));
-        Checksum kind = streams.stream().flatMap(stream -> stream.row().getChunksList().stream()).findFirst().orElseThrow().getChecksum();
+        Checksum kind = streams.stream()
+                .flatMap(stream -> stream.row().getChunksList().stream())
+                .findFirst()
+                .orElseThrow()
+                .getChecksum();
         for (int stripe = 0; stripe < layout.stripes(); stripe++) {
             try (Cells cells = Cells.take(known + 2, layout.width(stripe))) {
                 for (int i = 0; i < known; i++) {
@@ -187,11 +217,15 @@ public final class Reconstruction {
                 forth.compute(cells.bytes(0, known), cells.bytes(known, known + 1));
                 back.compute(cells.bytes(1, known + 1), cells.bytes(known + 1, known + 2));
                 if (!cells.get(known + 1).bytes().equals(cells.get(0).bytes())) {
-                    throw ErrorCode.CHECKSUM_MISMATCH.failure("a computed cell does not decode back; check this host's memory");
+                    throw ErrorCode.CHECKSUM_MISMATCH.failure(
+                            "a computed cell does not decode back; check this host's memory");
                 }
                 ByteBuffer cell = cells.get(known).bytes().limit(layout.cellLength(stripe, index));
                 if (cell.hasRemaining()) {
-                    chunks.add(replica.addChunk(layout.shardOffset(stripe), Checksums.compute(kind.getType(), kind.getBytesPerChecksum(), cell), cell));
+                    chunks.add(replica.addChunk(
+                            layout.shardOffset(stripe),
+                            Checksums.compute(kind.getType(), kind.getBytesPerChecksum(), cell),
+                            cell));
                 }
             }
             progress.accept(layout.cellLength(stripe, index));

@@ -1,23 +1,24 @@
 package io.ozone.datanode.erasure;
 
-import io.ozone.wire.datanode.BlockRow;
-import java.nio.ByteBuffer;
-import java.util.zip.CRC32C;
-import io.ozone.common.erasure.Cells;
-import io.ozone.common.rpc.Channels;
 import io.ozone.common.checksum.Checksums;
-import io.ozone.wire.datanode.ChunkRow;
-import io.ozone.wire.ContainerState;
-import io.ozone.wire.scm.CopyContainerCommand;
-import io.ozone.common.lane.DataCall;
-import io.ozone.wire.datanode.DatanodeCopiesGrpc;
+import io.ozone.common.erasure.Cells;
+import io.ozone.common.erasure.StripeLayout;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.lane.DataCall;
+import io.ozone.common.lane.Patience;
+import io.ozone.common.lane.SharedBuffer;
+import io.ozone.common.rpc.Channels;
+import io.ozone.wire.ContainerState;
+import io.ozone.wire.datanode.BlockRow;
+import io.ozone.wire.datanode.ChunkRow;
+import io.ozone.wire.datanode.DatanodeCopiesGrpc;
 import io.ozone.wire.datanode.ExportReply;
 import io.ozone.wire.datanode.ExportRequest;
-import io.ozone.common.lane.Patience;
+import io.ozone.wire.scm.CopyContainerCommand;
 import io.ozone.wire.scm.ShardSource;
-import io.ozone.common.lane.SharedBuffer;
-import io.ozone.common.erasure.StripeLayout;
+import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
+
 /** The cells of one shard, verified, as another datanode exports them. Failures are OzoneExceptions. */
 final class ShardStream implements AutoCloseable {
     private static final long WINDOW_BYTES = 2 << 20;
@@ -30,7 +31,8 @@ final class ShardStream implements AutoCloseable {
 
     ShardStream(Channels channels, ShardSource source, Patience patience) {
         this.source = source;
-        this.call = channels.lanes().call(BlockList.address(source), DatanodeCopiesGrpc.getExportMethod(), WINDOW_BYTES, patience);
+        this.call = channels.lanes()
+                .call(BlockList.address(source), DatanodeCopiesGrpc.getExportMethod(), WINDOW_BYTES, patience);
     }
 
     ShardSource source() {
@@ -39,24 +41,36 @@ final class ShardStream implements AutoCloseable {
 
     /** @throws OzoneException BLOCK_NOT_FOUND when the replica does not have the block */
     void open(CopyContainerCommand command, long localId) {
-        call.send(ExportRequest.newBuilder().setContainerId(command.getContainerId()).setReplicaIndex(source.getReplicaIndex()).setFromLocalId(localId).setOneBlock(true).setUrgent(command.getUrgent()).build());
+        call.send(ExportRequest.newBuilder()
+                .setContainerId(command.getContainerId())
+                .setReplicaIndex(source.getReplicaIndex())
+                .setFromLocalId(localId)
+                .setOneBlock(true)
+                .setUrgent(command.getUrgent())
+                .build());
         boolean damaged = receive().getReplica().getState() == ContainerState.CONTAINER_UNHEALTHY;
         ExportReply first = receive();
         if (first.getEnd()) {
             call.finish();
-            throw (damaged ? ErrorCode.CONTAINER_UNHEALTHY : ErrorCode.BLOCK_NOT_FOUND).failure("it does not have block %d", localId);
+            throw (damaged ? ErrorCode.CONTAINER_UNHEALTHY : ErrorCode.BLOCK_NOT_FOUND)
+                    .failure("it does not have block %d", localId);
         }
         row = first.getBlocks(0).getRow();
-        StripeLayout layout = new StripeLayout(command.getCode(), row.getStripes().getLength());
-        if (row.getStripes().getShardChecksumsCount() != layout.indexes() || row.getLength() != layout.shardLength(source.getReplicaIndex()) || !isAsWritten(row, source.getReplicaIndex())) {
-            throw ErrorCode.CORRUPT.failure("its block %d is not the shard of index %d", localId, source.getReplicaIndex());
+        StripeLayout layout =
+                new StripeLayout(command.getCode(), row.getStripes().getLength());
+        if (row.getStripes().getShardChecksumsCount() != layout.indexes()
+                || row.getLength() != layout.shardLength(source.getReplicaIndex())
+                || !isAsWritten(row, source.getReplicaIndex())) {
+            throw ErrorCode.CORRUPT.failure(
+                    "its block %d is not the shard of index %d", localId, source.getReplicaIndex());
         }
     }
 
     /** Whether the chunks of a row have the checksums that the block's writer computed for this index. */
     static boolean isAsWritten(BlockRow row, int index) {
         CRC32C all = new CRC32C();
-        row.getChunksList().forEach(chunk -> all.update(chunk.getChecksum().getValues().toByteArray()));
+        row.getChunksList()
+                .forEach(chunk -> all.update(chunk.getChecksum().getValues().toByteArray()));
         return (int) all.getValue() == row.getStripes().getShardChecksums(index - 1);
     }
 
@@ -82,7 +96,8 @@ final class ShardStream implements AutoCloseable {
             if (chunk.getExtent().getLength() > Math.min(unread.remaining(), cell.remaining())) {
                 throw ErrorCode.CORRUPT.failure("its cell of stripe %d has a wrong length", stripe);
             }
-            ByteBuffer bytes = unread.slice(unread.position(), (int) chunk.getExtent().getLength());
+            ByteBuffer bytes =
+                    unread.slice(unread.position(), (int) chunk.getExtent().getLength());
             unread.position(unread.position() + bytes.remaining());
             Checksums.verify(chunk.getChecksum(), bytes, "its cell of stripe " + stripe);
             cell.put(bytes);

@@ -176,7 +176,7 @@ public final class Commands implements AutoCloseable {
 
     private void close(CloseContainerCommand command) {
         long id = command.getContainerId();
-pipelines.ensureShards(command.getPipelineId(), id);
+        pipelines.ensureShards(command.getPipelineId(), id);
         Optional<Container> found = containers.find(id);
         if (found.isPresent()) {
             Container container = found.get();

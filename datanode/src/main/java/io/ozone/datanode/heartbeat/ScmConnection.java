@@ -182,7 +182,7 @@ final class ScmConnection implements Runnable {
 
     private void send() {
         long now = clock.nanos();
-        
+
         boolean mayReport;
         synchronized (queue) {
             mayReport = !reporting;
@@ -193,8 +193,8 @@ final class ScmConnection implements Runnable {
         long term = mayReport ? commands.term() : 0;
         ReportQueue.Batch batch = mayReport ? queue.take() : ReportQueue.Batch.EMPTY;
         boolean reports = withAll || !batch.containers().isEmpty();
-// The balancer goes by the space that these replicas have taken or freed.
-boolean withNode = reports || now - nodeReportedNanos >= timing.nodeReport.toNanos();
+        // The balancer goes by the space that these replicas have taken or freed.
+        boolean withNode = reports || now - nodeReportedNanos >= timing.nodeReport.toNanos();
         synchronized (queue) {
             inFlight++;
             reporting |= reports;

@@ -1,34 +1,25 @@
 package io.ozone.datanode.pipeline;
 
+import com.google.protobuf.UnsafeByteOperations;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import io.ozone.common.checksum.Checksums;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
+import io.ozone.common.lane.SharedBuffer;
+import io.ozone.common.rpc.Rpc;
+import io.ozone.raft.DurableReplies;
+import io.ozone.server.lane.CallData;
 import io.ozone.wire.datanode.AppendReply;
 import io.ozone.wire.datanode.AppendRequest;
-import io.ozone.server.lane.CallData;
-import io.ozone.common.checksum.Checksums;
-import java.util.concurrent.CompletableFuture;
 import io.ozone.wire.datanode.DatanodePipelinesGrpc;
-import io.ozone.raft.DurableReplies;
-import io.ozone.common.error.ErrorCode;
-import java.io.IOException;
-import io.ozone.common.error.OzoneException;
-import io.ozone.common.rpc.Rpc;
-import io.grpc.stub.ServerCallStreamObserver;
-import io.ozone.common.lane.SharedBuffer;
-import io.grpc.stub.StreamObserver;
-import com.google.protobuf.UnsafeByteOperations;
 import io.ozone.wire.datanode.WriteChunk;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
-import org.apache.ratis.grpc.server.GrpcLogAppender;
-import org.apache.ratis.util.LifeCycle;
-import org.apache.ratis.server.RaftServerConfigKeys;
-import org.apache.ratis.server.leader.LogAppender;
-import org.apache.ratis.server.leader.LeaderState;
-import org.apache.ratis.server.leader.FollowerInfo;
 
 /** Takes what an {@link AppendStream} sends, and gives it to Ratis as if its own transport had brought it. */
 final class AppendService extends DatanodePipelinesGrpc.DatanodePipelinesImplBase {
@@ -47,13 +38,19 @@ final class AppendService extends DatanodePipelinesGrpc.DatanodePipelinesImplBas
 
     private CompletableFuture<AppendReply> append(AppendRequest request, SharedBuffer chunk) {
         try {
-            return server.append(withChunk(AppendEntriesRequestProto.parseFrom(request.getRaft().toByteArray()), chunk)).thenApply(reply -> {
-                if (reply.getResult() == AppendEntriesReplyProto.AppendResult.SUCCESS) {
-                    // It is on the disk. After any other result, a write may still be queued.
-                    chunk.release();
-                }
-                return AppendReply.newBuilder().setRaft(UnsafeByteOperations.unsafeWrap(reply.toByteArray())).build();
-            });
+            return server.append(withChunk(
+                            AppendEntriesRequestProto.parseFrom(
+                                    request.getRaft().toByteArray()),
+                            chunk))
+                    .thenApply(reply -> {
+                        if (reply.getResult() == AppendEntriesReplyProto.AppendResult.SUCCESS) {
+                            // It is on the disk. After any other result, a write may still be queued.
+                            chunk.release();
+                        }
+                        return AppendReply.newBuilder()
+                                .setRaft(UnsafeByteOperations.unsafeWrap(reply.toByteArray()))
+                                .build();
+                    });
         } catch (IOException | OzoneException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -63,16 +60,22 @@ final class AppendService extends DatanodePipelinesGrpc.DatanodePipelinesImplBas
         int last = request.getEntriesCount() - 1;
         for (int i = 0; i <= last; i++) {
             if (LogProtoUtils.isStateMachineDataEmpty(request.getEntries(i)) != (i == last && chunk.length() > 0)) {
-                throw ErrorCode.INVALID_ARGUMENT.failure("Entry %d and the request's data don't belong together", request.getEntries(i).getIndex());
+                throw ErrorCode.INVALID_ARGUMENT.failure(
+                        "Entry %d and the request's data don't belong together",
+                        request.getEntries(i).getIndex());
             }
         }
         if (chunk.length() == 0) {
             return request;
         }
         LogEntryProto.Builder entry = request.getEntries(last).toBuilder();
-        WriteChunk described = RaftBytes.parse(entry.getStateMachineLogEntry().getLogData()).getWriteChunk();
+        WriteChunk described =
+                RaftBytes.parse(entry.getStateMachineLogEntry().getLogData()).getWriteChunk();
         Checksums.verify(described.getChecksum(), chunk.bytes(), "entry " + entry.getIndex());
-        entry.getStateMachineLogEntryBuilder().getStateMachineEntryBuilder().clear().setStateMachineData(RaftBytes.of(chunk.bytes()));
+        entry.getStateMachineLogEntryBuilder()
+                .getStateMachineEntryBuilder()
+                .clear()
+                .setStateMachineData(RaftBytes.of(chunk.bytes()));
         return request.toBuilder().setEntries(last, entry).build();
     }
 
@@ -89,14 +92,19 @@ final class AppendService extends DatanodePipelinesGrpc.DatanodePipelinesImplBas
         @Override
         public void onNext(AppendRequest request) {
             CompletableFuture<AppendReply> reply = append(request, CallData.take(request));
-            answered = answered.thenCompose(open -> open ? reply.handle(this::answer) : CompletableFuture.completedFuture(false));
+            answered = answered.thenCompose(
+                    open -> open ? reply.handle(this::answer) : CompletableFuture.completedFuture(false));
         }
 
         private boolean answer(AppendReply reply, Throwable failure) {
             if (failure == null) {
                 replies.onNext(reply);
             } else {
-                Rpc.fail(replies, ErrorCode.IO_ERROR.failure("The entries were not appended: %s", Rpc.unwrap(failure).getMessage()));
+                Rpc.fail(
+                        replies,
+                        ErrorCode.IO_ERROR.failure(
+                                "The entries were not appended: %s",
+                                Rpc.unwrap(failure).getMessage()));
             }
             return failure == null;
         }

@@ -1,31 +1,23 @@
 package io.ozone.datanode.pipeline;
 
+import com.google.protobuf.UnsafeByteOperations;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.lane.LaneCall;
+import io.ozone.common.lane.SharedBuffer;
 import io.ozone.wire.datanode.AppendReply;
 import io.ozone.wire.datanode.AppendRequest;
-import java.util.ArrayList;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.time.Duration;
-import io.ozone.common.error.ErrorCode;
 import java.io.IOException;
-import io.ozone.common.lane.LaneCall;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
-import io.ozone.common.lane.SharedBuffer;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import com.google.protobuf.UnsafeByteOperations;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.server.raftlog.RaftLogIOException;
-import org.apache.ratis.server.raftlog.LogProtoUtils;
-import org.apache.ratis.grpc.server.GrpcLogAppender;
-import org.apache.ratis.util.LifeCycle;
-import org.apache.ratis.server.RaftServerConfigKeys;
-import org.apache.ratis.server.leader.LogAppender;
-import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
 
 /**
  * Carries entries to a follower on the lane, from the first one that it lacks, until anything is amiss. One thread sends
@@ -64,7 +56,8 @@ final class AppendStream {
     /** Whether the thread waits for an entry. */
     private volatile boolean hungry;
 
-    AppendStream(LaneAppender appender, LaneCall<AppendRequest, AppendReply> call, PipelineData data, Duration timeout) {
+    AppendStream(
+            LaneAppender appender, LaneCall<AppendRequest, AppendReply> call, PipelineData data, Duration timeout) {
         this.appender = appender;
         this.follower = appender.getFollower();
         this.call = call;
@@ -111,7 +104,8 @@ final class AppendStream {
         boolean replied = due ? awaitsReplies() && call.arrives(0) : call.arrives(hungry ? CHECK_NANOS : wait);
         hungry = false;
         if (replied) {
-            confirm(AppendEntriesReplyProto.parseFrom(call.take().message().getRaft().toByteArray()));
+            confirm(AppendEntriesReplyProto.parseFrom(
+                    call.take().message().getRaft().toByteArray()));
         } else if (awaitsReplies() && System.nanoTime() - progressNanos > timeout.toNanos()) {
             throw ErrorCode.TIMEOUT.failure("it has not answered for %d ms", timeout.toMillis());
         } else if (due) {
@@ -131,7 +125,9 @@ final class AppendStream {
         List<LogEntryProto> entries = nextEntries();
         LogEntryProto last = entries.get(entries.size() - 1);
         SharedBuffer chunk = LogProtoUtils.isStateMachineDataEmpty(last) ? data.bytesOf(last) : SharedBuffer.EMPTY;
-        byte[] request = appender.getLeaderState().newAppendEntriesRequestProto(follower, entries, previous, next).toByteArray();
+        byte[] request = appender.getLeaderState()
+                .newAppendEntriesRequestProto(follower, entries, previous, next)
+                .toByteArray();
         appender.requireLeader();
 
         long now = System.nanoTime();
@@ -143,7 +139,12 @@ final class AppendStream {
         follower.computeNextIndex(index -> index == next ? last.getIndex() + 1 : index);
         next = last.getIndex() + 1;
         follower.updateLastRpcSendTime(false);
-        call.send(AppendRequest.newBuilder().setRaft(UnsafeByteOperations.unsafeWrap(request)).build(), chunk, false);
+        call.send(
+                AppendRequest.newBuilder()
+                        .setRaft(UnsafeByteOperations.unsafeWrap(request))
+                        .build(),
+                chunk,
+                false);
         chunk.release();
         data.forgetSent();
     }
@@ -171,7 +172,8 @@ final class AppendStream {
 
     private void confirm(AppendEntriesReplyProto reply) throws IOException {
         Sent sent = unanswered.element();
-        if (reply.getResult() != AppendEntriesReplyProto.AppendResult.SUCCESS || reply.getMatchIndex() != sent.lastIndex()) {
+        if (reply.getResult() != AppendEntriesReplyProto.AppendResult.SUCCESS
+                || reply.getMatchIndex() != sent.lastIndex()) {
             throw new IOException("it has answered entry " + sent.lastIndex() + " with " + reply.getResult());
         }
         unanswered.remove();

@@ -66,11 +66,11 @@ final class EntryApplier {
      * one from another datanode: entries of it are skipped.
      */
     Optional<Container> containerOf(long containerId) {
-return containerOf(containerId, 0);
-}
+        return containerOf(containerId, 0);
+    }
 
-/** A replica with an index is created before its first entry is proposed, so entries need not name the index. */
-Optional<Container> containerOf(long containerId, int replicaIndex) {
+    /** A replica with an index is created before its first entry is proposed, so entries need not name the index. */
+    Optional<Container> containerOf(long containerId, int replicaIndex) {
         boolean known = snapshot.containers().contains(containerId);
         if (!known && !snapshot.isDropped(containerId) && containers.isCopy(containerId, pipelineId)) {
             snapshot.drop(containerId);

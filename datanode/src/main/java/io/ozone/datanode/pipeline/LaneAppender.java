@@ -1,34 +1,28 @@
 package io.ozone.datanode.pipeline;
 
-import io.ozone.wire.datanode.AppendReply;
-import io.ozone.wire.datanode.AppendRequest;
-import java.util.concurrent.atomic.AtomicBoolean;
-import io.ozone.server.DaemonThreads;
-import io.ozone.wire.datanode.DatanodePipelinesGrpc;
-import java.time.Duration;
-import java.io.IOException;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.LaneCall;
 import io.ozone.common.lane.Lanes;
-import java.util.concurrent.locks.LockSupport;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.Patience;
+import io.ozone.server.DaemonThreads;
+import io.ozone.wire.datanode.AppendReply;
+import io.ozone.wire.datanode.AppendRequest;
+import io.ozone.wire.datanode.DatanodePipelinesGrpc;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.server.raftlog.RaftLogIOException;
-import org.apache.ratis.server.raftlog.LogProtoUtils;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
-import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
-import org.apache.ratis.server.leader.LogAppender;
-import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sends a pipeline's log to one follower. While the follower takes entry after entry, an {@link AppendStream} carries
@@ -64,7 +58,9 @@ final class LaneAppender extends GrpcLogAppender {
         super(division, leader, follower);
         this.lanes = lanes;
         this.data = (PipelineData) division.getStateMachine().data();
-        long timeout = RaftServerConfigKeys.Rpc.requestTimeout(division.getRaftServer().getProperties()).toLong(TimeUnit.MILLISECONDS);
+        long timeout = RaftServerConfigKeys.Rpc.requestTimeout(
+                        division.getRaftServer().getProperties())
+                .toLong(TimeUnit.MILLISECONDS);
         this.patience = new Patience(Duration.ofMillis(timeout), waited -> requireLeader());
     }
 
@@ -126,7 +122,8 @@ final class LaneAppender extends GrpcLogAppender {
 
     private void useLane() {
         try {
-            lanes.onLane(getFollower().getPeer().getClientAddress(), DatanodePipelinesGrpc.getAppendMethod(), patience).ifPresent(this::carry);
+            lanes.onLane(getFollower().getPeer().getClientAddress(), DatanodePipelinesGrpc.getAppendMethod(), patience)
+                    .ifPresent(this::carry);
         } finally {
             nextAttemptNanos = System.nanoTime() + PAUSE_NANOS;
             attempting.set(false);
@@ -153,8 +150,8 @@ final class LaneAppender extends GrpcLogAppender {
         long start = System.nanoTime();
         while (getFollower().getMatchIndex() < lastOfRatis) {
             long waited = System.nanoTime() - start;
-// Without a request under way, the follower has refused them.
-if (waited > TAKE_OVER_NANOS || waited > 2 * POLL_NANOS && !super.hasPendingDataRequests()) {
+            // Without a request under way, the follower has refused them.
+            if (waited > TAKE_OVER_NANOS || waited > 2 * POLL_NANOS && !super.hasPendingDataRequests()) {
                 return false;
             }
             LockSupport.parkNanos(POLL_NANOS);

@@ -1,7 +1,7 @@
 package io.ozone.datanode.pipeline;
 
-import java.util.Arrays;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.Collection;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -43,13 +43,16 @@ record MemberProgress(RaftServer server, RaftGroupId groupId) {
         return commits.stream().mapToLong(CommitInfoProto::getCommitIndex).min().orElse(-1);
     }
 
-/** Last entry that this member has sent to each follower; {@link Long#MAX_VALUE} when it has none. */
-long sentToAll() {
-try {
-long[] next = server.getDivision(groupId).getInfo().getFollowerNextIndices();
-return next == null ? Long.MAX_VALUE : Arrays.stream(next).map(index -> index - 1).min().orElse(Long.MAX_VALUE);
-} catch (IOException e) {
-LOG.debug("{} was removed", groupId, e);
-return Long.MAX_VALUE;
-}}
+    /** Last entry that this member has sent to each follower; {@link Long#MAX_VALUE} when it has none. */
+    long sentToAll() {
+        try {
+            long[] next = server.getDivision(groupId).getInfo().getFollowerNextIndices();
+            return next == null
+                    ? Long.MAX_VALUE
+                    : Arrays.stream(next).map(index -> index - 1).min().orElse(Long.MAX_VALUE);
+        } catch (IOException e) {
+            LOG.debug("{} was removed", groupId, e);
+            return Long.MAX_VALUE;
+        }
+    }
 }

@@ -1,11 +1,11 @@
 package io.ozone.datanode.pipeline;
 
-import java.util.ArrayList;
-import io.ozone.wire.Datanode;
-import java.util.List;
-import io.ozone.wire.Pipeline;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.settings.Units;
+import io.ozone.wire.Datanode;
+import io.ozone.wire.Pipeline;
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
 
@@ -23,7 +23,12 @@ final class Members {
         for (int i = 0; i < pipeline.getMembersCount(); i++) {
             Datanode member = pipeline.getMembers(i);
             if (!striped || member.getUuid().equals(selfId)) {
-                peers.add(RaftPeer.newBuilder().setId(member.getUuid()).setAddress(Units.format(member.getHost(), member.getRatisPort())).setClientAddress(Units.format(member.getHost(), member.getDataPort())).setPriority(striped ? pipeline.getReplicaIndexes(i) : 0).build());
+                peers.add(RaftPeer.newBuilder()
+                        .setId(member.getUuid())
+                        .setAddress(Units.format(member.getHost(), member.getRatisPort()))
+                        .setClientAddress(Units.format(member.getHost(), member.getDataPort()))
+                        .setPriority(striped ? pipeline.getReplicaIndexes(i) : 0)
+                        .build());
             }
         }
         return peers;

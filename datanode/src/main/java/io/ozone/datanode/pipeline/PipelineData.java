@@ -1,21 +1,19 @@
 package io.ozone.datanode.pipeline;
 
-import io.ozone.common.lane.RawBytes;
-import io.ozone.common.lane.SharedBuffer;
 import io.ozone.common.checksum.Checksums;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.lane.RawBytes;
+import io.ozone.common.lane.SharedBuffer;
 import io.ozone.datanode.container.Container;
 import io.ozone.wire.datanode.LogEntry;
 import io.ozone.wire.datanode.WriteChunk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.statemachine.TransactionContext;
@@ -41,9 +39,9 @@ final class PipelineData implements StateMachine.DataApi {
     private final PipelineOptions options;
     private final Set<Container> unsynced = ConcurrentHashMap.newKeySet();
     private final RecentChunks recent = new RecentChunks(Runtime.getRuntime().maxMemory() / 32);
-private volatile long applied = -1;
+    private volatile long applied = -1;
 
-PipelineData(PipelineStateMachine state, PipelineOptions options) {
+    PipelineData(PipelineStateMachine state, PipelineOptions options) {
         this.state = state;
         this.options = options;
     }
@@ -54,15 +52,20 @@ PipelineData(PipelineStateMachine state, PipelineOptions options) {
             return CompletableFuture.failedFuture(new IOException("the datanode was killed"));
         }
         WriteChunk chunk = chunkOf(entry, context);
-SharedBuffer bytes;
-if (context != null && context.getStateMachineContext() instanceof Proposal proposal) {
-bytes = proposal.largeChunk();
-if (bytes.retain()) { recent.add(entry.getIndex(), bytes); }
-} else {
-bytes = SharedBuffer.wrap(entry.getStateMachineLogEntry().getStateMachineEntry().getStateMachineData().asReadOnlyByteBuffer());
-} 
+        SharedBuffer bytes;
+        if (context != null && context.getStateMachineContext() instanceof Proposal proposal) {
+            bytes = proposal.largeChunk();
+            if (bytes.retain()) {
+                recent.add(entry.getIndex(), bytes);
+            }
+        } else {
+            bytes = SharedBuffer.wrap(entry.getStateMachineLogEntry()
+                    .getStateMachineEntry()
+                    .getStateMachineData()
+                    .asReadOnlyByteBuffer());
+        }
 
-Optional<Container> found;
+        Optional<Container> found;
         try {
             found = state.containerOf(chunk.getBlock().getContainerId());
         } catch (OzoneException e) {
@@ -78,10 +81,12 @@ Optional<Container> found;
         }
         container.reserveUpTo(
                 chunk.getExtent().getPosition() + chunk.getExtent().getLength());
-        return container.writeInOrder(chunk.getExtent().getPosition(), bytes.bytes()).thenRun(() -> {
-unsynced.add(container);
-bytes.release();
-});
+        return container
+                .writeInOrder(chunk.getExtent().getPosition(), bytes.bytes())
+                .thenRun(() -> {
+                    unsynced.add(container);
+                    bytes.release();
+                });
     }
 
     @Override
@@ -106,13 +111,13 @@ bytes.release();
     @Override
     public CompletableFuture<ByteString> read(LogEntryProto entry, TransactionContext context) {
         Optional<SharedBuffer> known = recent.find(entry.getIndex());
-if (known.isPresent()) {
-ByteString copy = RaftBytes.of(RawBytes.of(known.get().lasting()));
-known.get().release();
-return CompletableFuture.completedFuture(copy);
-} 
+        if (known.isPresent()) {
+            ByteString copy = RaftBytes.of(RawBytes.of(known.get().lasting()));
+            known.get().release();
+            return CompletableFuture.completedFuture(copy);
+        }
 
-WriteChunk chunk = chunkOf(entry, context);
+        WriteChunk chunk = chunkOf(entry, context);
         Optional<Container> container = state.containerOf(chunk.getBlock().getContainerId());
         if (container.isEmpty()) {
             return CompletableFuture.completedFuture(RaftBytes.of(zeros(chunk)));
@@ -126,23 +131,25 @@ WriteChunk chunk = chunkOf(entry, context);
     }
 
     /**
- * The bytes of a large chunk in the log, for the caller to release.
- *
- * @throws OzoneException when they are not whole here
- */
-SharedBuffer bytesOf(LogEntryProto entry) {
-return recent.find(entry.getIndex()).orElseGet(() -> {
-WriteChunk chunk = chunkOf(entry, null);
-long id = chunk.getBlock().getContainerId();
-Container container = state.containerOf(id).orElseThrow(() -> ErrorCode.CONTAINER_NOT_FOUND.failure("container %d is deleted here", id));
-container.writesDone().join();
-SharedBuffer bytes = SharedBuffer.allocate(Math.toIntExact(chunk.getExtent().getLength()));
-readWhole(container, chunk, bytes.bytes());
-return bytes;
-});
-}
+     * The bytes of a large chunk in the log, for the caller to release.
+     *
+     * @throws OzoneException when they are not whole here
+     */
+    SharedBuffer bytesOf(LogEntryProto entry) {
+        return recent.find(entry.getIndex()).orElseGet(() -> {
+            WriteChunk chunk = chunkOf(entry, null);
+            long id = chunk.getBlock().getContainerId();
+            Container container = state.containerOf(id)
+                    .orElseThrow(() -> ErrorCode.CONTAINER_NOT_FOUND.failure("container %d is deleted here", id));
+            container.writesDone().join();
+            SharedBuffer bytes =
+                    SharedBuffer.allocate(Math.toIntExact(chunk.getExtent().getLength()));
+            readWhole(container, chunk, bytes.bytes());
+            return bytes;
+        });
+    }
 
-/**
+    /**
      * A leader that does not know a follower's progress sends entries again that the follower has. Their blocks may
      * have been deleted and their space freed. The follower ignores such entries, so zeros are sent in place of the
      * bytes.
@@ -169,16 +176,18 @@ return bytes;
     }
 
     void applied(long index) {
-applied = index;
-forgetSent();
-}
+        applied = index;
+        forgetSent();
+    }
 
-/** Frees the memory of chunks that are applied here and sent to all. */
-void forgetSent() {
-if (!recent.isEmpty()) { recent.forget(applied, state.progress().sentToAll()); }
-}
+    /** Frees the memory of chunks that are applied here and sent to all. */
+    void forgetSent() {
+        if (!recent.isEmpty()) {
+            recent.forget(applied, state.progress().sentToAll());
+        }
+    }
 
-/** The chunk's bytes in the container file; empty when they are missing or do not match the checksum. */
+    /** The chunk's bytes in the container file; empty when they are missing or do not match the checksum. */
     Optional<ByteBuffer> findWhole(Container container, WriteChunk chunk) {
         if (chunk.getExtent().getLength() == 0) {
             return Optional.of(ByteBuffer.allocate(0));
@@ -192,13 +201,13 @@ if (!recent.isEmpty()) { recent.forget(applied, state.progress().sentToAll()); }
     }
 
     private static ByteBuffer readWhole(Container container, WriteChunk chunk) {
-return readWhole(container, chunk, zeros(chunk));
-}
+        return readWhole(container, chunk, zeros(chunk));
+    }
 
-private static ByteBuffer readWhole(Container container, WriteChunk chunk, ByteBuffer bytes) {
-try {
-container.data().read(chunk.getExtent().getPosition(), bytes);
-Checksums.verify(
+    private static ByteBuffer readWhole(Container container, WriteChunk chunk, ByteBuffer bytes) {
+        try {
+            container.data().read(chunk.getExtent().getPosition(), bytes);
+            Checksums.verify(
                     chunk.getChecksum(),
                     bytes,
                     "container " + container.id() + " at " + chunk.getExtent().getPosition());

@@ -1,15 +1,15 @@
 package io.ozone.datanode.pipeline;
 
-import java.util.concurrent.CompletableFuture;
+import io.ozone.common.lane.Lanes;
 import io.ozone.raft.DurableReplies;
 import java.io.IOException;
-import io.ozone.common.lane.Lanes;
+import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.leader.LogAppender;
-import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
 
 /** How the members of pipelines exchange entries. */
 final class PipelineRpc extends DurableReplies {
@@ -29,7 +29,8 @@ final class PipelineRpc extends DurableReplies {
      * through two more threads, and only after the one before is on the disk.
      */
     @Override
-    protected CompletableFuture<AppendEntriesReplyProto> appendEntries(AppendEntriesRequestProto request, RaftServer.Division division) throws IOException {
+    protected CompletableFuture<AppendEntriesReplyProto> appendEntries(
+            AppendEntriesRequestProto request, RaftServer.Division division) throws IOException {
         synchronized (((PipelineStateMachine) division.getStateMachine()).appending) {
             return super.appendEntries(request, division);
         }

@@ -74,9 +74,9 @@ final class PipelineStateMachine extends BaseStateMachine {
     private static final ThreadFactory SNAPSHOTS = DaemonThreads.factory("pipeline-snapshot");
 
     /** Held while entries of a leader are appended. */
-final Object appending = new Object();
+    final Object appending = new Object();
 
-private final String pipelineId;
+    private final String pipelineId;
     private final Volumes volumes;
     private final Containers containers;
     private final PipelineEvents events;
@@ -260,9 +260,11 @@ private final String pipelineId;
         return applier.containerOf(containerId);
     }
 
-    Optional<Container> containerOf(long containerId, int replicaIndex) { return applier.containerOf(containerId, replicaIndex); }
+    Optional<Container> containerOf(long containerId, int replicaIndex) {
+        return applier.containerOf(containerId, replicaIndex);
+    }
 
-private long currentTerm() throws IOException {
+    private long currentTerm() throws IOException {
         return server.getDivision(groupId).getInfo().getCurrentTerm();
     }
 

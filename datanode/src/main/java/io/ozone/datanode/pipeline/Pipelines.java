@@ -1,14 +1,11 @@
 package io.ozone.datanode.pipeline;
 
 import io.grpc.BindableService;
-import io.ozone.common.lane.Lanes;
-import io.ozone.common.lane.SharedBuffer;
-import org.apache.ratis.server.leader.LogAppender;
-import org.apache.ratis.server.leader.LeaderState;
-import org.apache.ratis.server.leader.FollowerInfo;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.lane.Lanes;
+import io.ozone.common.lane.SharedBuffer;
 import io.ozone.common.raftlog.RaftLogFiles;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.Units;
@@ -70,7 +67,7 @@ public final class Pipelines implements AutoCloseable {
     private final Clock clock;
     private final PipelineOptions options;
     private final RaftServer server;
-private final DurableReplies replies;
+    private final DurableReplies replies;
     private final Map<String, PipelineStateMachine> stateMachines = new ConcurrentHashMap<>();
     private final ClientId clientId = ClientId.randomId();
     private final AtomicLong callIds = new AtomicLong();
@@ -83,14 +80,15 @@ private final DurableReplies replies;
             Containers containers,
             PipelineEvents events,
             Clock clock,
-            Lanes lanes, Credentials credentials)
+            Lanes lanes,
+            Credentials credentials)
             throws IOException {
         this.selfId = self.getUuid();
         this.containers = containers;
         this.clock = clock;
         this.options = PipelineOptions.of(settings);
         this.replies = new PipelineRpc(lanes);
-this.server = RaftServer.newBuilder()
+        this.server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(selfId))
                 .setProperties(RaftTuning.properties(settings, self.getHost(), self.getRatisPort(), directory))
                 .setParameters(replies.parameters(credentials, Role.DATANODE))
@@ -115,7 +113,8 @@ this.server = RaftServer.newBuilder()
             Containers containers,
             PipelineEvents events,
             Clock clock,
-            Lanes lanes, Credentials credentials) {
+            Lanes lanes,
+            Credentials credentials) {
         keepProcess();
         try {
             DurableFiles.createDirectories(directory);
@@ -182,17 +181,17 @@ this.server = RaftServer.newBuilder()
     }
 
     /** For the lane: takes entries from the leaders. */
-public BindableService appendService() {
-return new AppendService(replies);
-}
+    public BindableService appendService() {
+        return new AppendService(replies);
+    }
 
-// ---------------------------------------------------------------- membership
+    // ---------------------------------------------------------------- membership
 
     /** Joins a pipeline. Does nothing when this datanode is a member already. */
     public void create(Pipeline pipeline) {
         RaftGroupId groupId = groupId(pipeline.getId());
         List<RaftPeer> peers = Members.peers(pipeline, selfId);
-Optional<RaftServer.Division> known = division(pipeline.getId());
+        Optional<RaftServer.Division> known = division(pipeline.getId());
         if (known.isPresent()) {
             if (!known.get().getGroup().getPeers().isEmpty()) {
                 return;
@@ -294,10 +293,13 @@ Optional<RaftServer.Division> known = division(pipeline.getId());
         try {
             RaftServer.Division division = leader(request.getPipelineId());
             int index = Members.replicaIndex(division);
-if (request.getReplicaIndex() != index || request.hasStripes() != (index > 0 && request.getEndOfBlock())) {
-throw (request.getReplicaIndex() == 0 ? ErrorCode.NOT_IMPLEMENTED : ErrorCode.INVALID_ARGUMENT).failure("This datanode takes the shards of index %d of pipeline %s, and the chunk, of index %d, is none; erasure coding takes a client that knows it", index, request.getPipelineId(), request.getReplicaIndex());
-}
-long containerId = request.getBlock().getContainerId();
+            if (request.getReplicaIndex() != index || request.hasStripes() != (index > 0 && request.getEndOfBlock())) {
+                throw (request.getReplicaIndex() == 0 ? ErrorCode.NOT_IMPLEMENTED : ErrorCode.INVALID_ARGUMENT)
+                        .failure(
+                                "This datanode takes the shards of index %d of pipeline %s, and the chunk, of index %d, is none; erasure coding takes a client that knows it",
+                                index, request.getPipelineId(), request.getReplicaIndex());
+            }
+            long containerId = request.getBlock().getContainerId();
             Container container = stateMachines
                     .get(request.getPipelineId())
                     .containerOf(containerId, index)
@@ -315,12 +317,14 @@ long containerId = request.getBlock().getContainerId();
     }
 
     /** Before an erasure-coded container is closed: a member without a shard of it gets an empty replica, which says so. */
-public void ensureShards(String pipelineId, long containerId) {
-int index = leads(pipelineId) ? Members.replicaIndex(leader(pipelineId)) : 0;
-if (index > 0) { stateMachines.get(pipelineId).containerOf(containerId, index); }
-}
+    public void ensureShards(String pipelineId, long containerId) {
+        int index = leads(pipelineId) ? Members.replicaIndex(leader(pipelineId)) : 0;
+        if (index > 0) {
+            stateMachines.get(pipelineId).containerOf(containerId, index);
+        }
+    }
 
-/** Closes a container on all members. Fails on a follower. */
+    /** Closes a container on all members. Fails on a follower. */
     public CompletableFuture<Long> close(String pipelineId, long containerId) {
         return propose(leader(pipelineId), pipelineId, Proposal.close(containerId, clock.millis()));
     }

@@ -1,7 +1,6 @@
 package io.ozone.datanode.pipeline;
 
 import io.ozone.common.lane.SharedBuffer;
-import com.google.protobuf.ByteString;
 import io.ozone.datanode.container.Container;
 import io.ozone.wire.datanode.CloseContainerEntry;
 import io.ozone.wire.datanode.DeleteBlocksEntry;
@@ -22,38 +21,37 @@ final class Proposal implements Message {
     /** A large chunk's bytes, which are not written to the log; null otherwise. */
     private final SharedBuffer largeChunk;
 
-/** The same bytes for Ratis, which looks only at their number. */
-private final org.apache.ratis.thirdparty.com.google.protobuf.ByteString besideLog;
+    /** The same bytes for Ratis, which looks only at their number. */
+    private final org.apache.ratis.thirdparty.com.google.protobuf.ByteString besideLog;
 
     private final int chunkLength;
 
     private volatile LogEntry entry;
     private volatile long term;
 
-    private Proposal(
-            LogEntry draft,
-            Container container,
-            int chunkLength,
-            SharedBuffer largeChunk) {
+    private Proposal(LogEntry draft, Container container, int chunkLength, SharedBuffer largeChunk) {
         this.draft = draft;
         this.container = container;
         this.chunkLength = chunkLength;
         this.largeChunk = largeChunk;
-this.besideLog = largeChunk == null ? null : RaftBytes.of(largeChunk.bytes());
+        this.besideLog = largeChunk == null ? null : RaftBytes.of(largeChunk.bytes());
     }
 
-    static Proposal chunk(WriteRequest request, SharedBuffer data, Container container, long smallLimit, long timeMillis) {
-        
+    static Proposal chunk(
+            WriteRequest request, SharedBuffer data, Container container, long smallLimit, long timeMillis) {
+
         boolean small = data.length() <= smallLimit;
         WriteChunk.Builder chunk = WriteChunk.newBuilder()
                 .setBlock(request.getBlock())
                 .setOffset(request.getOffset())
                 .setChecksum(request.getChecksum())
                 .setEndOfBlock(request.getEndOfBlock());
-        if (request.hasStripes()) { chunk.setStripes(request.getStripes()); }
-if (small) {
+        if (request.hasStripes()) {
+            chunk.setStripes(request.getStripes());
+        }
+        if (small) {
             chunk.setData(data.lasting());
-data.release();
+            data.release();
         }
         return new Proposal(
                 LogEntry.newBuilder()
@@ -113,10 +111,10 @@ data.release();
     }
 
     SharedBuffer largeChunk() {
-return largeChunk;
-}
+        return largeChunk;
+    }
 
-long term() {
+    long term() {
         return term;
     }
 

@@ -1,10 +1,7 @@
 package io.ozone.datanode.pipeline;
 
-import com.google.protobuf.ByteOutput;
-import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.MessageLite;
-import com.google.protobuf.UnsafeByteOperations;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.wire.datanode.LogEntry;
 import java.io.IOException;
@@ -36,5 +33,4 @@ final class RaftBytes {
                     "a log entry of %d bytes can't be parsed: %s", bytes.size(), e.getMessage());
         }
     }
-
-    }
+}

@@ -109,8 +109,8 @@ final class RaftTuning {
     }
 
     private static void threads(RaftProperties properties) {
-// See PipelineRpc.
-RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
+        // See PipelineRpc.
+        RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         GrpcConfigKeys.Server.setBossGroupSize(properties, 1);
         GrpcConfigKeys.Server.setWorkerGroupSize(properties, 2);
         GrpcConfigKeys.Client.setWorkerGroupSize(properties, 1);

@@ -1,9 +1,10 @@
 package io.ozone.datanode.pipeline;
 
+import io.ozone.common.lane.SharedBuffer;
 import java.util.NavigableMap;
 import java.util.Optional;
-import io.ozone.common.lane.SharedBuffer;
 import java.util.TreeMap;
+
 /** The bytes of a leader's latest large chunks by their log index, so that followers get them from memory. Thread-safe. */
 final class RecentChunks {
     private final long limit;

@@ -1,13 +1,10 @@
 package io.ozone.datanode.reconcile;
 
-import io.ozone.common.lane.DataCall;
-import java.time.Duration;
-import io.ozone.common.lane.Patience;
-import io.ozone.common.lane.RawBytes;
-import io.grpc.Context;
 import io.grpc.StatusRuntimeException;
 import io.ozone.common.checksum.Checksums;
-import io.ozone.common.error.ErrorCode;
+import io.ozone.common.lane.DataCall;
+import io.ozone.common.lane.Patience;
+import io.ozone.common.lane.RawBytes;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.common.settings.Units;
@@ -23,7 +20,7 @@ import io.ozone.wire.datanode.ListBlocksReply;
 import io.ozone.wire.datanode.ListBlocksRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Iterator;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -67,20 +64,23 @@ final class Peer {
                 .setFromLocalId(localId)
                 .setOneBlock(true)
                 .build();
-        try (DataCall<ExportRequest, ExportReply> call = channels.lanes().call(address, DatanodeCopiesGrpc.getExportMethod(), 0, PATIENCE)) {
-call.send(request);
-return read(call, localId, sink);
-}}
+        try (DataCall<ExportRequest, ExportReply> call =
+                channels.lanes().call(address, DatanodeCopiesGrpc.getExportMethod(), 0, PATIENCE)) {
+            call.send(request);
+            return read(call, localId, sink);
+        }
+    }
 
-private Optional<BlockRow> read(DataCall<ExportRequest, ExportReply> call, long localId, ChunkSink sink) throws IOException {
-BlockRow row = null;
-int next = 0;
-while (true) {
-DataCall.Reply<ExportReply> received = call.take();
-ExportReply reply = received.message();
-ByteBuffer data = RawBytes.of(received.data().lasting());
-received.data().release();
-for (ExportedBlock part : reply.getBlocksList()) {
+    private Optional<BlockRow> read(DataCall<ExportRequest, ExportReply> call, long localId, ChunkSink sink)
+            throws IOException {
+        BlockRow row = null;
+        int next = 0;
+        while (true) {
+            DataCall.Reply<ExportReply> received = call.take();
+            ExportReply reply = received.message();
+            ByteBuffer data = RawBytes.of(received.data().lasting());
+            received.data().release();
+            for (ExportedBlock part : reply.getBlocksList()) {
                 if (part.getLocalId() != localId) {
                     return Optional.empty();
                 }
@@ -101,7 +101,6 @@ for (ExportedBlock part : reply.getBlocksList()) {
                 return Optional.empty();
             }
         }
-        
     }
 
     private DatanodeCopiesBlockingStub stub(int seconds) {

@@ -1,14 +1,13 @@
 package io.ozone.datanode.service;
 
-import io.ozone.server.lane.CallData;
-import io.ozone.common.lane.SharedBuffer;
-import com.google.protobuf.ByteString;
 import io.ozone.common.checksum.Checksums;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.lane.SharedBuffer;
 import io.ozone.common.rpc.Channels;
 import io.ozone.datanode.pipeline.Pipelines;
 import io.ozone.datanode.volume.ClientDelay;
+import io.ozone.server.lane.CallData;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.datanode.WriteReply;
 import io.ozone.wire.datanode.WriteRequest;
@@ -35,7 +34,7 @@ final class ChunkWriter {
      * @return the reply once a majority has stored the chunk
      */
     CompletableFuture<WriteReply> write(WriteRequest request, Runnable admitted) {
-SharedBuffer data = CallData.take(request);
+        SharedBuffer data = CallData.take(request);
         try {
             check(request, data);
         } catch (OzoneException e) {
@@ -65,7 +64,7 @@ SharedBuffer data = CallData.take(request);
 
     private static void check(WriteRequest request, SharedBuffer data) {
         BlockId block = request.getBlock();
-        
+
         if (block.getContainerId() <= 0 || block.getLocalId() <= 0) {
             throw ErrorCode.INVALID_ARGUMENT.failure(
                     "There is no block %d/%d: ids are above 0", block.getContainerId(), block.getLocalId());

@@ -120,7 +120,11 @@ public final class DataService extends DatanodeDataGrpc.DatanodeDataImplBase {
     public void read(ReadRequest request, StreamObserver<ReadReply> replies) {
         try {
             ReadCall.start(
-                    container(request.getBlock(), request.getReplicaIndex()), request, (ServerCallStreamObserver<ReadReply>) replies, delay, backend().suspects);
+                    container(request.getBlock(), request.getReplicaIndex()),
+                    request,
+                    (ServerCallStreamObserver<ReadReply>) replies,
+                    delay,
+                    backend().suspects);
         } catch (OzoneException e) {
             Rpc.fail(replies, e);
         }
@@ -133,7 +137,8 @@ public final class DataService extends DatanodeDataGrpc.DatanodeDataImplBase {
             Rpc.reply(
                     replies,
                     GetBlockReply.newBuilder()
-                            .setBlock(container(block, request.getReplicaIndex()).block(block.getId(), block.getBcsid()))
+                            .setBlock(
+                                    container(block, request.getReplicaIndex()).block(block.getId(), block.getBcsid()))
                             .build());
         } catch (OzoneException e) {
             Rpc.fail(replies, e);

@@ -1,17 +1,15 @@
 package io.ozone.datanode.service;
 
-import io.ozone.server.lane.CallData;
-import java.util.function.LongConsumer;
-import io.ozone.common.lane.SharedBuffer;
-import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.ozone.common.checksum.Checksums;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.lane.SharedBuffer;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.DataFile;
 import io.ozone.datanode.volume.ClientDelay;
+import io.ozone.server.lane.CallData;
 import io.ozone.wire.Checksum;
 import io.ozone.wire.ChecksumType;
 import io.ozone.wire.datanode.BlockRow;
@@ -20,6 +18,7 @@ import io.ozone.wire.datanode.ReadReply;
 import io.ozone.wire.datanode.ReadRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.function.LongConsumer;
 
 /**
  * Sends a range of a block in runs of about {@link #RUN_BYTES}, as fast as the client takes them. Runs start
@@ -32,8 +31,8 @@ import java.nio.ByteBuffer;
 final class ReadCall {
     private static final int RUN_BYTES = 1 << 20;
 
-/** A shorter run is cheaper to copy: it then takes one system call together with its message. */
-private static final int LEAST_FILE_BYTES = 16 << 10;
+    /** A shorter run is cheaper to copy: it then takes one system call together with its message. */
+    private static final int LEAST_FILE_BYTES = 16 << 10;
 
     private final Container container;
     private final BlockRow block;
@@ -41,7 +40,7 @@ private static final int LEAST_FILE_BYTES = 16 << 10;
     private final ServerCallStreamObserver<ReadReply> client;
     private final String name;
     private final ClientDelay delay;
-private final LongConsumer suspects;
+    private final LongConsumer suspects;
     private long position;
     private int chunkIndex;
     private boolean closed;
@@ -53,7 +52,8 @@ private final LongConsumer suspects;
             long end,
             ServerCallStreamObserver<ReadReply> client,
             String name,
-            ClientDelay delay, LongConsumer suspects) {
+            ClientDelay delay,
+            LongConsumer suspects) {
         this.container = container;
         this.block = block;
         this.position = start;
@@ -61,11 +61,15 @@ private final LongConsumer suspects;
         this.client = client;
         this.name = name;
         this.delay = delay;
-this.suspects = suspects;
+        this.suspects = suspects;
     }
 
     static void start(
-            Container container, ReadRequest request, ServerCallStreamObserver<ReadReply> client, ClientDelay delay, LongConsumer suspects) {
+            Container container,
+            ReadRequest request,
+            ServerCallStreamObserver<ReadReply> client,
+            ClientDelay delay,
+            LongConsumer suspects) {
         BlockRow block =
                 container.block(request.getBlock().getId(), request.getBlock().getBcsid());
         String name = request.getBlock().getId().getContainerId() + "/"
@@ -114,34 +118,41 @@ this.suspects = suspects;
         int run = Math.max(1, RUN_BYTES / window) * window;
         int to = Math.min(Math.min(length, from + run), (wantedTo + window - 1) / window * window);
         container.volume().noticeClient();
-ReadReply reply = ReadReply.newBuilder().setOffset(chunk.getOffset() + from)
-.setChecksum(Checksums.slice(chunk.getChecksum(), from / window, (to - from + window - 1) / window)).build();
-try {
-send(reply, chunk.getExtent().getPosition() + from, to - from);
-} catch (IOException e) {
-// The client then reads another replica and reports this one.
-ErrorCode code = DataFile.showsDamage(e) ? ErrorCode.CHECKSUM_MISMATCH : ErrorCode.IO_ERROR;
-throw code.failure("Block %s can't be read at offset %d: %s", name, position, e);
-}
-position = Math.min(end, chunk.getOffset() + to);
-}
+        ReadReply reply = ReadReply.newBuilder()
+                .setOffset(chunk.getOffset() + from)
+                .setChecksum(Checksums.slice(chunk.getChecksum(), from / window, (to - from + window - 1) / window))
+                .build();
+        try {
+            send(reply, chunk.getExtent().getPosition() + from, to - from);
+        } catch (IOException e) {
+            // The client then reads another replica and reports this one.
+            ErrorCode code = DataFile.showsDamage(e) ? ErrorCode.CHECKSUM_MISMATCH : ErrorCode.IO_ERROR;
+            throw code.failure("Block %s can't be read at offset %d: %s", name, position, e);
+        }
+        position = Math.min(end, chunk.getOffset() + to);
+    }
 
-private void send(ReadReply reply, long at, int length) throws IOException {
-if (length >= LEAST_FILE_BYTES && CallData.takesFiles() && !container.isDamaged() && at + length <= container.data().size()) {
-SentRange range = new SentRange(container, at, length, suspects);
-CallData.send(client, reply, range);
-delay.read(range.diskNanos());
-return;
-}
-SharedBuffer data = CallData.allocate(length);
-long start = System.nanoTime();
-container.data().read(at, data.bytes());
-delay.read(System.nanoTime() - start);
-if (container.isDamaged()) { verifyDamaged(data.bytes(), reply.getChecksum()); }
-CallData.send(client, reply, data);
-}
+    private void send(ReadReply reply, long at, int length) throws IOException {
+        if (length >= LEAST_FILE_BYTES
+                && CallData.takesFiles()
+                && !container.isDamaged()
+                && at + length <= container.data().size()) {
+            SentRange range = new SentRange(container, at, length, suspects);
+            CallData.send(client, reply, range);
+            delay.read(range.diskNanos());
+            return;
+        }
+        SharedBuffer data = CallData.allocate(length);
+        long start = System.nanoTime();
+        container.data().read(at, data.bytes());
+        delay.read(System.nanoTime() - start);
+        if (container.isDamaged()) {
+            verifyDamaged(data.bytes(), reply.getChecksum());
+        }
+        CallData.send(client, reply, data);
+    }
 
-private void verifyDamaged(ByteBuffer data, Checksum checksum) {
+    private void verifyDamaged(ByteBuffer data, Checksum checksum) {
         if (checksum.getType() == ChecksumType.CHECKSUM_NONE) {
             throw ErrorCode.CONTAINER_UNHEALTHY.failure(
                     "Container %d is damaged here, and no checksum says whether block %s is whole; read another"

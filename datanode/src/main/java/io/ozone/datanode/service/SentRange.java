@@ -1,11 +1,12 @@
 package io.ozone.datanode.service;
 
+import io.ozone.common.lane.FileRange;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.DataFile;
-import io.ozone.common.lane.FileRange;
 import java.io.IOException;
-import java.util.function.LongConsumer;
 import java.nio.channels.WritableByteChannel;
+import java.util.function.LongConsumer;
+
 /** A range of a container's data file on its way to a client's socket. */
 final class SentRange implements FileRange {
     private final Container container;

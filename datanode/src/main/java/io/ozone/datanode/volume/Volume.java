@@ -223,15 +223,21 @@ public final class Volume implements AutoCloseable {
     }
 
     /** Share of the capacity that is not free. */
-public double usedShare() { return 1 - (double) free() / capacity(); }
+    public double usedShare() {
+        return 1 - (double) free() / capacity();
+    }
 
-/** Bytes, at least 1. */
-public long capacity() { return Math.max(1, space().capacity - guard.reservedBytes()); }
+    /** Bytes, at least 1. */
+    public long capacity() {
+        return Math.max(1, space().capacity - guard.reservedBytes());
+    }
 
-/** A whole replica has come or gone, which the next report is to show. */
-public void spaceChanged() { space = null; }
+    /** A whole replica has come or gone, which the next report is to show. */
+    public void spaceChanged() {
+        space = null;
+    }
 
-/** Reserves space for a copy, or with a negative number releases it. */
+    /** Reserves space for a copy, or with a negative number releases it. */
     public void expect(long bytes) {
         expected.addAndGet(bytes);
     }

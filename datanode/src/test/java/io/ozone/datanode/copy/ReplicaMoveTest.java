@@ -1,41 +1,43 @@
 package io.ozone.datanode.copy;
 
-import org.junit.jupiter.api.AfterEach;
-import io.ozone.wire.datanode.AppliedIndex;
-import java.util.ArrayList;
-import org.junit.jupiter.api.BeforeEach;
-import io.ozone.datanode.container.BlockChanges;
-import io.ozone.datanode.container.BlockDeletion;
-import io.ozone.wire.BlockId;
-import java.nio.ByteBuffer;
-import com.google.protobuf.ByteString;
-import io.ozone.wire.ChecksumType;
-import io.ozone.common.checksum.Checksums;
-import io.ozone.datanode.container.ChunkRun;
-import io.ozone.datanode.volume.ClientDelay;
-import io.ozone.common.time.Clock;
-import io.ozone.datanode.container.CommittedBlocks;
-import io.ozone.datanode.container.Container;
-import io.ozone.wire.ContainerState;
-import io.ozone.datanode.container.Containers;
-import io.ozone.datanode.volume.DiskPace;
-import io.ozone.wire.datanode.Extent;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.nio.file.Path;
-import java.util.Random;
-import io.ozone.datanode.container.ReplicaEvent;
-import io.ozone.datanode.container.ReplicaMove;
-import io.ozone.datanode.volume.SpaceGuard;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import io.ozone.datanode.volume.Volume;
-import io.ozone.datanode.volume.Volumes;
-import io.ozone.wire.datanode.WriteChunk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import io.ozone.common.checksum.Checksums;
+import io.ozone.common.time.Clock;
+import io.ozone.datanode.container.BlockChanges;
+import io.ozone.datanode.container.BlockDeletion;
+import io.ozone.datanode.container.ChunkRun;
+import io.ozone.datanode.container.CommittedBlocks;
+import io.ozone.datanode.container.Container;
+import io.ozone.datanode.container.Containers;
+import io.ozone.datanode.container.ReplicaEvent;
+import io.ozone.datanode.container.ReplicaMove;
+import io.ozone.datanode.volume.ClientDelay;
+import io.ozone.datanode.volume.DiskPace;
+import io.ozone.datanode.volume.SpaceGuard;
+import io.ozone.datanode.volume.Volume;
+import io.ozone.datanode.volume.Volumes;
+import io.ozone.wire.BlockId;
+import io.ozone.wire.ChecksumType;
+import io.ozone.wire.ContainerState;
+import io.ozone.wire.datanode.AppliedIndex;
+import io.ozone.wire.datanode.Extent;
+import io.ozone.wire.datanode.WriteChunk;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 class ReplicaMoveTest {
     private static final String PIPELINE = "5c1a5a0e-93a7-4ac2-9c5e-111111111111";
     private static final ByteString DATA = ByteString.copyFromUtf8("data".repeat(200_000));
@@ -52,17 +54,36 @@ class ReplicaMoveTest {
     void fill() throws IOException {
         open();
         old = containers.getOrCreate(1, PIPELINE, 4);
-        other = volumes.working().stream().filter(volume -> volume != old.volume()).findAny().orElseThrow();
+        other = volumes.working().stream()
+                .filter(volume -> volume != old.volume())
+                .findAny()
+                .orElseThrow();
         for (int id = 1; id <= 3; id++) {
             long position = old.allocate(DATA.size());
             old.write(position, DATA.asReadOnlyByteBuffer());
-            BlockChanges.addChunk(old, WriteChunk.newBuilder().setBlock(BlockId.newBuilder().setContainerId(1).setLocalId(id)).setExtent(Extent.newBuilder().setPosition(position).setLength(DATA.size())).setChecksum(Checksums.compute(ChecksumType.CHECKSUM_CRC32C, 16_384, DATA.asReadOnlyByteBuffer())).setEndOfBlock(true).build(), PIPELINE, AppliedIndex.newBuilder().setIndex(id).build());
+            BlockChanges.addChunk(
+                    old,
+                    WriteChunk.newBuilder()
+                            .setBlock(BlockId.newBuilder().setContainerId(1).setLocalId(id))
+                            .setExtent(Extent.newBuilder().setPosition(position).setLength(DATA.size()))
+                            .setChecksum(Checksums.compute(
+                                    ChecksumType.CHECKSUM_CRC32C, 16_384, DATA.asReadOnlyByteBuffer()))
+                            .setEndOfBlock(true)
+                            .build(),
+                    PIPELINE,
+                    AppliedIndex.newBuilder().setIndex(id).build());
         }
         old.change(ReplicaEvent.CLOSE);
     }
 
     private void open() {
-        volumes = Volumes.open(List.of(directory.resolve("a"), directory.resolve("b")), "CID-" + PIPELINE, PIPELINE, new SpaceGuard(0, 0, 0, 0), Clock.SYSTEM, new Random(1));
+        volumes = Volumes.open(
+                List.of(directory.resolve("a"), directory.resolve("b")),
+                "CID-" + PIPELINE,
+                PIPELINE,
+                new SpaceGuard(0, 0, 0, 0),
+                Clock.SYSTEM,
+                new Random(1));
         containers = Containers.load(volumes, Clock.SYSTEM);
         containers.purge();
     }
@@ -89,8 +110,11 @@ class ReplicaMoveTest {
         open();
         Container found = containers.get(1, 4);
         List<Long> ids = new ArrayList<>();
-        for (CommittedBlocks rows = new CommittedBlocks(found, 0); rows.hasNext(); ids.add(rows.next().localId())) {
-            assertThat(new ChunkRun(rows.peek().block().getChunksList()).read(found.data()::read, 1)).isEqualTo(DATA.asReadOnlyByteBuffer());
+        for (CommittedBlocks rows = new CommittedBlocks(found, 0);
+                rows.hasNext();
+                ids.add(rows.next().localId())) {
+            assertThat(new ChunkRun(rows.peek().block().getChunksList()).read(found.data()::read, 1))
+                    .isEqualTo(DATA.asReadOnlyByteBuffer());
         }
         assertThat(ids).containsExactly(blocks);
         assertThat(found.state()).isEqualTo(ContainerState.CONTAINER_CLOSED);
@@ -111,7 +135,12 @@ class ReplicaMoveTest {
 
     @Test
     void theBalancerMovesFromTheFullerDiskOnly() throws IOException {
-        DiskBalancer balancer = new DiskBalancer(volumes, containers, container -> true, new DiskPace(0, new ClientDelay(Clock.SYSTEM), Clock.SYSTEM), (1 - other.usedShare()) / 10);
+        DiskBalancer balancer = new DiskBalancer(
+                volumes,
+                containers,
+                container -> true,
+                new DiskPace(0, new ClientDelay(Clock.SYSTEM), Clock.SYSTEM),
+                (1 - other.usedShare()) / 10);
         balancer.run();
         assertThat(balancer.movedBytes()).isZero();
 
@@ -130,7 +159,9 @@ class ReplicaMoveTest {
             move.finish();
         }
 
-        assertThat(BlockChanges.delete(old, new BlockDeletion(List.of(1L), 8, 7), PIPELINE, 0, null)).as("a deletion at the old place").isFalse();
+        assertThat(BlockChanges.delete(old, new BlockDeletion(List.of(1L), 8, 7), PIPELINE, 0, null))
+                .as("a deletion at the old place")
+                .isFalse();
         assertAfterAKill(other, 1L, 3L);
         assertThat(containers.get(1).stats().getDeletedTransaction()).isEqualTo(7);
     }

@@ -3,7 +3,6 @@ package io.ozone.datanode.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.protobuf.ByteString;
 import io.ozone.wire.datanode.CloseContainerEntry;
 import io.ozone.wire.datanode.LogEntry;
 import java.nio.file.Files;

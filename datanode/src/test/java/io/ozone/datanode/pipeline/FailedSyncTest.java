@@ -1,12 +1,12 @@
 package io.ozone.datanode.pipeline;
 
-import io.ozone.common.rpc.Channels;
-import io.ozone.common.lane.SharedBuffer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.ozone.common.checksum.Checksums;
+import io.ozone.common.lane.SharedBuffer;
+import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.FreePort;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
@@ -91,7 +91,9 @@ class FailedSyncTest implements PipelineEvents {
                 volumes,
                 containers,
                 this,
-                Clock.SYSTEM, new Channels().lanes(), null);
+                Clock.SYSTEM,
+                new Channels().lanes(),
+                null);
         pipelines.create(pipeline);
         Awaitility.await().until(() -> pipelines.leads(pipeline.getId()));
     }
@@ -116,15 +118,17 @@ class FailedSyncTest implements PipelineEvents {
 
     private void write(long local, int length) {
         pipelines
-                .write(WriteRequest.newBuilder()
-                        .setPipelineId(pipeline.getId())
-                        .setBlock(BlockId.newBuilder().setContainerId(1).setLocalId(local))
-                        .setChecksum(Checksums.compute(
-                                ChecksumType.CHECKSUM_CRC32C,
-                                16 << 10,
-                                data(local, length).asReadOnlyByteBuffer()))
-                        .setEndOfBlock(true)
-                        .build(), SharedBuffer.wrap(data(local, length)))
+                .write(
+                        WriteRequest.newBuilder()
+                                .setPipelineId(pipeline.getId())
+                                .setBlock(BlockId.newBuilder().setContainerId(1).setLocalId(local))
+                                .setChecksum(Checksums.compute(
+                                        ChecksumType.CHECKSUM_CRC32C,
+                                        16 << 10,
+                                        data(local, length).asReadOnlyByteBuffer()))
+                                .setEndOfBlock(true)
+                                .build(),
+                        SharedBuffer.wrap(data(local, length)))
                 .join();
     }
 

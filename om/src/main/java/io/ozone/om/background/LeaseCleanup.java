@@ -1,14 +1,15 @@
 package io.ozone.om.background;
 
-import io.ozone.wire.om.BlockLease;
 import io.ozone.kv.Cursor;
-import java.time.Duration;
-import io.ozone.wire.om.EndBlockLeasesCommand;
-import java.util.function.LongSupplier;
-import io.ozone.wire.om.OmCommand;
+import io.ozone.kv.Snapshot;
 import io.ozone.om.state.OmTables;
 import io.ozone.server.PeriodicTasks;
-import io.ozone.kv.Snapshot;
+import io.ozone.wire.om.BlockLease;
+import io.ozone.wire.om.EndBlockLeasesCommand;
+import io.ozone.wire.om.OmCommand;
+import java.time.Duration;
+import java.util.function.LongSupplier;
+
 /**
  * Ends old leases of blocks. Clients never give one back, so one that was killed leaves nothing that another would not.
  * A wrong clock loses nothing here: a client whose lease has ended writes its key again.
@@ -41,7 +42,8 @@ public final class LeaseCleanup implements PeriodicTasks.Task {
     private EndBlockLeasesCommand oldest() {
         long before = millis.getAsLong() - lifetime.toMillis();
         EndBlockLeasesCommand.Builder batch = EndBlockLeasesCommand.newBuilder();
-        try (Snapshot rows = proposals.rows(); Cursor<Long, BlockLease> leases = rows.scan(OmTables.BLOCK_LEASES, null, null)) {
+        try (Snapshot rows = proposals.rows();
+                Cursor<Long, BlockLease> leases = rows.scan(OmTables.BLOCK_LEASES, null, null)) {
             while (batch.getLeasesCount() < BATCH && leases.next()) {
                 if (leases.value().getCreatedMillis() < before) {
                     batch.addLeases(leases.key());

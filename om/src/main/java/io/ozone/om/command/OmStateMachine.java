@@ -1,6 +1,5 @@
 package io.ozone.om.command;
 
-import io.ozone.om.command.key.BlockLeases;
 import io.ozone.kv.Tx;
 import io.ozone.om.command.acl.ChangeAcl;
 import io.ozone.om.command.bucket.CreateBucket;
@@ -11,6 +10,7 @@ import io.ozone.om.command.bucket.SetBucketProperty;
 import io.ozone.om.command.key.AbortKey;
 import io.ozone.om.command.key.AbortMultipartUpload;
 import io.ozone.om.command.key.AllocateBlock;
+import io.ozone.om.command.key.BlockLeases;
 import io.ozone.om.command.key.CommitKey;
 import io.ozone.om.command.key.CompleteMultipartUpload;
 import io.ozone.om.command.key.CreateKey;
@@ -73,7 +73,9 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
                             DeleteBucketConfiguration::apply)
                     .on(CommandCase.CREATE_KEY, CreateKey::apply)
                     .on(CommandCase.ALLOCATE_BLOCK, OmCommand::getAllocateBlock, AllocateBlock::apply)
-                    .on(CommandCase.LEASE_BLOCKS, BlockLeases::begin).on(CommandCase.END_BLOCK_LEASES, OmCommand::getEndBlockLeases, BlockLeases::end).on(CommandCase.COMMIT_KEY, CommitKey::apply)
+                    .on(CommandCase.LEASE_BLOCKS, BlockLeases::begin)
+                    .on(CommandCase.END_BLOCK_LEASES, OmCommand::getEndBlockLeases, BlockLeases::end)
+                    .on(CommandCase.COMMIT_KEY, CommitKey::apply)
                     .on(CommandCase.ABORT_KEY, OmCommand::getAbortKey, AbortKey::apply)
                     .on(
                             CommandCase.CREATE_MULTIPART_UPLOAD,

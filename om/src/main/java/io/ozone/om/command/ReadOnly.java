@@ -27,7 +27,8 @@ final class ReadOnly {
         switch (command.getCommandCase()) {
             case SET_READ_ONLY,
                     ABORT_KEY,
-                    DELETE_OPEN_KEYS, END_BLOCK_LEASES,
+                    DELETE_OPEN_KEYS,
+                    END_BLOCK_LEASES,
                     PURGE_KEYS,
                     PURGE_DIRECTORIES,
                     SETTLE_NOTIFICATIONS,

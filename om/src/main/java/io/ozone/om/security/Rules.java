@@ -59,7 +59,7 @@ final class Rules {
 
         on(CommandCase.CREATE_KEY, stored(WRITE, "key"));
         on(CommandCase.LEASE_BLOCKS, bucket(WRITE));
-on(CommandCase.ALLOCATE_BLOCK, session());
+        on(CommandCase.ALLOCATE_BLOCK, session());
         on(CommandCase.SYNC_FILE, session());
         on(CommandCase.COMMIT_KEY, session());
         on(CommandCase.ABORT_KEY, session());
@@ -90,7 +90,7 @@ on(CommandCase.ALLOCATE_BLOCK, session());
 
         on(CommandCase.DELETE_OPEN_KEYS, Who.OM_ITSELF);
         on(CommandCase.END_BLOCK_LEASES, Who.OM_ITSELF);
-on(CommandCase.EXPIRE_KEYS, Who.OM_ITSELF);
+        on(CommandCase.EXPIRE_KEYS, Who.OM_ITSELF);
         on(CommandCase.EXPIRE_VERSIONS, Who.OM_ITSELF);
         on(CommandCase.PURGE_KEYS, Who.OM_ITSELF);
         on(CommandCase.PURGE_DIRECTORIES, Who.OM_ITSELF);

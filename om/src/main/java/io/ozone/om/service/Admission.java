@@ -55,7 +55,7 @@ public final class Admission {
             case CREATE_KEY -> keys.createKey(command);
             case ALLOCATE_BLOCK -> keys.allocateBlock(command);
             case LEASE_BLOCKS -> keys.leaseBlocks(command);
-case COMMIT_KEY -> ready(keys.commitKey(command));
+            case COMMIT_KEY -> ready(keys.commitKey(command));
             case ABORT_KEY -> ready(keys.abortKey(command));
             case CREATE_MULTIPART_UPLOAD -> ready(uploads.create(command));
             case COMPLETE_MULTIPART_UPLOAD -> ready(uploads.complete(command));
@@ -85,7 +85,8 @@ case COMMIT_KEY -> ready(keys.commitKey(command));
             case REVOKE_S3_SECRET -> ready(revokeS3Secret(command));
             case CHANGE_ACL -> ready(AclAdmission.change(command, names));
             case CREATE_ENCRYPTION_KEY -> ready(EncryptionAdmission.createKey(command));
-            case DELETE_OPEN_KEYS, END_BLOCK_LEASES,
+            case DELETE_OPEN_KEYS,
+                    END_BLOCK_LEASES,
                     EXPIRE_KEYS,
                     EXPIRE_VERSIONS,
                     PURGE_KEYS,

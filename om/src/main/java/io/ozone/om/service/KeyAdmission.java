@@ -1,6 +1,5 @@
 package io.ozone.om.service;
 
-import io.ozone.wire.om.LeaseBlocksCommand;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Reader;
 import io.ozone.om.block.BlockSource;
@@ -23,6 +22,7 @@ import io.ozone.wire.om.CreateKeyCommandOrBuilder;
 import io.ozone.wire.om.DeleteKeyCommand;
 import io.ozone.wire.om.DeleteKeysCommand;
 import io.ozone.wire.om.Key;
+import io.ozone.wire.om.LeaseBlocksCommand;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.RenameKeyCommand;
 import io.ozone.wire.om.SetKeyLockCommand;
@@ -42,9 +42,9 @@ public final class KeyAdmission {
     static final int MAX_DELETED_KEYS = 1000;
 
     /** Each commit writes the row of its lease again. */
-private static final int MAX_LEASED_BLOCKS = 256;
+    private static final int MAX_LEASED_BLOCKS = 256;
 
-private static final long MAX_BLOCK_BYTES = 1L << 40;
+    private static final long MAX_BLOCK_BYTES = 1L << 40;
 
     private final Names names;
     private final Limits limits;
@@ -75,7 +75,8 @@ private static final long MAX_BLOCK_BYTES = 1L << 40;
         Replication replication = replicationOf(request);
         CreateKeyCommand.Builder ready = request.toBuilder()
                 .setReplication(replication)
-                .setLeastStripedLength(request.getUploadId().isEmpty() ? replications.leastLength(replication) : 0).setBlockSize(blocks.blockSize())
+                .setLeastStripedLength(request.getUploadId().isEmpty() ? replications.leastLength(replication) : 0)
+                .setBlockSize(blocks.blockSize())
                 .setOwner(command.getCaller().getUser())
                 .clearMetadata()
                 .addAllMetadata(Annotations.normalised("metadata", request.getMetadataList(), limits.metadataBytes()))
@@ -99,24 +100,33 @@ private static final long MAX_BLOCK_BYTES = 1L << 40;
     }
 
     CompletableFuture<Prepared> leaseBlocks(OmCommand command) {
-LeaseBlocksCommand request = command.getLeaseBlocks();
-names.checkVolume(request.getVolume());
-names.checkBucket(request.getBucket());
-if (request.getCount() < 1 || request.getCount() > MAX_LEASED_BLOCKS) {
-throw new Refusal(ErrorCode.INVALID_ARGUMENT, "A lease has 1 to " + MAX_LEASED_BLOCKS + " blocks, not " + request.getCount());
-}
-Replication wanted = request.hasReplication() ? checked(request.getReplication()) : defaultOf(request.getVolume(), request.getBucket());
-// Leases are for the shortest keys.
-Replication replication = replications.forLength(wanted, 1);
-long size = replication.equals(wanted) ? blocks.blockSize() : Math.min(blocks.blockSize(), replications.leastLength(wanted) - 1);
-return blocks.take(replication, request.getCount(), Exclusions.NONE).thenApply(taken -> {
-LeaseBlocksCommand.Builder ready = request.toBuilder().setReplication(replication).setBlockSize(size).clearBlocks();
-taken.forEach(location -> ready.addBlocks(location.getBlock()));
-return new Prepared(command.toBuilder().setLeaseBlocks(ready).build(), taken);
-});
-}
+        LeaseBlocksCommand request = command.getLeaseBlocks();
+        names.checkVolume(request.getVolume());
+        names.checkBucket(request.getBucket());
+        if (request.getCount() < 1 || request.getCount() > MAX_LEASED_BLOCKS) {
+            throw new Refusal(
+                    ErrorCode.INVALID_ARGUMENT,
+                    "A lease has 1 to " + MAX_LEASED_BLOCKS + " blocks, not " + request.getCount());
+        }
+        Replication wanted = request.hasReplication()
+                ? checked(request.getReplication())
+                : defaultOf(request.getVolume(), request.getBucket());
+        // Leases are for the shortest keys.
+        Replication replication = replications.forLength(wanted, 1);
+        long size = replication.equals(wanted)
+                ? blocks.blockSize()
+                : Math.min(blocks.blockSize(), replications.leastLength(wanted) - 1);
+        return blocks.take(replication, request.getCount(), Exclusions.NONE).thenApply(taken -> {
+            LeaseBlocksCommand.Builder ready = request.toBuilder()
+                    .setReplication(replication)
+                    .setBlockSize(size)
+                    .clearBlocks();
+            taken.forEach(location -> ready.addBlocks(location.getBlock()));
+            return new Prepared(command.toBuilder().setLeaseBlocks(ready).build(), taken);
+        });
+    }
 
-CompletableFuture<Prepared> allocateBlock(OmCommand command) {
+    CompletableFuture<Prepared> allocateBlock(OmCommand command) {
         AllocateBlockCommand request = command.getAllocateBlock();
         checkNames(request.getVolume(), request.getBucket(), request.getKey());
         String row = Rows.openKey(request.getVolume(), request.getBucket(), request.getKey(), request.getSession());
@@ -254,7 +264,11 @@ CompletableFuture<Prepared> allocateBlock(OmCommand command) {
         if (!request.getUploadId().isEmpty() || request.getPartNumber() != 0) {
             return replicationOfPart(request);
         }
-        return replications.forLength(request.hasReplication() ? checked(request.getReplication()) : defaultOf(request.getVolume(), request.getBucket()), request.getLength());
+        return replications.forLength(
+                request.hasReplication()
+                        ? checked(request.getReplication())
+                        : defaultOf(request.getVolume(), request.getBucket()),
+                request.getLength());
     }
 
     static Replication checked(Replication replication) {

@@ -1,6 +1,5 @@
 package io.ozone.om.state;
 
-import io.ozone.wire.om.BlockLease;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Table;
@@ -9,6 +8,7 @@ import io.ozone.om.tree.TreeChecks;
 import io.ozone.wire.Block;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.KeyValue;
+import io.ozone.wire.om.BlockLease;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.BucketConfigurationKind;
 import io.ozone.wire.om.DeletedBlocks;
@@ -368,9 +368,14 @@ public final class Invariants {
                     row);
             own(OmTables.OPEN_KEYS, row, key.getBlocksList());
         });
-try (Cursor<Long, BlockLease> leases = reader.scan(OmTables.BLOCK_LEASES, null, null)) {
-while (leases.next()) { own(OmTables.BLOCK_LEASES, leases.key().toString(), leases.value().getBlocksList()); }
-}
+        try (Cursor<Long, BlockLease> leases = reader.scan(OmTables.BLOCK_LEASES, null, null)) {
+            while (leases.next()) {
+                own(
+                        OmTables.BLOCK_LEASES,
+                        leases.key().toString(),
+                        leases.value().getBlocksList());
+            }
+        }
     }
 
     private void checkDeleted() {

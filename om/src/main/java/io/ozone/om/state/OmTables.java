@@ -1,9 +1,9 @@
 package io.ozone.om.state;
 
-import io.ozone.wire.om.BlockLease;
 import io.ozone.kv.Codec;
 import io.ozone.kv.Schema;
 import io.ozone.kv.Table;
+import io.ozone.wire.om.BlockLease;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.BucketConfiguration;
 import io.ozone.wire.om.DelegationTokenRow;
@@ -55,9 +55,10 @@ public final class OmTables {
             new Table<>("openKeyTable", Codec.TEXT, Codec.message(Key.parser()));
 
     /** Log index → blocks that a client may write before it names their keys. */
-public static final Table<Long, BlockLease> BLOCK_LEASES = new Table<>("blockLeaseTable", Codec.LONG, Codec.message(BlockLease.parser()));
+    public static final Table<Long, BlockLease> BLOCK_LEASES =
+            new Table<>("blockLeaseTable", Codec.LONG, Codec.message(BlockLease.parser()));
 
-/** /volume/bucket/key U+0000 upload id → a multipart upload that was neither completed nor aborted. */
+    /** /volume/bucket/key U+0000 upload id → a multipart upload that was neither completed nor aborted. */
     public static final Table<String, Upload> UPLOADS =
             new Table<>("multipartInfoTable", Codec.TEXT, Codec.message(Upload.parser()));
 
@@ -115,7 +116,9 @@ public static final Table<Long, BlockLease> BLOCK_LEASES = new Table<>("blockLea
                     BUCKET_CONFIGURATIONS,
                     KEYS,
                     VERSIONS,
-                    OPEN_KEYS, BLOCK_LEASES, UPLOADS,
+                    OPEN_KEYS,
+                    BLOCK_LEASES,
+                    UPLOADS,
                     PARTS,
                     DELETED,
                     DELETED_DIRECTORIES,

@@ -22,9 +22,9 @@ public final class Quotas {
 
     public static long replicatedBytes(long length, Replication replication) {
         return Schemes.storedBytes(length, replication);
-}
+    }
 
-public static long replicatedBytes(Key key) {
+    public static long replicatedBytes(Key key) {
         return replicatedBytes(key.getLength(), key.getReplication());
     }
 

@@ -1,20 +1,21 @@
 package io.ozone.om.command;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import io.ozone.wire.Block;
-import com.google.protobuf.ByteString;
-import io.ozone.wire.Caller;
-import io.ozone.wire.om.CreateKeyCommand;
-import io.ozone.common.error.ErrorCode;
-import java.util.List;
-import io.ozone.om.state.OmTables;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.ozone.common.error.ErrorCode;
 import io.ozone.om.Commands;
 import io.ozone.om.Replica;
+import io.ozone.om.state.OmTables;
+import io.ozone.wire.Block;
+import io.ozone.wire.Caller;
+import io.ozone.wire.om.CreateKeyCommand;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class BlockLeasesTest {
     private static final String V = "vol1";
@@ -73,8 +74,15 @@ class BlockLeasesTest {
     void aBlockIsTakenOnceByItsHolderForItsReplication() {
         om.must(Commands.of(put("one", first)));
 
-        assertThat(List.of(Commands.of(put("again", first)), Commands.of(put("twice", second, second)), Commands.of(put("foreign", om.block(5))), Commands.of(put("single", second).setReplication(Commands.ONE)),
-                Commands.of(put("stolen", second)).toBuilder().setCaller(Caller.newBuilder().setClientId(ByteString.copyFromUtf8("other"))).build()))
-                .extracting(om::refused).containsOnly(ErrorCode.SESSION_NOT_FOUND);
+        assertThat(List.of(
+                        Commands.of(put("again", first)),
+                        Commands.of(put("twice", second, second)),
+                        Commands.of(put("foreign", om.block(5))),
+                        Commands.of(put("single", second).setReplication(Commands.ONE)),
+                        Commands.of(put("stolen", second)).toBuilder()
+                                .setCaller(Caller.newBuilder().setClientId(ByteString.copyFromUtf8("other")))
+                                .build()))
+                .extracting(om::refused)
+                .containsOnly(ErrorCode.SESSION_NOT_FOUND);
     }
 }

@@ -1,11 +1,11 @@
 package io.ozone.s3.operation;
 
-import io.ozone.wire.Replication;
 import io.ozone.client.KeyInfo;
 import io.ozone.s3.encryption.ContentKey;
 import io.ozone.s3.http.Exchange;
 import io.ozone.s3.http.HeapShare;
 import io.ozone.s3.store.ObjectStore;
+import io.ozone.wire.Replication;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -120,12 +120,18 @@ final class Download {
     }
 
     /** A degraded read also holds a stripe. */
-private long aheadBytes() {
-Replication replication = key.replication();
-return AHEAD_BYTES + (replication == null ? 0 : Math.min(2 * key.length(), (long) replication.getFactor() * replication.getCode().getCellBytes()));
-}
+    private long aheadBytes() {
+        Replication replication = key.replication();
+        return AHEAD_BYTES
+                + (replication == null
+                        ? 0
+                        : Math.min(
+                                2 * key.length(),
+                                (long) replication.getFactor()
+                                        * replication.getCode().getCellBytes()));
+    }
 
-private void forget() {
+    private void forget() {
         data = NOTHING;
         if (reader != null) {
             reader.close();

@@ -1,26 +1,24 @@
 package io.ozone.s3.operation;
 
-import io.ozone.common.error.OzoneException;
 import io.ozone.common.erasure.Schemes;
-import java.util.function.UnaryOperator;
+import io.ozone.common.error.OzoneException;
 import io.ozone.s3.error.S3Error;
 import io.ozone.wire.Replication;
-import io.ozone.wire.ReplicationType;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** S3's storage classes, as replications. */
 enum StorageClass {
     STANDARD(Schemes.THREE_COPIES),
-REDUCED_REDUNDANCY(Schemes.ONE_COPY),
-STANDARD_IA(Schemes.parse("rs-3-2"));
+    REDUCED_REDUNDANCY(Schemes.ONE_COPY),
+    STANDARD_IA(Schemes.parse("rs-3-2"));
 
     static final String HEADER = "x-amz-storage-class";
 
-/** Names another erasure code for STANDARD_IA. */
-private static final String CODE = "x-amz-meta-storage-config";
+    /** Names another erasure code for STANDARD_IA. */
+    private static final String CODE = "x-amz-meta-storage-config";
 
     private static final Set<String> NOT_SERVED = Set.of(
-            
             "ONEZONE_IA",
             "INTELLIGENT_TIERING",
             "GLACIER",
@@ -34,17 +32,25 @@ private static final String CODE = "x-amz-meta-storage-config";
 
     private final Replication replication;
 
-    StorageClass(Replication replication) { this.replication = replication; }
+    StorageClass(Replication replication) {
+        this.replication = replication;
+    }
 
-/** @param headers by name; without a class the bucket decides, and this is null */
-static Replication replication(UnaryOperator<String> headers) {
-String header = headers.apply(HEADER);
-if (header == null) { return null; }
-if (header.equals(STANDARD_IA.name()) && headers.apply(CODE) != null) {
-try { return Schemes.parse("EC", headers.apply(CODE)); } catch (OzoneException e) { throw S3Error.INVALID_STORAGE_CLASS.failure(e, CODE + ": " + e.getMessage()); }
-} 
+    /** @param headers by name; without a class the bucket decides, and this is null */
+    static Replication replication(UnaryOperator<String> headers) {
+        String header = headers.apply(HEADER);
+        if (header == null) {
+            return null;
+        }
+        if (header.equals(STANDARD_IA.name()) && headers.apply(CODE) != null) {
+            try {
+                return Schemes.parse("EC", headers.apply(CODE));
+            } catch (OzoneException e) {
+                throw S3Error.INVALID_STORAGE_CLASS.failure(e, CODE + ": " + e.getMessage());
+            }
+        }
 
-for (StorageClass storageClass : values()) {
+        for (StorageClass storageClass : values()) {
             if (storageClass.name().equals(header)) {
                 return storageClass.replication;
             }
@@ -57,7 +63,9 @@ for (StorageClass storageClass : values()) {
     }
 
     static StorageClass of(Replication replication) {
-if (replication != null && Schemes.isStriped(replication)) { return STANDARD_IA; }
+        if (replication != null && Schemes.isStriped(replication)) {
+            return STANDARD_IA;
+        }
         return replication != null && replication.getFactor() == 1 ? REDUCED_REDUNDANCY : STANDARD;
     }
 }

@@ -169,7 +169,10 @@ public final class ContainerCloser {
     }
 
     private void closing(ContainerRow row, Map<String, ContainerReport> replicas) {
-if (Schemes.isStriped(row.getReplication())) { closingStriped(row, replicas); return; }
+        if (Schemes.isStriped(row.getReplication())) {
+            closingStriped(row, replicas);
+            return;
+        }
         Optional<ContainerReport> closed = furthest(replicas.values(), ContainerState.CONTAINER_CLOSED);
         if (closed.isPresent()) {
             apply(row.getId(), ContainerEvent.CLOSE, closed.get());
@@ -186,25 +189,45 @@ if (Schemes.isStriped(row.getReplication())) { closingStriped(row, replicas); re
     }
 
     /**
- * An acknowledged block is in all replicas, so each closes alone and is complete unless its log was damaged. The
- * container closes when enough have to compute the others, or when no more will. Its BCSID says only whether a block may
- * have been acknowledged.
- */
-private void closingStriped(ContainerRow row, Map<String, ContainerReport> replicas) {
-PipelineRow pipeline = space.pipeline(row.getPipelineId()).orElseThrow();
-pipeline.getMembersList().stream().filter(member -> isThere(pipeline, member) && !replicas.containsKey(member.getUuid())).forEach(member -> tellClose(member.getUuid(), row.getId(), pipeline.getId(), false));
-closed(row, replicas);
-List<ContainerReport> done = replicas.values().stream().filter(replica -> replica.getState() == ContainerState.CONTAINER_CLOSED).toList();
-List<String> members = pipeline.getMembersList().stream().map(Datanode::getUuid).toList();
-boolean ended = pipeline.getState() == PipelineState.PIPELINE_CLOSED;
-boolean unwritten = ended && members.stream().filter(uuid -> !replicas.containsKey(uuid) && watch.reportsAll(pipeline.getId(), uuid)).count() > members.size() / 2;
-boolean allHeard = ended && !lagging.contains(row.getId()) && members.stream().allMatch(uuid -> watch.lacks(pipeline.getId(), uuid));
-if (done.size() >= row.getReplication().getCode().getData() || unwritten || allHeard) {
-ContainerReport largest = done.stream().max(Comparator.comparingLong(ContainerReport::getUsedBytes)).orElse(ContainerReport.getDefaultInstance());
-apply(row.getId(), ContainerEvent.CLOSE, largest.toBuilder().setBcsid(unwritten ? 0 : 1).clearLogTerm().build());
-}}
+     * An acknowledged block is in all replicas, so each closes alone and is complete unless its log was damaged. The
+     * container closes when enough have to compute the others, or when no more will. Its BCSID says only whether a block may
+     * have been acknowledged.
+     */
+    private void closingStriped(ContainerRow row, Map<String, ContainerReport> replicas) {
+        PipelineRow pipeline = space.pipeline(row.getPipelineId()).orElseThrow();
+        pipeline.getMembersList().stream()
+                .filter(member -> isThere(pipeline, member) && !replicas.containsKey(member.getUuid()))
+                .forEach(member -> tellClose(member.getUuid(), row.getId(), pipeline.getId(), false));
+        closed(row, replicas);
+        List<ContainerReport> done = replicas.values().stream()
+                .filter(replica -> replica.getState() == ContainerState.CONTAINER_CLOSED)
+                .toList();
+        List<String> members =
+                pipeline.getMembersList().stream().map(Datanode::getUuid).toList();
+        boolean ended = pipeline.getState() == PipelineState.PIPELINE_CLOSED;
+        boolean unwritten = ended
+                && members.stream()
+                                .filter(uuid -> !replicas.containsKey(uuid) && watch.reportsAll(pipeline.getId(), uuid))
+                                .count()
+                        > members.size() / 2;
+        boolean allHeard = ended
+                && !lagging.contains(row.getId())
+                && members.stream().allMatch(uuid -> watch.lacks(pipeline.getId(), uuid));
+        if (done.size() >= row.getReplication().getCode().getData() || unwritten || allHeard) {
+            ContainerReport largest = done.stream()
+                    .max(Comparator.comparingLong(ContainerReport::getUsedBytes))
+                    .orElse(ContainerReport.getDefaultInstance());
+            apply(
+                    row.getId(),
+                    ContainerEvent.CLOSE,
+                    largest.toBuilder()
+                            .setBcsid(unwritten ? 0 : 1)
+                            .clearLogTerm()
+                            .build());
+        }
+    }
 
-private boolean isThere(PipelineRow pipeline, Datanode member) {
+    private boolean isThere(PipelineRow pipeline, Datanode member) {
         return nodes.healthy(member.getUuid())
                 && nodes.pipeline(member.getUuid(), pipeline.getId()).isPresent();
     }
@@ -259,7 +282,9 @@ private boolean isThere(PipelineRow pipeline, Datanode member) {
         boolean waiting = false;
         for (Map.Entry<String, ContainerReport> replica : replicas.entrySet()) {
             ContainerState state = replica.getValue().getState();
-            boolean complete = Schemes.isStriped(row.getReplication()) ? !replica.getValue().getIncomplete() : ClosingProof.covers(replica.getValue(), row.getBcsid(), row.getLogTerm());
+            boolean complete = Schemes.isStriped(row.getReplication())
+                    ? !replica.getValue().getIncomplete()
+                    : ClosingProof.covers(replica.getValue(), row.getBcsid(), row.getLogTerm());
             switch (state) {
                 case CONTAINER_OPEN, CONTAINER_CLOSING -> {
                     waiting = true;

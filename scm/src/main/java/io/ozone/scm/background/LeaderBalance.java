@@ -43,7 +43,8 @@ final class LeaderBalance {
         String leader = leader(row).orElseThrow();
         handedOver.values().removeIf(other -> clock.nanos() - other.nanos > REPORTED_NANOS);
         Map<String, Long> led = space.pipelines().stream()
-                .filter(other -> other.getReplication().equals(Schemes.THREE_COPIES) && !other.getId().equals(row.getId()))
+                .filter(other -> other.getReplication().equals(Schemes.THREE_COPIES)
+                        && !other.getId().equals(row.getId()))
                 .flatMap(other -> leader(other).stream())
                 .collect(Collectors.groupingBy(uuid -> uuid, Collectors.counting()));
         String next = row.getMembersList().stream()

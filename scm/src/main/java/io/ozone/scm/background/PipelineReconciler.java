@@ -1,8 +1,8 @@
 package io.ozone.scm.background;
 
 import io.ozone.common.erasure.Schemes;
-import io.ozone.scm.block.StripedPipelines;
 import io.ozone.common.time.Clock;
+import io.ozone.scm.block.StripedPipelines;
 import io.ozone.scm.block.WritablePipelines;
 import io.ozone.scm.node.CommandQueues;
 import io.ozone.scm.node.Nodes;
@@ -53,7 +53,7 @@ public final class PipelineReconciler {
     private final CommandQueues commands;
     private final WritablePipelines writable;
     private final PipelineCreation creation;
-private final StripedPipelines striped;
+    private final StripedPipelines striped;
     private final Clock clock;
     private final LeaderBalance leaders;
     private final long allocatedTimeoutMillis;
@@ -71,7 +71,8 @@ private final StripedPipelines striped;
             PipelineWatch watch,
             CommandQueues commands,
             WritablePipelines writable,
-            PipelineCreation creation, StripedPipelines striped,
+            PipelineCreation creation,
+            StripedPipelines striped,
             Clock clock,
             Duration allocatedTimeout,
             Duration destroyTimeout) {
@@ -80,7 +81,8 @@ private final StripedPipelines striped;
         this.watch = watch;
         this.commands = commands;
         this.writable = writable;
-        this.creation = creation; this.striped = striped;
+        this.creation = creation;
+        this.striped = striped;
         this.clock = clock;
         this.leaders = new LeaderBalance(space, nodes, commands, clock);
         this.allocatedTimeoutMillis = allocatedTimeout.toMillis();
@@ -98,7 +100,7 @@ private final StripedPipelines striped;
         }
         creation.run().forEach(this::tellMembers);
         striped.run().forEach(this::tellMembers);
-dropUnknown();
+        dropUnknown();
         writable.refresh();
     }
 
@@ -106,11 +108,10 @@ dropUnknown();
         PipelineWatch.Health health = watch.health(row);
         if (health.complete()) {
             space.setPipelineState(row.getId(), PipelineState.PIPELINE_OPEN);
-            LOG.info(
-                    "Pipeline {} of {} is open",
-                    row.getId(),
-                    Schemes.name(row.getReplication()));
-            if (!Schemes.isStriped(row.getReplication())) { leaders.opened(row); }
+            LOG.info("Pipeline {} of {} is open", row.getId(), Schemes.name(row.getReplication()));
+            if (!Schemes.isStriped(row.getReplication())) {
+                leaders.opened(row);
+            }
             return;
         }
         // In the pipeline's health a member that has not created it yet soon counts as gone, so that can't decide here.
@@ -153,8 +154,8 @@ dropUnknown();
                     health.gone() + " of " + row.getMembersCount() + " members are gone "
                             + nodes.failures(row.getId()));
         } else if (Schemes.isStriped(row.getReplication())) {
-striped.findFault(row, health).ifPresent(fault -> close(row, fault));
-} else if (health.isToBeReplaced() && hasReplacement(row)) {
+            striped.findFault(row, health).ifPresent(fault -> close(row, fault));
+        } else if (health.isToBeReplaced() && hasReplacement(row)) {
             close(row, "lost a member, or has one that leaves service, and has a replacement");
         } else if (creation.isReplaced(row) && hasReplacement(row)) {
             close(row, "has all members on one rack, and there are new ones on several");
@@ -170,11 +171,7 @@ striped.findFault(row, health).ifPresent(fault -> close(row, fault));
     }
 
     private void close(PipelineRow row, String reason) {
-        LOG.info(
-                "Pipeline {} of {} is closed: it {}",
-                row.getId(),
-                Schemes.name(row.getReplication()),
-                reason);
+        LOG.info("Pipeline {} of {} is closed: it {}", row.getId(), Schemes.name(row.getReplication()), reason);
         space.setPipelineState(row.getId(), PipelineState.PIPELINE_CLOSED);
         space.pipeline(row.getId()).ifPresent(this::closed);
     }
@@ -183,7 +180,11 @@ striped.findFault(row, health).ifPresent(fault -> close(row, fault));
         finalizeContainers(row);
         long since = closedNanos.computeIfAbsent(row.getId(), id -> clock.nanos());
         boolean containers = !space.containersOf(row.getId()).isEmpty();
-        boolean keep = containers && (Schemes.isStriped(row.getReplication()) ? watch.health(row).alive() > 0 : watch.health(row).quorum()) && clock.nanos() - since < destroyNanos;
+        boolean keep = containers
+                && (Schemes.isStriped(row.getReplication())
+                        ? watch.health(row).alive() > 0
+                        : watch.health(row).quorum())
+                && clock.nanos() - since < destroyNanos;
         if (keep) {
             return;
         }

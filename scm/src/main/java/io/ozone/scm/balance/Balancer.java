@@ -1,19 +1,20 @@
 package io.ozone.scm.balance;
 
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.settings.Settings;
+import io.ozone.common.time.Clock;
+import io.ozone.scm.node.Nodes;
+import io.ozone.scm.repair.DatanodeNames;
+import io.ozone.scm.repair.Moves;
+import io.ozone.scm.state.BlockSpace;
 import io.ozone.wire.scm.BalancerMove;
 import io.ozone.wire.scm.BalancerOptions;
 import io.ozone.wire.scm.BalancerRow;
 import io.ozone.wire.scm.BalancerStatus;
-import io.ozone.scm.state.BlockSpace;
-import io.ozone.common.time.Clock;
 import io.ozone.wire.scm.DatanodeInfo;
-import io.ozone.scm.repair.DatanodeNames;
-import io.ozone.common.error.ErrorCode;
 import java.util.List;
-import io.ozone.scm.repair.Moves;
-import io.ozone.scm.node.Nodes;
-import io.ozone.common.settings.Settings;
 import java.util.concurrent.TimeUnit;
+
 /**
  * Moves closed containers until every datanode's usage is within a threshold of that of all. The run and its moves are a
  * row, written before a move begins, so the next leader goes on with them; it begins the iteration anew. Thread-safe.
@@ -22,9 +23,9 @@ public final class Balancer {
     /** One after another, they end the run. */
     private static final int MOST_FAILURES = 100;
 
-private static final String STUCK = "No container can be moved to even the datanodes out further";
+    private static final String STUCK = "No container can be moved to even the datanodes out further";
 
-private final Settings settings;
+    private final Settings settings;
     private final BlockSpace space;
     private final Nodes nodes;
     private final Moves moves;
@@ -58,9 +59,15 @@ private final Settings settings;
             BalancerRow last = space.balancer();
             if (!last.getRunning()) {
                 startOver = true;
-                space.putBalancer(BalancerRow.newBuilder().setRunning(true).setOptions(options).setStartedMillis(clock.millis()).addAllMoves(last.getMovesList()).build());
+                space.putBalancer(BalancerRow.newBuilder()
+                        .setRunning(true)
+                        .setOptions(options)
+                        .setStartedMillis(clock.millis())
+                        .addAllMoves(last.getMovesList())
+                        .build());
             } else if (!last.getOptions().equals(options)) {
-                throw ErrorCode.INVALID_STATE.failure("The balancer runs with other options; 'ozone admin containerbalancer stop' ends that run");
+                throw ErrorCode.INVALID_STATE.failure(
+                        "The balancer runs with other options; 'ozone admin containerbalancer stop' ends that run");
             }
         }
     }
@@ -90,20 +97,27 @@ private final Settings settings;
         BalancerRow.Builder row = before.toBuilder().clearMoves();
         before.getMovesList().forEach(move -> follow(move, row));
         int old = row.getMovesCount();
-        waitsFor = !row.getRunning() ? "" : clock.nanos() - restUntilNanos < 0 ? "the next iteration" : moves.hindrance(row.getMovesList()).orElse("");
+        waitsFor = !row.getRunning()
+                ? ""
+                : clock.nanos() - restUntilNanos < 0
+                        ? "the next iteration"
+                        : moves.hindrance(row.getMovesList()).orElse("");
         if (row.getRunning() && waitsFor.isEmpty()) {
             advance(row);
         }
         BalancerRow after = row.build();
         if (!after.equals(before)) {
             space.putBalancer(after);
-            after.getMovesList().stream().skip(old).forEach(move -> moves.begin(move, after.getOptions().getUrgent()));
+            after.getMovesList().stream()
+                    .skip(old)
+                    .forEach(move -> moves.begin(move, after.getOptions().getUrgent()));
         }
     }
 
     private void follow(BalancerMove move, BalancerRow.Builder row) {
         Moves.State state = moves.follow(move);
-        boolean late = clock.millis() - move.getStartedMillis() > row.getOptions().getMoveTimeoutMillis();
+        boolean late =
+                clock.millis() - move.getStartedMillis() > row.getOptions().getMoveTimeoutMillis();
         if (state == Moves.State.UNDER_WAY && row.getRunning() && !late) {
             row.addMoves(move);
             return;
@@ -120,7 +134,10 @@ private final Settings settings;
 
     private void advance(BalancerRow.Builder row) {
         if (failures >= MOST_FAILURES) {
-            end(row, failures + " moves in a row have failed or were late; 'ozone admin replicationmanager status' shows why");
+            end(
+                    row,
+                    failures
+                            + " moves in a row have failed or were late; 'ozone admin replicationmanager status' shows why");
             return;
         }
         BalancerOptions options = row.getOptions();
@@ -147,14 +164,29 @@ private final Settings settings;
     public synchronized BalancerStatus status() {
         BalancerRow row = space.balancer();
         List<DatanodeInfo> datanodes = nodes.describe();
-        Usages usages = new Usages(datanodes, row.hasOptions() ? row.getOptions() : BalancerOptions.newBuilder().setThreshold(settings.get(BalancerSettings.THRESHOLD)).build());
-        BalancerStatus.Builder status = BalancerStatus.newBuilder().setRun(row).setUsage(100 * usages.mean()).setRemainingBytes(usages.bytesToMove()).setWaitsFor(row.getRunning() ? waitsFor : "");
+        Usages usages = new Usages(
+                datanodes,
+                row.hasOptions()
+                        ? row.getOptions()
+                        : BalancerOptions.newBuilder()
+                                .setThreshold(settings.get(BalancerSettings.THRESHOLD))
+                                .build());
+        BalancerStatus.Builder status = BalancerStatus.newBuilder()
+                .setRun(row)
+                .setUsage(100 * usages.mean())
+                .setRemainingBytes(usages.bytesToMove())
+                .setWaitsFor(row.getRunning() ? waitsFor : "");
         if (row.getRunning() && row.getMovedBytes() > 0) {
-            status.setEstimatedMillis((long) ((double) usages.bytesToMove() / row.getMovedBytes() * (clock.millis() - row.getStartedMillis())));
+            status.setEstimatedMillis((long)
+                    ((double) usages.bytesToMove() / row.getMovedBytes() * (clock.millis() - row.getStartedMillis())));
         }
         for (DatanodeInfo info : datanodes) {
             Usages.Usage usage = new Usages.Usage(info);
-            status.addDatanodesBuilder().setDatanode(info.getDatanode()).setUsage(100 * usage.share()).setBalanced(usages.findExclusion(info).isEmpty() && usages.excess(usage) == 0).setReason(usages.findExclusion(info).orElseGet(() -> reason(row, usages, usage)));
+            status.addDatanodesBuilder()
+                    .setDatanode(info.getDatanode())
+                    .setUsage(100 * usage.share())
+                    .setBalanced(usages.findExclusion(info).isEmpty() && usages.excess(usage) == 0)
+                    .setReason(usages.findExclusion(info).orElseGet(() -> reason(row, usages, usage)));
         }
         return status.build();
     }
@@ -162,14 +194,23 @@ private final Settings settings;
     private String reason(BalancerRow row, Usages usages, Usages.Usage usage) {
         boolean full = usage.share() > usages.mean();
         String state = usages.excess(usage) == 0 ? "within the threshold" : full ? "too full" : "too empty";
-        long leaving = row.getMovesList().stream().filter(move -> move.getSource().equals(usage.uuid())).count();
-        long entering = row.getMovesList().stream().filter(move -> move.getTarget().equals(usage.uuid())).count();
+        long leaving = row.getMovesList().stream()
+                .filter(move -> move.getSource().equals(usage.uuid()))
+                .count();
+        long entering = row.getMovesList().stream()
+                .filter(move -> move.getTarget().equals(usage.uuid()))
+                .count();
         if (leaving + entering > 0) {
             return state + "; containers that " + (leaving > 0 ? "leave: " + leaving : "enter: " + entering);
         }
         if (usages.excess(usage) == 0 || !row.getResult().equals(STUCK)) {
             return state;
         }
-        return state + (!full && !nodes.hasRoom(usage.uuid(), 0) ? "; its disks take no containers" : "; no closed, healthy container " + (full ? "of it fits an emptier datanode" : "of a fuller datanode fits it") + " by size, limits and racks");
+        return state
+                + (!full && !nodes.hasRoom(usage.uuid(), 0)
+                        ? "; its disks take no containers"
+                        : "; no closed, healthy container "
+                                + (full ? "of it fits an emptier datanode" : "of a fuller datanode fits it")
+                                + " by size, limits and racks");
     }
 }

@@ -1,28 +1,71 @@
 package io.ozone.scm.balance;
 
-import io.ozone.wire.scm.BalancerOptions;
-import io.ozone.scm.repair.DatanodeNames;
-import java.time.Duration;
 import io.ozone.common.error.ErrorCode;
-import java.util.List;
 import io.ozone.common.settings.Setting;
 import io.ozone.common.settings.Settings;
+import io.ozone.scm.repair.DatanodeNames;
+import io.ozone.wire.scm.BalancerOptions;
+import java.time.Duration;
+import java.util.List;
+
 /** The balancer's options, where the command that starts it does not name them. */
 public final class BalancerSettings {
-    static final Setting<Double> THRESHOLD = Setting.decimal("hdds.container.balancer.utilization.threshold", 10, 0, 100, "By how many percentage points the usage of a datanode may differ from that of all");
-    static final Setting<Integer> ITERATIONS = Setting.integer("hdds.container.balancer.iterations", -1, -1, Integer.MAX_VALUE, "Iterations after which the balancer stops; -1 = when the datanodes are balanced");
-    static final Setting<Integer> DATANODES = Setting.integer("hdds.container.balancer.datanodes.involved.max.percentage.per.iteration", 100, 1, 100, "Most datanodes that take part in an iteration, in percent; two always may");
-    static final Setting<Long> MOVED = Setting.size("hdds.container.balancer.size.moved.max.per.iteration", "500GB", "Most bytes that move in an iteration");
-    static final Setting<Long> ENTERING = Setting.size("hdds.container.balancer.size.entering.target.max", "26GB", "Most bytes that a datanode gets in an iteration");
-    static final Setting<Long> LEAVING = Setting.size("hdds.container.balancer.size.leaving.source.max", "26GB", "Most bytes that a datanode gives away in an iteration");
-    static final Setting<Duration> INTERVAL = Setting.duration("hdds.container.balancer.balancing.iteration.interval", "1s", "Pause between two iterations");
-    static final Setting<Duration> MOVE_TIMEOUT = Setting.duration("hdds.container.balancer.move.timeout", "65m", "Time after which a move is cancelled");
-    static final Setting<List<String>> INCLUDE_DATANODES = Setting.list("hdds.container.balancer.include.datanodes", "", "The only datanodes that are balanced; empty = all");
-    static final Setting<List<String>> EXCLUDE_DATANODES = Setting.list("hdds.container.balancer.exclude.datanodes", "", "Datanodes that the balancer leaves alone");
-    static final Setting<List<String>> INCLUDE_CONTAINERS = Setting.list("hdds.container.balancer.include.containers", "", "Ids of the only containers that the balancer moves; empty = all");
-    static final Setting<List<String>> EXCLUDE_CONTAINERS = Setting.list("hdds.container.balancer.exclude.containers", "", "Ids of containers that the balancer does not move");
+    static final Setting<Double> THRESHOLD = Setting.decimal(
+            "hdds.container.balancer.utilization.threshold",
+            10,
+            0,
+            100,
+            "By how many percentage points the usage of a datanode may differ from that of all");
+    static final Setting<Integer> ITERATIONS = Setting.integer(
+            "hdds.container.balancer.iterations",
+            -1,
+            -1,
+            Integer.MAX_VALUE,
+            "Iterations after which the balancer stops; -1 = when the datanodes are balanced");
+    static final Setting<Integer> DATANODES = Setting.integer(
+            "hdds.container.balancer.datanodes.involved.max.percentage.per.iteration",
+            100,
+            1,
+            100,
+            "Most datanodes that take part in an iteration, in percent; two always may");
+    static final Setting<Long> MOVED = Setting.size(
+            "hdds.container.balancer.size.moved.max.per.iteration", "500GB", "Most bytes that move in an iteration");
+    static final Setting<Long> ENTERING = Setting.size(
+            "hdds.container.balancer.size.entering.target.max",
+            "26GB",
+            "Most bytes that a datanode gets in an iteration");
+    static final Setting<Long> LEAVING = Setting.size(
+            "hdds.container.balancer.size.leaving.source.max",
+            "26GB",
+            "Most bytes that a datanode gives away in an iteration");
+    static final Setting<Duration> INTERVAL = Setting.duration(
+            "hdds.container.balancer.balancing.iteration.interval", "1s", "Pause between two iterations");
+    static final Setting<Duration> MOVE_TIMEOUT =
+            Setting.duration("hdds.container.balancer.move.timeout", "65m", "Time after which a move is cancelled");
+    static final Setting<List<String>> INCLUDE_DATANODES = Setting.list(
+            "hdds.container.balancer.include.datanodes", "", "The only datanodes that are balanced; empty = all");
+    static final Setting<List<String>> EXCLUDE_DATANODES =
+            Setting.list("hdds.container.balancer.exclude.datanodes", "", "Datanodes that the balancer leaves alone");
+    static final Setting<List<String>> INCLUDE_CONTAINERS = Setting.list(
+            "hdds.container.balancer.include.containers",
+            "",
+            "Ids of the only containers that the balancer moves; empty = all");
+    static final Setting<List<String>> EXCLUDE_CONTAINERS = Setting.list(
+            "hdds.container.balancer.exclude.containers", "", "Ids of containers that the balancer does not move");
 
-    public static final List<Setting<?>> ALL = List.of(THRESHOLD, ITERATIONS, DATANODES, MOVED, ENTERING, LEAVING, INTERVAL, MOVE_TIMEOUT, INCLUDE_DATANODES, EXCLUDE_DATANODES, INCLUDE_CONTAINERS, EXCLUDE_CONTAINERS);
+    public static final List<Setting<?>> ALL = List.of(
+            THRESHOLD,
+            ITERATIONS,
+            DATANODES,
+            MOVED,
+            ENTERING,
+            LEAVING,
+            INTERVAL,
+            MOVE_TIMEOUT,
+            INCLUDE_DATANODES,
+            EXCLUDE_DATANODES,
+            INCLUDE_CONTAINERS,
+            EXCLUDE_CONTAINERS);
 
     private BalancerSettings() {}
 
@@ -32,35 +75,61 @@ public final class BalancerSettings {
      * @throws OzoneException INVALID_ARGUMENT
      */
     static BalancerOptions complete(BalancerOptions requested, Settings settings, DatanodeNames names) {
-        BalancerOptions all = BalancerOptions.newBuilder().setThreshold(settings.get(THRESHOLD)).setIterations(settings.get(ITERATIONS)).setDatanodesPercent(settings.get(DATANODES))
-                .setMovedBytes(settings.get(MOVED)).setEnteringBytes(settings.get(ENTERING)).setLeavingBytes(settings.get(LEAVING))
-                .setIntervalMillis(settings.get(INTERVAL).toMillis()).setMoveTimeoutMillis(settings.get(MOVE_TIMEOUT).toMillis())
-                .addAllIncludeDatanodes(settings.get(INCLUDE_DATANODES)).addAllExcludeDatanodes(settings.get(EXCLUDE_DATANODES))
-                .addAllIncludeContainers(ids(settings, INCLUDE_CONTAINERS)).addAllExcludeContainers(ids(settings, EXCLUDE_CONTAINERS))
-                .mergeFrom(requested).build();
+        BalancerOptions all = BalancerOptions.newBuilder()
+                .setThreshold(settings.get(THRESHOLD))
+                .setIterations(settings.get(ITERATIONS))
+                .setDatanodesPercent(settings.get(DATANODES))
+                .setMovedBytes(settings.get(MOVED))
+                .setEnteringBytes(settings.get(ENTERING))
+                .setLeavingBytes(settings.get(LEAVING))
+                .setIntervalMillis(settings.get(INTERVAL).toMillis())
+                .setMoveTimeoutMillis(settings.get(MOVE_TIMEOUT).toMillis())
+                .addAllIncludeDatanodes(settings.get(INCLUDE_DATANODES))
+                .addAllExcludeDatanodes(settings.get(EXCLUDE_DATANODES))
+                .addAllIncludeContainers(ids(settings, INCLUDE_CONTAINERS))
+                .addAllExcludeContainers(ids(settings, EXCLUDE_CONTAINERS))
+                .mergeFrom(requested)
+                .build();
         require(all.getThreshold() >= 0 && all.getThreshold() <= 100, "threshold", all.getThreshold(), "from 0 to 100");
-        require(all.getIterations() > 0 || all.getIterations() == -1, "number of iterations", all.getIterations(), "above 0, or -1");
-        require(all.getDatanodesPercent() > 0 && all.getDatanodesPercent() <= 100, "percentage of datanodes", all.getDatanodesPercent(), "from 1 to 100");
+        require(
+                all.getIterations() > 0 || all.getIterations() == -1,
+                "number of iterations",
+                all.getIterations(),
+                "above 0, or -1");
+        require(
+                all.getDatanodesPercent() > 0 && all.getDatanodesPercent() <= 100,
+                "percentage of datanodes",
+                all.getDatanodesPercent(),
+                "from 1 to 100");
         for (long bytes : List.of(all.getMovedBytes(), all.getEnteringBytes(), all.getLeavingBytes())) {
             require(bytes > 0, "limit of bytes", bytes, "above 0");
         }
         require(all.getIntervalMillis() >= 0, "interval", all.getIntervalMillis() + " ms", "0 or more");
         require(all.getMoveTimeoutMillis() > 0, "timeout of a move", all.getMoveTimeoutMillis() + " ms", "above 0");
-        return all.toBuilder().clearIncludeDatanodes().clearExcludeDatanodes().addAllIncludeDatanodes(uuids(names, all.getIncludeDatanodesList())).addAllExcludeDatanodes(uuids(names, all.getExcludeDatanodesList())).build();
+        return all.toBuilder()
+                .clearIncludeDatanodes()
+                .clearExcludeDatanodes()
+                .addAllIncludeDatanodes(uuids(names, all.getIncludeDatanodesList()))
+                .addAllExcludeDatanodes(uuids(names, all.getExcludeDatanodesList()))
+                .build();
     }
 
     private static void require(boolean holds, String what, Object value, String range) {
         if (!holds) {
-            throw ErrorCode.INVALID_ARGUMENT.failure("The balancer's %s can't be %s; it must be %s", what, value, range);
+            throw ErrorCode.INVALID_ARGUMENT.failure(
+                    "The balancer's %s can't be %s; it must be %s", what, value, range);
         }
     }
 
     private static List<Long> ids(Settings settings, Setting<List<String>> setting) {
-        settings.get(setting).forEach(id -> require(id.matches("[0-9]{1,18}"), setting.name(), id, "the ids of containers"));
+        settings.get(setting)
+                .forEach(id -> require(id.matches("[0-9]{1,18}"), setting.name(), id, "the ids of containers"));
         return settings.get(setting).stream().map(Long::valueOf).toList();
     }
 
     private static List<String> uuids(DatanodeNames names, List<String> named) {
-        return names.find(named).stream().map(info -> info.getDatanode().getUuid()).toList();
+        return names.find(named).stream()
+                .map(info -> info.getDatanode().getUuid())
+                .toList();
     }
 }

@@ -1,20 +1,20 @@
 package io.ozone.scm.balance;
 
-import java.util.ArrayList;
-import java.util.Arrays;
+import io.ozone.scm.balance.Usages.Usage;
+import io.ozone.scm.node.Nodes;
+import io.ozone.scm.repair.Moves;
 import io.ozone.wire.scm.BalancerMove;
 import io.ozone.wire.scm.BalancerOptions;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import io.ozone.scm.repair.Moves;
-import io.ozone.scm.node.Nodes;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import io.ozone.scm.balance.Usages.Usage;
 
 /** Chooses moves, from the fullest datanodes to the emptiest, until the limits of one iteration are used up. */
 final class Iteration {
@@ -66,7 +66,9 @@ final class Iteration {
         List<BalancerMove.Builder> planned = new ArrayList<>();
         for (Usage source : usages.aboveMean()) {
             List<Usage> targets = usages.belowMean().stream()
-                    .filter(target -> target.moves < MOVES_AT_ONCE && usages.excess(source) + usages.excess(target) > 0 && mayTakePart(usages, source, target))
+                    .filter(target -> target.moves < MOVES_AT_ONCE
+                            && usages.excess(source) + usages.excess(target) > 0
+                            && mayTakePart(usages, source, target))
                     .toList();
             if (source.moves < MOVES_AT_ONCE && !targets.isEmpty()) {
                 choose(source, targets).ifPresent(move -> {
@@ -83,10 +85,13 @@ final class Iteration {
     }
 
     private boolean mayTakePart(Usages usages, Usage source, Usage target) {
-        long more = Stream.of(source, target).filter(usage -> !traffic.containsKey(usage.uuid())).count();
+        long more = Stream.of(source, target)
+                .filter(usage -> !traffic.containsKey(usage.uuid()))
+                .count();
         // What is left of a limit is not searched for, once it is less than the moves so far have had.
         long usual = bytes / Math.max(1, passed.size() - options.getExcludeContainersCount());
-        return traffic.size() + more <= Math.max(2, usages.count() * options.getDatanodesPercent() / 100) && isWithinLimits(source, target, usual);
+        return traffic.size() + more <= Math.max(2, usages.count() * options.getDatanodesPercent() / 100)
+                && isWithinLimits(source, target, usual);
     }
 
     private boolean isWithinLimits(Usage source, Usage target, long size) {
@@ -96,17 +101,32 @@ final class Iteration {
     }
 
     private Optional<BalancerMove.Builder> choose(Usage source, List<Usage> targets) {
-        Iterator<Long> containers = unseen.computeIfAbsent(source.uuid(), uuid -> Arrays.stream(nodes.containersOf(uuid).stream().mapToLong(id -> id).toArray()).iterator());
+        Iterator<Long> containers = unseen.computeIfAbsent(
+                source.uuid(),
+                uuid -> Arrays.stream(nodes.containersOf(uuid).stream()
+                                .mapToLong(id -> id)
+                                .toArray())
+                        .iterator());
         for (; containers.hasNext() && looks < MOST_LOOKS; looks++) {
             long id = containers.next();
-            long size = passed.contains(id) || !included.isEmpty() && !included.contains(id) ? 0 : moves.movableBytes(id, source.uuid());
+            long size = passed.contains(id) || !included.isEmpty() && !included.contains(id)
+                    ? 0
+                    : moves.movableBytes(id, source.uuid());
             // The target stays the emptier one, so nothing moves back and forth.
-            Optional<Usage> found = size == 0 ? Optional.empty() : targets.stream()
-                    .filter(target -> target.shareWith(size) <= source.shareWith(-size) && isWithinLimits(source, target, size))
-                    .filter(target -> nodes.hasRoom(target.uuid(), size) && moves.suits(id, source.uuid(), target.datanode))
-                    .findFirst();
+            Optional<Usage> found = size == 0
+                    ? Optional.empty()
+                    : targets.stream()
+                            .filter(target -> target.shareWith(size) <= source.shareWith(-size)
+                                    && isWithinLimits(source, target, size))
+                            .filter(target -> nodes.hasRoom(target.uuid(), size)
+                                    && moves.suits(id, source.uuid(), target.datanode))
+                            .findFirst();
             if (found.isPresent()) {
-                return Optional.of(BalancerMove.newBuilder().setContainerId(id).setSource(source.uuid()).setTarget(found.get().uuid()).setBytes(size));
+                return Optional.of(BalancerMove.newBuilder()
+                        .setContainerId(id)
+                        .setSource(source.uuid())
+                        .setTarget(found.get().uuid())
+                        .setBytes(size));
             }
         }
         return Optional.empty();

@@ -11,7 +11,6 @@ import io.ozone.wire.BlockLocation;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.Pipeline;
 import io.ozone.wire.Replication;
-import io.ozone.wire.ReplicationType;
 import io.ozone.wire.scm.AllocateBlocksRequest;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -30,7 +29,7 @@ public final class BlockAllocator {
 
     private final WritablePipelines pipelines;
     private final StripedPipelines striped;
-private final OpenContainers containers;
+    private final OpenContainers containers;
     private final SequenceIds ids;
     private final Nodes nodes;
     private final IntConsumer pipelineWanted;
@@ -38,14 +37,16 @@ private final OpenContainers containers;
 
     /** @param pipelineWanted called with the replication factor when a request finds no pipeline */
     public BlockAllocator(
-            WritablePipelines pipelines, StripedPipelines striped,
+            WritablePipelines pipelines,
+            StripedPipelines striped,
             OpenContainers containers,
             SequenceIds ids,
             Nodes nodes,
             IntConsumer pipelineWanted) {
         this.pipelines = pipelines;
         this.containers = containers;
-        this.ids = ids; this.striped = striped;
+        this.ids = ids;
+        this.striped = striped;
         this.nodes = nodes;
         this.pipelineWanted = pipelineWanted;
     }
@@ -56,12 +57,13 @@ private final OpenContainers containers;
      */
     public List<BlockLocation> allocate(AllocateBlocksRequest request) {
         Replication replication = request.getReplication();
-Schemes.check(replication);
+        Schemes.check(replication);
         int count = request.getCount();
         if (count < 1 || count > MAX_BLOCKS) {
             throw ErrorCode.INVALID_ARGUMENT.failure("%d blocks can't be allocated; 1 to %d can", count, MAX_BLOCKS);
         }
-        List<Pipeline> candidates = Schemes.isStriped(replication) ? striped.candidates(request) : candidates(request, replication);
+        List<Pipeline> candidates =
+                Schemes.isStriped(replication) ? striped.candidates(request) : candidates(request, replication);
         Set<Long> excluded =
                 request.getExcludeContainersCount() == 0 ? Set.of() : new HashSet<>(request.getExcludeContainersList());
         List<BlockLocation> blocks = new ArrayList<>(count);
@@ -96,7 +98,8 @@ Schemes.check(replication);
     private List<Pipeline> candidates(AllocateBlocksRequest request, Replication replication) {
         List<Pipeline> all = pipelines.of(replication);
         if (all.isEmpty()) {
-            throw noPipeline(replication,
+            throw noPipeline(
+                    replication,
                     pipelines.hasDormant(replication)
                             ? "'ozone admin pipeline activate --all' opens those that were deactivated"
                             : "none is open yet");
@@ -134,13 +137,13 @@ Schemes.check(replication);
 
     /** NO_PIPELINE, which clients retry, unless datanodes are missing and none has registered for a while. */
     private OzoneException noPipeline(Replication replication, String detail) {
-int factor = replication.getFactor();
+        int factor = replication.getFactor();
         pipelineWanted.accept(factor);
         boolean comes = pipelines.isKept(replication) || nodes.usable().size() >= factor || nodes.awaitsMore();
         return comes
                 ? ErrorCode.NO_PIPELINE.failure(
-                        "There is no pipeline for %s factor %d (%s): %s", replication.getType(),
-                        factor, detail, TooFewDatanodes.count(factor, nodes))
+                        "There is no pipeline for %s factor %d (%s): %s",
+                        replication.getType(), factor, detail, TooFewDatanodes.count(factor, nodes))
                 : TooFewDatanodes.failure(factor, nodes);
     }
 }

@@ -63,13 +63,19 @@ public final class Locations {
             Pipeline.Builder pipeline, List<Datanode> members, Map<String, ContainerReport> replicas) {
         Comparator<Datanode> byHealth = Comparator.comparingInt(
                 member -> nodes.health(member.getUuid()).orElse(NodeHealth.DEAD).getNumber());
-        List<Datanode> sorted = members.stream().sorted(byHealth.thenComparing(member -> isDoubtful(member, replicas))).toList();
-if (Schemes.isStriped(pipeline.getReplication())) {
-boolean open = !pipeline.getId().isEmpty();
-pipeline.clearReplicaIndexes();
-sorted.forEach(member -> pipeline.addReplicaIndexes(open ? members.indexOf(member) + 1 : replicas.get(member.getUuid()).getReplicaIndex()));
-}
-return pipeline.clearMembers().addAllMembers(sorted)
+        List<Datanode> sorted = members.stream()
+                .sorted(byHealth.thenComparing(member -> isDoubtful(member, replicas)))
+                .toList();
+        if (Schemes.isStriped(pipeline.getReplication())) {
+            boolean open = !pipeline.getId().isEmpty();
+            pipeline.clearReplicaIndexes();
+            sorted.forEach(member -> pipeline.addReplicaIndexes(
+                    open
+                            ? members.indexOf(member) + 1
+                            : replicas.get(member.getUuid()).getReplicaIndex()));
+        }
+        return pipeline.clearMembers()
+                .addAllMembers(sorted)
                 .setReliable((int) members.stream()
                         .filter(member -> nodes.healthy(member.getUuid()) && !isDoubtful(member, replicas))
                         .count())

@@ -1,33 +1,34 @@
 package io.ozone.scm.block;
 
-import io.ozone.wire.scm.AllocateBlocksRequest;
-import java.util.ArrayList;
-import io.ozone.scm.state.BlockSpace;
-import java.util.Collections;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import java.util.concurrent.ConcurrentHashMap;
-import io.ozone.wire.Datanode;
+import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
+import io.ozone.scm.node.Nodes;
+import io.ozone.scm.node.PipelineWatch;
+import io.ozone.scm.state.BlockSpace;
+import io.ozone.scm.topology.Placement;
+import io.ozone.wire.Datanode;
+import io.ozone.wire.Pipeline;
+import io.ozone.wire.PipelineState;
+import io.ozone.wire.Replication;
+import io.ozone.wire.scm.AllocateBlocksRequest;
+import io.ozone.wire.scm.PipelineRow;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import io.ozone.scm.node.Nodes;
 import java.util.Optional;
 import java.util.OptionalLong;
-import io.ozone.common.error.OzoneException;
-import io.ozone.wire.Pipeline;
-import io.ozone.wire.scm.PipelineRow;
-import io.ozone.wire.PipelineState;
-import io.ozone.scm.node.PipelineWatch;
-import io.ozone.scm.topology.Placement;
 import java.util.Random;
-import java.util.random.RandomGenerator;
-import io.ozone.wire.Replication;
-import io.ozone.common.erasure.Schemes;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /**
  * Chooses and creates the pipelines of erasure codes. They are made when clients use the code.
  *
@@ -53,7 +54,14 @@ public final class StripedPipelines {
     private final Map<Replication, Set<String>> demand = new ConcurrentHashMap<>();
 
     /** @param minimum pipelines of each code that is in use */
-    public StripedPipelines(BlockSpace space, Nodes nodes, WritablePipelines writable, Placement placement, int minimum, RandomGenerator random, Runnable runSoon) {
+    public StripedPipelines(
+            BlockSpace space,
+            Nodes nodes,
+            WritablePipelines writable,
+            Placement placement,
+            int minimum,
+            RandomGenerator random,
+            Runnable runSoon) {
         this.space = space;
         this.nodes = nodes;
         this.writable = writable;
@@ -66,14 +74,19 @@ public final class StripedPipelines {
     /** At least one. For any thread. */
     List<Pipeline> candidates(AllocateBlocksRequest request) {
         Replication code = request.getReplication();
-        suspects.entrySet().removeIf(suspect -> !nodes.heardNanos(suspect.getKey()).equals(suspect.getValue()));
-        request.getExcludeDatanodesList().stream().filter(nodes::healthy).forEach(uuid -> suspects.put(uuid, nodes.heardNanos(uuid)));
+        suspects.entrySet()
+                .removeIf(suspect -> !nodes.heardNanos(suspect.getKey()).equals(suspect.getValue()));
+        request.getExcludeDatanodesList().stream()
+                .filter(nodes::healthy)
+                .forEach(uuid -> suspects.put(uuid, nodes.heardNanos(uuid)));
         Set<String> excluded = new HashSet<>(request.getExcludeDatanodesList());
         excluded.addAll(request.getExcludePipelinesList());
         Set<String> avoided = new HashSet<>(suspects.keySet());
         avoided.addAll(excluded);
         Set<String> without = suspects.isEmpty() || countFit(avoided) >= code.getFactor() ? avoided : excluded;
-        List<Pipeline> found = writable.of(code).stream().filter(pipeline -> avoids(pipeline.getId(), pipeline.getMembersList(), without)).toList();
+        List<Pipeline> found = writable.of(code).stream()
+                .filter(pipeline -> avoids(pipeline.getId(), pipeline.getMembersList(), without))
+                .toList();
         if (!found.isEmpty()) {
             demand.putIfAbsent(code, without);
             return found;
@@ -84,11 +97,15 @@ public final class StripedPipelines {
         if (fit < code.getFactor() && !nodes.awaitsMore()) {
             throw tooFew(code);
         }
-        throw ErrorCode.NO_PIPELINE.failure("There is no pipeline for %s yet: it needs %d datanodes, and %d take writes", Schemes.name(code), code.getFactor(), countFit(without));
+        throw ErrorCode.NO_PIPELINE.failure(
+                "There is no pipeline for %s yet: it needs %d datanodes, and %d take writes",
+                Schemes.name(code), code.getFactor(), countFit(without));
     }
 
     private OzoneException tooFew(Replication code) {
-        return ErrorCode.NOT_ENOUGH_DATANODES.failure("%s needs %d datanodes, and %d are healthy, in service, have room and know erasure coding. Start more, or choose another replication", Schemes.name(code), code.getFactor(), countFit(Set.of()));
+        return ErrorCode.NOT_ENOUGH_DATANODES.failure(
+                "%s needs %d datanodes, and %d are healthy, in service, have room and know erasure coding. Start more, or choose another replication",
+                Schemes.name(code), code.getFactor(), countFit(Set.of()));
     }
 
     private long countFit(Set<String> excluded) {
@@ -96,7 +113,10 @@ public final class StripedPipelines {
     }
 
     private Stream<Datanode> fit(Set<String> excluded) {
-        return nodes.usable().stream().filter(datanode -> datanode.getErasureCoding() && nodes.hasRoom(datanode.getUuid(), 0) && !excluded.contains(datanode.getUuid()));
+        return nodes.usable().stream()
+                .filter(datanode -> datanode.getErasureCoding()
+                        && nodes.hasRoom(datanode.getUuid(), 0)
+                        && !excluded.contains(datanode.getUuid()));
     }
 
     /** @param excluded ids of pipelines and datanodes */
@@ -114,7 +134,10 @@ public final class StripedPipelines {
             return Optional.of("has a member without room");
         }
         Placement racks = placement.of(row.getReplication());
-        boolean replaced = !racks.isSpread(members, members.size()) && suspects.isEmpty() && writable.of(row.getReplication()).stream().anyMatch(other -> racks.isSpread(other.getMembersList(), members.size()));
+        boolean replaced = !racks.isSpread(members, members.size())
+                && suspects.isEmpty()
+                && writable.of(row.getReplication()).stream()
+                        .anyMatch(other -> racks.isSpread(other.getMembersList(), members.size()));
         return replaced ? Optional.of("has too many members on one rack") : Optional.empty();
     }
 
@@ -127,7 +150,10 @@ public final class StripedPipelines {
             int wanted = Math.max(minimum, nodes.usable().size() / code.getFactor() + 1);
             boolean served = kept.stream().anyMatch(row -> avoids(row.getId(), row.getMembersList(), excluded));
             boolean full = kept.size() >= MOST_TO_WANTED * wanted;
-            if (placement.isSettled(nodes.usable()) && (!served || kept.size() < wanted || !full && findIdle(kept, excluded).isPresent())) {
+            if (placement.isSettled(nodes.usable())
+                    && (!served
+                            || kept.size() < wanted
+                            || !full && findIdle(kept, excluded).isPresent())) {
                 create(code, excluded).ifPresent(row -> {
                     created.add(row);
                     if (full) {
@@ -141,17 +167,25 @@ public final class StripedPipelines {
 
     /** The oldest first. */
     private List<PipelineRow> kept(Replication code) {
-        return space.pipelines().stream().filter(row -> row.getReplication().equals(code) && row.getState() != PipelineState.PIPELINE_CLOSED).sorted(Comparator.comparing(PipelineRow::getCreatedMillis).thenComparing(PipelineRow::getId)).toList();
+        return space.pipelines().stream()
+                .filter(row -> row.getReplication().equals(code) && row.getState() != PipelineState.PIPELINE_CLOSED)
+                .sorted(Comparator.comparing(PipelineRow::getCreatedMillis).thenComparing(PipelineRow::getId))
+                .toList();
     }
 
     private static Set<String> members(List<PipelineRow> pipelines) {
-        return pipelines.stream().flatMap(row -> row.getMembersList().stream()).map(Datanode::getUuid).collect(Collectors.toCollection(HashSet::new));
+        return pipelines.stream()
+                .flatMap(row -> row.getMembersList().stream())
+                .map(Datanode::getUuid)
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     /** A datanode that would get no writes. */
     private Optional<Datanode> findIdle(List<PipelineRow> kept, Set<String> excluded) {
         Set<String> busy = members(kept);
-        return fit(excluded).filter(datanode -> !busy.contains(datanode.getUuid())).findFirst();
+        return fit(excluded)
+                .filter(datanode -> !busy.contains(datanode.getUuid()))
+                .findFirst();
     }
 
     /** For an administrator. */
@@ -176,7 +210,11 @@ public final class StripedPipelines {
         }
         // Readers ask the first ones only.
         Collections.shuffle(members, new Random(random.nextLong()));
-        PipelineRow row = PipelineRow.newBuilder().setId(new UUID(random.nextLong(), random.nextLong()).toString()).setReplication(code).addAllMembers(members).build();
+        PipelineRow row = PipelineRow.newBuilder()
+                .setId(new UUID(random.nextLong(), random.nextLong()).toString())
+                .setReplication(code)
+                .addAllMembers(members)
+                .build();
         space.createPipeline(row);
         return space.pipeline(row.getId());
     }

@@ -1,13 +1,12 @@
 package io.ozone.scm.block;
 
-import java.util.stream.IntStream;
-import io.ozone.wire.Replication;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.scm.node.Nodes;
 import io.ozone.scm.node.PipelineWatch;
 import io.ozone.scm.state.BlockSpace;
 import io.ozone.wire.Pipeline;
 import io.ozone.wire.PipelineState;
+import io.ozone.wire.Replication;
 import io.ozone.wire.scm.PipelineRow;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * The pipelines that take new blocks, by replication. The lists are immutable and rebuilt by every run of the
@@ -88,10 +88,10 @@ public final class WritablePipelines {
                 .forEach(member ->
                         pipeline.addMembers(nodes.datanode(member.getUuid()).orElse(member)));
         if (Schemes.isStriped(row.getReplication())) {
-IntStream.rangeClosed(1, row.getMembersCount()).forEach(pipeline::addReplicaIndexes);
-return pipeline.build();
-}
-Optional<String> leader = nodes.leader(row.getId(), row.getMembersList());
+            IntStream.rangeClosed(1, row.getMembersCount()).forEach(pipeline::addReplicaIndexes);
+            return pipeline.build();
+        }
+        Optional<String> leader = nodes.leader(row.getId(), row.getMembersList());
         return pipeline.setLeader(leader.orElse("")).build();
     }
 }

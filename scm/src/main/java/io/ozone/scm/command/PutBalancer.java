@@ -1,10 +1,11 @@
 package io.ozone.scm.command;
 
+import io.ozone.kv.Tx;
+import io.ozone.raft.Stamp;
+import io.ozone.scm.state.ScmTables;
 import io.ozone.wire.scm.BalancerRow;
 import io.ozone.wire.scm.ScmReply;
-import io.ozone.scm.state.ScmTables;
-import io.ozone.raft.Stamp;
-import io.ozone.kv.Tx;
+
 /** Stores the balancer's run, so that the next leader goes on with it. */
 final class PutBalancer {
     private PutBalancer() {}

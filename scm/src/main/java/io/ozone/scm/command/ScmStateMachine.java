@@ -35,7 +35,8 @@ public final class ScmStateMachine implements ReplicatedState<ScmCommand, ScmRep
                             ScmCommand::getSetOperationalState,
                             SetOperationalState::apply)
                     .on(CommandCase.SUPPRESS_CONTAINERS, ScmCommand::getSuppressContainers, SuppressContainers::apply)
-                    .on(CommandCase.PUT_BALANCER, ScmCommand::getPutBalancer, PutBalancer::apply).on(CommandCase.CHANGE_SECURITY, ScmCommand::getChangeSecurity, ChangeSecurity::apply)
+                    .on(CommandCase.PUT_BALANCER, ScmCommand::getPutBalancer, PutBalancer::apply)
+                    .on(CommandCase.CHANGE_SECURITY, ScmCommand::getChangeSecurity, ChangeSecurity::apply)
                     .build();
 
     @Override

@@ -22,14 +22,15 @@ public final class HealthCheck {
     private final BlockSpace space;
     private final Nodes nodes;
     private final Placement placement;
-private final ClosedCheck closed;
+    private final ClosedCheck closed;
     private final QuasiClosedCheck quasiClosed;
 
     /** @param maintenanceMinimum copies that must be in service while others are in maintenance */
     public HealthCheck(
             BlockSpace space, Nodes nodes, Placement placement, int maintenanceMinimum, QuasiClosedCheck quasiClosed) {
         this.space = space;
-        this.nodes = nodes; this.placement = placement;
+        this.nodes = nodes;
+        this.placement = placement;
         this.closed = new ClosedCheck(placement, maintenanceMinimum);
         this.quasiClosed = quasiClosed;
     }
@@ -40,7 +41,10 @@ private final ClosedCheck closed;
             case CONTAINER_OPEN, CONTAINER_CLOSING -> writable(row, replicas);
             case CONTAINER_QUASI_CLOSED ->
                 areAllDamaged(replicas) ? ClosedCheck.lost(row, replicas) : quasiClosed.check(row, replicas);
-            case CONTAINER_CLOSED -> Schemes.isStriped(row.getReplication()) ? new StripedCheck(row, replicas, placement).verdict() : closed.check(row, replicas);
+            case CONTAINER_CLOSED ->
+                Schemes.isStriped(row.getReplication())
+                        ? new StripedCheck(row, replicas, placement).verdict()
+                        : closed.check(row, replicas);
             case CONTAINER_DELETING -> deleting(replicas);
             case CONTAINER_DELETED -> replicas.stream().anyMatch(Replica::isReachable) ? deleting(replicas) : HEALTHY;
             default -> HEALTHY;
@@ -81,10 +85,22 @@ private final ClosedCheck closed;
                     "SCM closes the container");
         }
         if (Schemes.isStriped(row.getReplication())) {
-List<Replica> lost = replicas.stream().filter(replica -> !replica.isReachable() || replica.state() == ContainerState.CONTAINER_UNHEALTHY).toList();
-return lost.size() > row.getReplication().getCode().getParity() ? Verdict.of(ContainerHealth.CONTAINER_MISSING, "more of its replicas than it has parity are damaged or on dead datanodes: " + names(lost), "Start these datanodes with their disks") : lost.isEmpty() ? HEALTHY : Verdict.of(ContainerHealth.CONTAINER_OPEN_UNHEALTHY, "the replica at " + names(lost) + " is lost", "SCM closes the container, and then has it computed");
-}
-return !served && areAllDamaged(replicas) ? ClosedCheck.lost(row, replicas) : HEALTHY;
+            List<Replica> lost = replicas.stream()
+                    .filter(replica -> !replica.isReachable() || replica.state() == ContainerState.CONTAINER_UNHEALTHY)
+                    .toList();
+            return lost.size() > row.getReplication().getCode().getParity()
+                    ? Verdict.of(
+                            ContainerHealth.CONTAINER_MISSING,
+                            "more of its replicas than it has parity are damaged or on dead datanodes: " + names(lost),
+                            "Start these datanodes with their disks")
+                    : lost.isEmpty()
+                            ? HEALTHY
+                            : Verdict.of(
+                                    ContainerHealth.CONTAINER_OPEN_UNHEALTHY,
+                                    "the replica at " + names(lost) + " is lost",
+                                    "SCM closes the container, and then has it computed");
+        }
+        return !served && areAllDamaged(replicas) ? ClosedCheck.lost(row, replicas) : HEALTHY;
     }
 
     /** Or on dead datanodes. Such a container never closes. */

@@ -13,9 +13,11 @@ public record Replica(Datanode datanode, ContainerReport report, NodeHealth heal
     }
 
     /** Of an erasure-coded container; else 0. */
-public int index() { return report.getReplicaIndex(); }
+    public int index() {
+        return report.getReplicaIndex();
+    }
 
-ContainerState state() {
+    ContainerState state() {
         return report.getState();
     }
 

@@ -1,20 +1,21 @@
 package io.ozone.scm.health;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import io.ozone.wire.scm.ContainerHealth;
-import io.ozone.wire.scm.ContainerRow;
+import io.ozone.scm.topology.Placement;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.ErasureCode;
-import java.util.stream.IntStream;
+import io.ozone.wire.scm.ContainerHealth;
+import io.ozone.wire.scm.ContainerRow;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import io.ozone.scm.topology.Placement;
-import java.util.function.Predicate;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
 /**
  * Judges one closed container that is erasure-coded. It needs one whole replica of each index: closed, and without a
  * missed deletion. Those in maintenance count while one more index than the data needs is in service.
@@ -36,9 +37,16 @@ final class StripedCheck {
         this.placement = placement.of(row.getReplication());
         this.replicas = replicas;
         this.reachable = only(replicas, Replica::isReachable);
-        List<Replica> closed = only(replicas, replica -> replica.state() == ContainerState.CONTAINER_CLOSED && replica.index() > 0);
+        List<Replica> closed =
+                only(replicas, replica -> replica.state() == ContainerState.CONTAINER_CLOSED && replica.index() > 0);
         // When all have missed a deletion, those that have missed the fewest are the best there are.
-        long deleted = Math.min(row.getDeletedTransaction(), closed.stream().filter(Replica::isReachable).mapToLong(replica -> replica.report().getDeletedTransaction()).max().orElse(0));
+        long deleted = Math.min(
+                row.getDeletedTransaction(),
+                closed.stream()
+                        .filter(Replica::isReachable)
+                        .mapToLong(replica -> replica.report().getDeletedTransaction())
+                        .max()
+                        .orElse(0));
         List<Replica> whole = only(closed, replica -> replica.report().getDeletedTransaction() >= deleted);
         this.counted = only(whole, replica -> replica.serves() || replica.rests());
         this.sources = only(whole, Replica::isReachable);
@@ -49,11 +57,17 @@ final class StripedCheck {
     }
 
     private static Set<Integer> indexes(List<Replica> replicas) {
-        return replicas.stream().map(Replica::index).filter(index -> index > 0).collect(Collectors.toCollection(TreeSet::new));
+        return replicas.stream()
+                .map(Replica::index)
+                .filter(index -> index > 0)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private List<Integer> without(Set<Integer> present) {
-        return IntStream.rangeClosed(1, factor).filter(index -> !present.contains(index)).boxed().toList();
+        return IntStream.rangeClosed(1, factor)
+                .filter(index -> !present.contains(index))
+                .boxed()
+                .toList();
     }
 
     Verdict verdict() {
@@ -66,17 +80,35 @@ final class StripedCheck {
         }
         if (!lacking.isEmpty()) {
             Set<Integer> closing = indexes(only(reachable, replica -> replica.serves() && isClosing(replica)));
-            List<Integer> wanted = lacking.stream().filter(index -> !closing.contains(index)).toList();
-            return verdict(ContainerHealth.CONTAINER_UNDER_REPLICATED, "of its " + factor + " indexes, " + lacking + " have no whole replica in service",
-                    wanted.isEmpty() ? "SCM waits for datanodes to close them" : "SCM has them copied, or computed from the others", wanted);
+            List<Integer> wanted =
+                    lacking.stream().filter(index -> !closing.contains(index)).toList();
+            return verdict(
+                    ContainerHealth.CONTAINER_UNDER_REPLICATED,
+                    "of its " + factor + " indexes, " + lacking + " have no whole replica in service",
+                    wanted.isEmpty()
+                            ? "SCM waits for datanodes to close them"
+                            : "SCM has them copied, or computed from the others",
+                    wanted);
         }
         if (!useless().isEmpty() || extra() > 0) {
-            return verdict(ContainerHealth.CONTAINER_OVER_REPLICATED, "it has " + (useless().size() + extra()) + " replicas besides a whole one of each index", "SCM has them deleted", List.of());
+            return verdict(
+                    ContainerHealth.CONTAINER_OVER_REPLICATED,
+                    "it has " + (useless().size() + extra()) + " replicas besides a whole one of each index",
+                    "SCM has them deleted",
+                    List.of());
         }
         List<Datanode> places = HealthCheck.datanodes(counted);
         if (counted.size() == factor && !placement.isSpread(places, factor)) {
-            Replica crowded = Collections.min(counted, Comparator.comparingLong((Replica one) -> placement.crowding(HealthCheck.datanodes(only(counted, other -> !other.equals(one))), factor)).thenComparing(Replica::index));
-            return verdict(ContainerHealth.CONTAINER_MIS_REPLICATED, placement.explain(places, factor), "SCM moves one to another rack", List.of(crowded.index()));
+            Replica crowded = Collections.min(
+                    counted,
+                    Comparator.comparingLong((Replica one) -> placement.crowding(
+                                    HealthCheck.datanodes(only(counted, other -> !other.equals(one))), factor))
+                            .thenComparing(Replica::index));
+            return verdict(
+                    ContainerHealth.CONTAINER_MIS_REPLICATED,
+                    placement.explain(places, factor),
+                    "SCM moves one to another rack",
+                    List.of(crowded.index()));
         }
         return HealthCheck.healthy();
     }
@@ -85,14 +117,17 @@ final class StripedCheck {
     private boolean isEmpty() {
         return row.getBcsid() == 0
                 ? reachable.stream().allMatch(replica -> replica.report().getKeyCount() == 0)
-                : indexes(sources).size() > code.getParity() && sources.stream().allMatch(replica -> replica.report().getKeyCount() == 0);
+                : indexes(sources).size() > code.getParity()
+                        && sources.stream().allMatch(replica -> replica.report().getKeyCount() == 0);
     }
 
     private List<Integer> lacking() {
         List<Integer> lacking = new ArrayList<>(without(indexes(counted)));
         Set<Integer> serving = indexes(only(counted, Replica::serves));
         serving.addAll(lacking);
-        without(serving).stream().limit(Math.max(0, code.getData() + 1 - serving.size())).forEach(lacking::add);
+        without(serving).stream()
+                .limit(Math.max(0, code.getData() + 1 - serving.size()))
+                .forEach(lacking::add);
         return lacking;
     }
 
@@ -100,14 +135,22 @@ final class StripedCheck {
     private Verdict lost(List<Integer> lacking) {
         List<Replica> dead = only(replicas, replica -> !replica.isReachable());
         boolean damaged = indexes(reachable).size() >= code.getData();
-        return verdict(damaged ? ContainerHealth.CONTAINER_UNHEALTHY : ContainerHealth.CONTAINER_MISSING,
-                damaged ? "none of its replicas is whole" : "it needs " + code.getData() + " of its " + factor + " indexes, and live datanodes have only " + indexes(reachable),
-                dead.isEmpty() ? "Start dead datanodes, and mount failed disks again. Restore the keys that still can't be read from a backup" : "Start " + HealthCheck.names(dead) + ", which had a replica",
+        return verdict(
+                damaged ? ContainerHealth.CONTAINER_UNHEALTHY : ContainerHealth.CONTAINER_MISSING,
+                damaged
+                        ? "none of its replicas is whole"
+                        : "it needs " + code.getData() + " of its " + factor + " indexes, and live datanodes have only "
+                                + indexes(reachable),
+                dead.isEmpty()
+                        ? "Start dead datanodes, and mount failed disks again. Restore the keys that still can't be read from a backup"
+                        : "Start " + HealthCheck.names(dead) + ", which had a replica",
                 lacking.stream().filter(indexes(sources)::contains).toList());
     }
 
     private static boolean isClosing(Replica replica) {
-        return replica.isWritable() || replica.state() == ContainerState.CONTAINER_QUASI_CLOSED && !replica.report().getIncomplete();
+        return replica.isWritable()
+                || replica.state() == ContainerState.CONTAINER_QUASI_CLOSED
+                        && !replica.report().getIncomplete();
     }
 
     /** Replicas that will never be whole. */
@@ -121,6 +164,15 @@ final class StripedCheck {
     }
 
     private Verdict verdict(ContainerHealth health, String reason, String nextStep, List<Integer> wanted) {
-        return new Verdict(health, reason, nextStep, counted, sources, useless(), extra(), wanted, Math.max(0, indexes(counted).size() - code.getData() + 1));
+        return new Verdict(
+                health,
+                reason,
+                nextStep,
+                counted,
+                sources,
+                useless(),
+                extra(),
+                wanted,
+                Math.max(0, indexes(counted).size() - code.getData() + 1));
     }
 }

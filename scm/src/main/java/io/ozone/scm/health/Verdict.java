@@ -1,7 +1,7 @@
 package io.ozone.scm.health;
 
-import java.util.Collections;
 import io.ozone.wire.scm.ContainerHealth;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -22,16 +22,30 @@ public record Verdict(
         String reason,
         String nextStep,
         List<Replica> whole,
-        List<Replica> sources, List<Replica> surplus, int extra, List<Integer> indexes, int lives) {
-/** Of a container that is kept in copies. */
-public Verdict(ContainerHealth health, String reason, String nextStep, List<Replica> whole, int missing, List<Replica> sources, List<Replica> surplus, int extra) {
-this(health, reason, nextStep, whole, sources, surplus, extra, Collections.nCopies(missing, 0), whole.size());
-}
+        List<Replica> sources,
+        List<Replica> surplus,
+        int extra,
+        List<Integer> indexes,
+        int lives) {
+    /** Of a container that is kept in copies. */
+    public Verdict(
+            ContainerHealth health,
+            String reason,
+            String nextStep,
+            List<Replica> whole,
+            int missing,
+            List<Replica> sources,
+            List<Replica> surplus,
+            int extra) {
+        this(health, reason, nextStep, whole, sources, surplus, extra, Collections.nCopies(missing, 0), whole.size());
+    }
 
-/** Number of copies to make. */
-public int missing() { return indexes.size(); }
+    /** Number of copies to make. */
+    public int missing() {
+        return indexes.size();
+    }
 
-static Verdict of(ContainerHealth health, String reason, String nextStep) {
+    static Verdict of(ContainerHealth health, String reason, String nextStep) {
         return new Verdict(health, reason, nextStep, List.of(), 0, List.of(), List.of(), 0);
     }
 

@@ -64,12 +64,14 @@ public final class CommandQueues {
     }
 
     /** Takes a command back, unless it was sent. */
-public void withdraw(String uuid, String key) {
-Queue queue = queue(uuid);
-synchronized (queue) { queue.waiting.remove(key); }
-}
+    public void withdraw(String uuid, String key) {
+        Queue queue = queue(uuid);
+        synchronized (queue) {
+            queue.waiting.remove(key);
+        }
+    }
 
-/** Answers the held heartbeats of datanodes that have queued commands. */
+    /** Answers the held heartbeats of datanodes that have queued commands. */
     public void deliver() {
         queues.values().forEach(this::deliver);
     }

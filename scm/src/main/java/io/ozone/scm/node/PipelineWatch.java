@@ -1,11 +1,11 @@
 package io.ozone.scm.node;
 
-import java.util.List;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.scm.OperationalState;
 import io.ozone.wire.scm.PipelineRow;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -96,11 +96,13 @@ public final class PipelineWatch {
             }
         }
         if (Schemes.isStriped(pipeline.getReplication())) {
-// Each member is a group of its own.
-boolean allLead = pipeline.getMembersList().stream().allMatch(member -> nodes.leader(pipeline.getId(), List.of(member)).isPresent());
-return new Health(alive, awaited, gone, leaving, allLead, pipeline.getMembersCount());
-}
-boolean led = nodes.leader(pipeline.getId(), pipeline.getMembersList()).isPresent();
+            // Each member is a group of its own.
+            boolean allLead = pipeline.getMembersList().stream()
+                    .allMatch(member ->
+                            nodes.leader(pipeline.getId(), List.of(member)).isPresent());
+            return new Health(alive, awaited, gone, leaving, allLead, pipeline.getMembersCount());
+        }
+        boolean led = nodes.leader(pipeline.getId(), pipeline.getMembersList()).isPresent();
         return new Health(alive, awaited, gone, leaving, led, pipeline.getMembersCount() / 2 + 1);
     }
 

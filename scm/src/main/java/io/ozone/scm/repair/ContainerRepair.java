@@ -119,9 +119,11 @@ public final class ContainerRepair {
     }
 
     /** Whether replicas are being copied and deleted as the verdicts say; for the task thread. */
-boolean isRepairing() { return repairing && hasCheckedAll(); }
+    boolean isRepairing() {
+        return repairing && hasCheckedAll();
+    }
 
-/** Containers that were not healthy when they were last checked. */
+    /** Containers that were not healthy when they were last checked. */
     List<Long> unhealthy() {
         return findings.all();
     }
@@ -220,7 +222,9 @@ boolean isRepairing() { return repairing && hasCheckedAll(); }
         } else {
             findings.put(row.getId(), verdict);
         }
-        if (repairing && row.getState() == ContainerState.CONTAINER_CLOSED && !Schemes.isStriped(row.getReplication())) {
+        if (repairing
+                && row.getState() == ContainerState.CONTAINER_CLOSED
+                && !Schemes.isStriped(row.getReplication())) {
             reconciliations.consider(row, verdict);
         }
         return verdict;
@@ -246,7 +250,9 @@ boolean isRepairing() { return repairing && hasCheckedAll(); }
 
     /** In a cluster of three datanodes, the copy that replaces a damaged replica can only be where that one is. */
     private void makeRoom(ContainerRow row, Verdict verdict, List<Replica> replicas) {
-        boolean everywhere = nodes.usable().stream().filter(datanode -> nodes.hasRoom(datanode.getUuid(), row.getUsedBytes())).allMatch(datanode ->
+        boolean everywhere = nodes.usable().stream()
+                .filter(datanode -> nodes.hasRoom(datanode.getUuid(), row.getUsedBytes()))
+                .allMatch(datanode ->
                         replicas.stream().anyMatch(replica -> replica.datanode().equals(datanode)));
         if (everywhere && !copies.isRunning(row.getId())) {
             removals.makeRoom(row, verdict);
@@ -278,7 +284,8 @@ boolean isRepairing() { return repairing && hasCheckedAll(); }
 
     private static boolean hasUnknownBlocks(ContainerRow row, ContainerReport replica) {
         // An erasure-coded container is deleted only when no block of it can be decoded.
-return !Schemes.isStriped(row.getReplication()) && replica.getKeyCount() > 0
+        return !Schemes.isStriped(row.getReplication())
+                && replica.getKeyCount() > 0
                 && (replica.getBcsid() > row.getBcsid()
                         || replica.getDeletedTransaction() >= row.getDeletedTransaction());
     }
@@ -373,8 +380,12 @@ return !Schemes.isStriped(row.getReplication()) && replica.getKeyCount() > 0
                 throw ErrorCode.INVALID_STATE.failure(
                         "Container %d is %s; only replicas of a closed one can be compared", id, row.getState());
             }
-            if (Schemes.isStriped(row.getReplication())) { throw ErrorCode.INVALID_STATE.failure("Container %d is erasure-coded, so its replicas differ; SCM has damaged ones computed anew", id); }
-List<Replica> replicas = reconciliations.replicas(row);
+            if (Schemes.isStriped(row.getReplication())) {
+                throw ErrorCode.INVALID_STATE.failure(
+                        "Container %d is erasure-coded, so its replicas differ; SCM has damaged ones computed anew",
+                        id);
+            }
+            List<Replica> replicas = reconciliations.replicas(row);
             if (replicas.isEmpty()) {
                 throw ErrorCode.INVALID_STATE.failure(
                         "No live datanode has a closed replica of container %d: start one that had", id);

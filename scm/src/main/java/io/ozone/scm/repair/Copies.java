@@ -51,8 +51,10 @@ final class Copies {
             this.startedNanos = startedNanos;
         }
 
-/** 0 also when it is not known. */
-int index() { return command == null ? 0 : command.getCopyContainer().getReplicaIndex(); }
+        /** 0 also when it is not known. */
+        int index() {
+            return command == null ? 0 : command.getCopyContainer().getReplicaIndex();
+        }
     }
 
     private record Attempt(long containerId, String uuid) {}
@@ -150,11 +152,15 @@ int index() { return command == null ? 0 : command.getCopyContainer().getReplica
             List.copyOf(own.values()).forEach(copy -> cancel(row.getId(), copy));
             return "";
         }
-        if (Schemes.isStriped(row.getReplication())) { return reconcileIndexes(row, verdict, replicas); }
-int wanted = verdict.missing() - own.size();
-if (wanted <= 0) { return ""; }
+        if (Schemes.isStriped(row.getReplication())) {
+            return reconcileIndexes(row, verdict, replicas);
+        }
+        int wanted = verdict.missing() - own.size();
+        if (wanted <= 0) {
+            return "";
+        }
 
-List<Replica> sources = sources(row, verdict);
+        List<Replica> sources = sources(row, verdict);
         if (sources.isEmpty()) {
             return "the copy waits until a datanode that has a replica is done with others";
         }
@@ -182,41 +188,59 @@ List<Replica> sources = sources(row, verdict);
     }
 
     private String reconcileIndexes(ContainerRow row, Verdict verdict, List<Replica> replicas) {
-List<Integer> wanted = new ArrayList<>(verdict.indexes());
-for (Copy copy : List.copyOf(running.getOrDefault(row.getId(), Map.of()).values())) {
-if (copy.index() == 0) { return "it waits for a copy that an earlier leader has begun"; }
-if (!wanted.remove((Integer) copy.index())) { cancel(row.getId(), copy); }
-}
-String hindrance = "";
-for (int i = 0; i < wanted.size() && hindrance.isEmpty(); i++) { hindrance = startIndex(row, verdict, replicas, wanted.get(i)); }
-return hindrance;
-}
+        List<Integer> wanted = new ArrayList<>(verdict.indexes());
+        for (Copy copy : List.copyOf(running.getOrDefault(row.getId(), Map.of()).values())) {
+            if (copy.index() == 0) {
+                return "it waits for a copy that an earlier leader has begun";
+            }
+            if (!wanted.remove((Integer) copy.index())) {
+                cancel(row.getId(), copy);
+            }
+        }
+        String hindrance = "";
+        for (int i = 0; i < wanted.size() && hindrance.isEmpty(); i++) {
+            hindrance = startIndex(row, verdict, replicas, wanted.get(i));
+        }
+        return hindrance;
+    }
 
-private String startIndex(ContainerRow row, Verdict verdict, List<Replica> replicas, int index) {
-List<Replica> free = sources(row, verdict);
-List<Replica> same = free.stream().filter(source -> source.index() == index).toList();
-// A copy reads a fraction of what it takes to compute the index.
-boolean copied = verdict.sources().stream().anyMatch(source -> source.index() == index && source.health() == NodeHealth.HEALTHY);
-if ((copied ? same : free).isEmpty()) { return "the copy waits until a datanode that has a replica is done with others"; }
-Map<String, Copy> own = running.getOrDefault(row.getId(), Map.of());
-List<Datanode> others = new ArrayList<>();
-verdict.whole().stream().filter(replica -> replica.index() != index).forEach(replica -> others.add(replica.datanode()));
-own.values().forEach(copy -> others.add(copy.target));
-Set<String> unavailable = unfit(row, replicas, own);
-load.keySet().stream().filter(uuid -> !isFree(uuid)).forEach(unavailable::add);
-Placement racks = placement.of(row.getReplication());
-int factor = row.getReplication().getFactor();
-long crowding = racks.crowding(others, factor);
-List<Datanode> target = racks.choose(1, others, unavailable, row.getUsedBytes());
-others.addAll(target);
-if (target.isEmpty() || verdict.health() == ContainerHealth.CONTAINER_MIS_REPLICATED && racks.crowding(others, factor) > crowding) {
-return "the copy waits for another datanode in service that has room, suits the racks and is not busy with others";
-}
-start(copied ? CopyCommands.copy(row, same, verdict.lives() <= 1) : CopyCommands.compute(row, index, free, verdict), target.get(0));
-return "";
-}
+    private String startIndex(ContainerRow row, Verdict verdict, List<Replica> replicas, int index) {
+        List<Replica> free = sources(row, verdict);
+        List<Replica> same =
+                free.stream().filter(source -> source.index() == index).toList();
+        // A copy reads a fraction of what it takes to compute the index.
+        boolean copied = verdict.sources().stream()
+                .anyMatch(source -> source.index() == index && source.health() == NodeHealth.HEALTHY);
+        if ((copied ? same : free).isEmpty()) {
+            return "the copy waits until a datanode that has a replica is done with others";
+        }
+        Map<String, Copy> own = running.getOrDefault(row.getId(), Map.of());
+        List<Datanode> others = new ArrayList<>();
+        verdict.whole().stream()
+                .filter(replica -> replica.index() != index)
+                .forEach(replica -> others.add(replica.datanode()));
+        own.values().forEach(copy -> others.add(copy.target));
+        Set<String> unavailable = unfit(row, replicas, own);
+        load.keySet().stream().filter(uuid -> !isFree(uuid)).forEach(unavailable::add);
+        Placement racks = placement.of(row.getReplication());
+        int factor = row.getReplication().getFactor();
+        long crowding = racks.crowding(others, factor);
+        List<Datanode> target = racks.choose(1, others, unavailable, row.getUsedBytes());
+        others.addAll(target);
+        if (target.isEmpty()
+                || verdict.health() == ContainerHealth.CONTAINER_MIS_REPLICATED
+                        && racks.crowding(others, factor) > crowding) {
+            return "the copy waits for another datanode in service that has room, suits the racks and is not busy with others";
+        }
+        start(
+                copied
+                        ? CopyCommands.copy(row, same, verdict.lives() <= 1)
+                        : CopyCommands.compute(row, index, free, verdict),
+                target.get(0));
+        return "";
+    }
 
-/** Sources that can serve one more copy: healthy datanodes first, those with the fewest copies first. */
+    /** Sources that can serve one more copy: healthy datanodes first, those with the fewest copies first. */
     private List<Replica> sources(ContainerRow row, Verdict verdict) {
         return verdict.sources().stream()
                 .filter(replica -> nodes.copiesReplicas(replica.uuid())
@@ -258,20 +282,31 @@ return "";
     }
 
     void start(CopyContainerCommand copy, Datanode target) {
-Datanode source = copy.getSourcesCount() > 0 ? copy.getSources(0) : copy.getShards(0).getDatanode();
-Copy started = new Copy(target, source.getUuid(), copy.getUsedBytes(), DatanodeCommand.newBuilder().setCopyContainer(copy).build(), clock.nanos());
-add(copy.getContainerId(), started);
-send(copy.getContainerId(), started);
-}
+        Datanode source = copy.getSourcesCount() > 0
+                ? copy.getSources(0)
+                : copy.getShards(0).getDatanode();
+        Copy started = new Copy(
+                target,
+                source.getUuid(),
+                copy.getUsedBytes(),
+                DatanodeCommand.newBuilder().setCopyContainer(copy).build(),
+                clock.nanos());
+        add(copy.getContainerId(), started);
+        send(copy.getContainerId(), started);
+    }
 
-boolean isRunning(long containerId, String target) { return running.getOrDefault(containerId, Map.of()).containsKey(target); }
+    boolean isRunning(long containerId, String target) {
+        return running.getOrDefault(containerId, Map.of()).containsKey(target);
+    }
 
-/** Does nothing when that copy has ended. */
-void cancel(long containerId, String target) {
-if (isRunning(containerId, target)) { cancel(containerId, running.get(containerId).get(target)); }
-}
+    /** Does nothing when that copy has ended. */
+    void cancel(long containerId, String target) {
+        if (isRunning(containerId, target)) {
+            cancel(containerId, running.get(containerId).get(target));
+        }
+    }
 
-private void add(long containerId, Copy copy) {
+    private void add(long containerId, Copy copy) {
         running.computeIfAbsent(containerId, id -> new HashMap<>()).put(copy.target.getUuid(), copy);
         load.merge(copy.target.getUuid(), 1, Integer::sum);
         load.merge(copy.source, 1, Integer::sum);
@@ -350,7 +385,7 @@ private void add(long containerId, Copy copy) {
 
     private void forget(long containerId, Copy copy) {
         commands.withdraw(copy.target.getUuid(), "copy " + containerId);
-Map<String, Copy> own = running.get(containerId);
+        Map<String, Copy> own = running.get(containerId);
         own.remove(copy.target.getUuid());
         if (own.isEmpty()) {
             running.remove(containerId);

@@ -1,12 +1,13 @@
 package io.ozone.scm.repair;
 
+import io.ozone.scm.health.Replica;
+import io.ozone.scm.health.Verdict;
 import io.ozone.wire.scm.ContainerRow;
 import io.ozone.wire.scm.CopyContainerCommand;
-import java.util.List;
 import io.ozone.wire.scm.NodeHealth;
-import io.ozone.scm.health.Replica;
+import java.util.List;
 import java.util.stream.Stream;
-import io.ozone.scm.health.Verdict;
+
 /** Tells a datanode how to make a replica. */
 final class CopyCommands {
     private CopyCommands() {}
@@ -14,19 +15,33 @@ final class CopyCommands {
     /** @param sources of one replica index, the preferred one first */
     static CopyContainerCommand copy(ContainerRow row, List<Replica> sources, boolean urgent) {
         int index = sources.get(0).index();
-        return of(row, index, urgent).setBcsid(index == 0 ? row.getBcsid() : 0).addAllSources(sources.stream().map(Replica::datanode).toList()).build();
+        return of(row, index, urgent)
+                .setBcsid(index == 0 ? row.getBcsid() : 0)
+                .addAllSources(sources.stream().map(Replica::datanode).toList())
+                .build();
     }
 
     /** Replicas that are not whole come last: each may still have the shard that others lack. */
     static CopyContainerCommand compute(ContainerRow row, int index, List<Replica> preferred, Verdict verdict) {
-        CopyContainerCommand.Builder command = of(row, index, verdict.lives() <= 1).setCode(row.getReplication().getCode());
-        Stream.of(preferred, verdict.sources(), verdict.surplus()).flatMap(List::stream).distinct().filter(replica -> replica.index() > 0)
+        CopyContainerCommand.Builder command = of(row, index, verdict.lives() <= 1)
+                .setCode(row.getReplication().getCode());
+        Stream.of(preferred, verdict.sources(), verdict.surplus())
+                .flatMap(List::stream)
+                .distinct()
+                .filter(replica -> replica.index() > 0)
                 // The list of a silent datanode is not waited for.
-                .forEach(replica -> command.addShardsBuilder().setDatanode(replica.datanode()).setReplicaIndex(replica.index()).setWhole(verdict.sources().contains(replica) && replica.health() == NodeHealth.HEALTHY));
+                .forEach(replica -> command.addShardsBuilder()
+                        .setDatanode(replica.datanode())
+                        .setReplicaIndex(replica.index())
+                        .setWhole(verdict.sources().contains(replica) && replica.health() == NodeHealth.HEALTHY));
         return command.build();
     }
 
     private static CopyContainerCommand.Builder of(ContainerRow row, int index, boolean urgent) {
-        return CopyContainerCommand.newBuilder().setContainerId(row.getId()).setReplicaIndex(index).setUsedBytes(row.getUsedBytes()).setUrgent(urgent);
+        return CopyContainerCommand.newBuilder()
+                .setContainerId(row.getId())
+                .setReplicaIndex(index)
+                .setUsedBytes(row.getUsedBytes())
+                .setUrgent(urgent);
     }
 }

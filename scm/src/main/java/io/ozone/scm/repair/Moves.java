@@ -1,28 +1,33 @@
 package io.ozone.scm.repair;
 
-import io.ozone.wire.scm.BalancerMove;
+import io.ozone.common.erasure.Schemes;
+import io.ozone.scm.health.HealthCheck;
+import io.ozone.scm.health.Replica;
+import io.ozone.scm.node.Nodes;
 import io.ozone.scm.state.BlockSpace;
-import io.ozone.wire.scm.ContainerReport;
+import io.ozone.scm.topology.Placement;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.Datanode;
-import io.ozone.scm.health.HealthCheck;
-import java.util.List;
-import io.ozone.wire.scm.NodeHealth;
-import io.ozone.scm.node.Nodes;
-import java.util.Optional;
-import io.ozone.scm.topology.Placement;
-import io.ozone.scm.health.Replica;
 import io.ozone.wire.Replication;
-import io.ozone.common.erasure.Schemes;
+import io.ozone.wire.scm.BalancerMove;
+import io.ozone.wire.scm.ContainerReport;
+import io.ozone.wire.scm.NodeHealth;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+
 /**
  * Moves replicas for the balancer. A move is a copy and nothing else: repair then finds one replica too many, and has
  * the source's deleted by its usual rules. So however a move ends, the container keeps as many as it needs. Only the task
  * thread uses this.
  */
 public final class Moves {
-    public enum State { UNDER_WAY, DONE, FAILED }
+    public enum State {
+        UNDER_WAY,
+        DONE,
+        FAILED
+    }
 
     private final BlockSpace space;
     private final Nodes nodes;
@@ -32,7 +37,14 @@ public final class Moves {
     private final Copies copies;
     private final Removals removals;
 
-    Moves(BlockSpace space, Nodes nodes, HealthCheck health, Placement placement, ContainerRepair repair, Copies copies, Removals removals) {
+    Moves(
+            BlockSpace space,
+            Nodes nodes,
+            HealthCheck health,
+            Placement placement,
+            ContainerRepair repair,
+            Copies copies,
+            Removals removals) {
         this.space = space;
         this.nodes = nodes;
         this.health = health;
@@ -47,30 +59,53 @@ public final class Moves {
         if (!repair.isRepairing()) {
             return Optional.of("the replication manager, which is stopped or has not begun");
         }
-        long own = underWay.stream().filter(move -> copies.isRunning(move.getContainerId(), move.getTarget())).count();
+        long own = underWay.stream()
+                .filter(move -> copies.isRunning(move.getContainerId(), move.getTarget()))
+                .count();
         return copies.count() > own ? Optional.of("repairs, which go first") : Optional.empty();
     }
 
     /** Bytes of a replica that may leave its datanode; 0 = it may not. */
     public long movableBytes(long containerId, String source) {
-        boolean settled = space.container(containerId).filter(row -> row.getState() == ContainerState.CONTAINER_CLOSED && health.check(row).isHealthy()).isPresent()
-                && health.replicas(containerId).stream().allMatch(replica -> replica.health() == NodeHealth.HEALTHY || replica.health() == NodeHealth.DEAD && !replica.rests());
-        return settled ? nodes.replicas(containerId).getOrDefault(source, ContainerReport.getDefaultInstance()).getUsedBytes() : 0;
+        boolean settled = space.container(containerId)
+                        .filter(row -> row.getState() == ContainerState.CONTAINER_CLOSED
+                                && health.check(row).isHealthy())
+                        .isPresent()
+                && health.replicas(containerId).stream()
+                        .allMatch(replica -> replica.health() == NodeHealth.HEALTHY
+                                || replica.health() == NodeHealth.DEAD && !replica.rests());
+        return settled
+                ? nodes.replicas(containerId)
+                        .getOrDefault(source, ContainerReport.getDefaultInstance())
+                        .getUsedBytes()
+                : 0;
     }
 
     /** Whether the target can have the replica in place of the source, with the replicas still spread over racks. */
     public boolean suits(long containerId, String source, Datanode target) {
         Replication replication = space.container(containerId).orElseThrow().getReplication();
-        List<Datanode> after = Stream.concat(Stream.of(target), health.replicas(containerId).stream().filter(replica -> !replica.uuid().equals(source) && (replica.serves() || replica.rests())).map(Replica::datanode)).toList();
-        return !nodes.replicas(containerId).containsKey(target.getUuid()) && (target.getErasureCoding() || !Schemes.isStriped(replication)) && placement.of(replication).isSpread(after, replication.getFactor());
+        List<Datanode> after = Stream.concat(
+                        Stream.of(target),
+                        health.replicas(containerId).stream()
+                                .filter(replica ->
+                                        !replica.uuid().equals(source) && (replica.serves() || replica.rests()))
+                                .map(Replica::datanode))
+                .toList();
+        return !nodes.replicas(containerId).containsKey(target.getUuid())
+                && (target.getErasureCoding() || !Schemes.isStriped(replication))
+                && placement.of(replication).isSpread(after, replication.getFactor());
     }
 
     public void begin(BalancerMove move, boolean urgent) {
         long id = move.getContainerId();
-        List<Replica> source = health.replicas(id).stream().filter(replica -> replica.uuid().equals(move.getSource())).toList();
+        List<Replica> source = health.replicas(id).stream()
+                .filter(replica -> replica.uuid().equals(move.getSource()))
+                .toList();
         if (!source.isEmpty()) {
             removals.prefer(id, move.getSource());
-            copies.start(CopyCommands.copy(space.container(id).orElseThrow(), source, urgent), nodes.datanode(move.getTarget()).orElseThrow());
+            copies.start(
+                    CopyCommands.copy(space.container(id).orElseThrow(), source, urgent),
+                    nodes.datanode(move.getTarget()).orElseThrow());
         }
     }
 

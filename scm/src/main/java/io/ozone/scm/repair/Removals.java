@@ -1,9 +1,6 @@
 package io.ozone.scm.repair;
 
-import io.ozone.wire.scm.OperationalState;
-import java.util.Optional;
 import io.ozone.common.erasure.Schemes;
-import java.util.stream.Stream;
 import io.ozone.scm.health.Replica;
 import io.ozone.scm.health.Verdict;
 import io.ozone.scm.node.CommandQueues;
@@ -13,14 +10,17 @@ import io.ozone.wire.scm.ContainerRow;
 import io.ozone.wire.scm.DatanodeCommand;
 import io.ozone.wire.scm.DeleteReplicaCommand;
 import io.ozone.wire.scm.NodeHealth;
+import io.ozone.wire.scm.OperationalState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * Replicas that datanodes are told to delete.
@@ -41,11 +41,11 @@ final class Removals {
     private final int perDatanode;
     private final Map<Long, Set<String>> running = new HashMap<>();
     private final Map<String, Integer> load = new HashMap<>();
-    
-/** By container: the datanode from which the balancer moves it. */
-private final Map<Long, String> preferred = new HashMap<>();
 
-private volatile int count;
+    /** By container: the datanode from which the balancer moves it. */
+    private final Map<Long, String> preferred = new HashMap<>();
+
+    private volatile int count;
 
     /**
      * @param term in which this SCM leads
@@ -60,7 +60,8 @@ private volatile int count;
     }
 
     void clear() {
-        running.clear(); preferred.clear();
+        running.clear();
+        preferred.clear();
         load.clear();
         count = 0;
     }
@@ -77,42 +78,57 @@ private volatile int count;
                 .filter(replica -> !leaving.contains(replica.uuid()))
                 .toList());
         int factor = row.getReplication().getFactor();
-if (countSure(row, staying) < factor) { return; }
-verdict.surplus().forEach(replica -> start(row.getId(), replica.uuid(), false));
-int alreadyLeaving = verdict.whole().size() - staying.size();
-for (int extra = verdict.extra() - alreadyLeaving; extra > 0; extra--) {
-Optional<Replica> chosen = mostDispensable(row, staying).filter(replica -> crowding(row, without(staying, replica)) <= crowding(row, staying)).filter(replica -> countSure(row, without(staying, replica)) >= factor);
-if (chosen.isEmpty()) { return; }
-staying.remove(chosen.get());
-start(row.getId(), chosen.get().uuid(), false);
-}}
+        if (countSure(row, staying) < factor) {
+            return;
+        }
+        verdict.surplus().forEach(replica -> start(row.getId(), replica.uuid(), false));
+        int alreadyLeaving = verdict.whole().size() - staying.size();
+        for (int extra = verdict.extra() - alreadyLeaving; extra > 0; extra--) {
+            Optional<Replica> chosen = mostDispensable(row, staying)
+                    .filter(replica -> crowding(row, without(staying, replica)) <= crowding(row, staying))
+                    .filter(replica -> countSure(row, without(staying, replica)) >= factor);
+            if (chosen.isEmpty()) {
+                return;
+            }
+            staying.remove(chosen.get());
+            start(row.getId(), chosen.get().uuid(), false);
+        }
+    }
 
-/** Copies, or different indexes, that no earlier command can delete. */
-private long countSure(ContainerRow row, List<Replica> replicas) {
-Stream<Integer> indexes = replicas.stream().filter(this::isSure).map(Replica::index);
-return (Schemes.isStriped(row.getReplication()) ? indexes.distinct() : indexes).count();
-}
+    /** Copies, or different indexes, that no earlier command can delete. */
+    private long countSure(ContainerRow row, List<Replica> replicas) {
+        Stream<Integer> indexes = replicas.stream().filter(this::isSure).map(Replica::index);
+        return (Schemes.isStriped(row.getReplication()) ? indexes.distinct() : indexes).count();
+    }
 
-/** @param uuid whose replica is deleted first when there is one too many; null = nobody's */
-void prefer(long containerId, String uuid) { preferred.compute(containerId, (id, before) -> uuid); }
+    /** @param uuid whose replica is deleted first when there is one too many; null = nobody's */
+    void prefer(long containerId, String uuid) {
+        preferred.compute(containerId, (id, before) -> uuid);
+    }
 
-/**
+    /**
      * Has one useless replica deleted, so that its datanode can receive a copy. One at a time, and only when two others
      * stay: also a damaged replica may be the last one with some block.
      */
     void makeRoom(ContainerRow row, Verdict verdict) {
-long containerId = row.getId();
+        long containerId = row.getId();
         Set<String> leaving = running.getOrDefault(containerId, Set.of());
         leaving.forEach(uuid -> send(containerId, uuid, false));
         List<Replica> useless = verdict.surplus().stream().filter(this::isSure).toList();
         long whole = countSure(row, verdict.whole());
-boolean enough = Schemes.isStriped(row.getReplication()) ? whole >= row.getReplication().getCode().getData() : whole > 0 && whole + useless.size() > LEAST_LEFT;
-if (Schemes.isStriped(row.getReplication()) && verdict.extra() > 0) {
-// The second replica of an index may be on the only datanode that could take a missing one.
-useless = mostDispensable(row, verdict.whole()).filter(replica -> countSure(row, without(verdict.whole(), replica)) == whole).stream().toList();
-}
-if (leaving.isEmpty() && !useless.isEmpty() && enough) {
-start(containerId, useless.get(0).uuid(), false);
+        boolean enough = Schemes.isStriped(row.getReplication())
+                ? whole >= row.getReplication().getCode().getData()
+                : whole > 0 && whole + useless.size() > LEAST_LEFT;
+        if (Schemes.isStriped(row.getReplication()) && verdict.extra() > 0) {
+            // The second replica of an index may be on the only datanode that could take a missing one.
+            useless =
+                    mostDispensable(row, verdict.whole())
+                            .filter(replica -> countSure(row, without(verdict.whole(), replica)) == whole)
+                            .stream()
+                            .toList();
+        }
+        if (leaving.isEmpty() && !useless.isEmpty() && enough) {
+            start(containerId, useless.get(0).uuid(), false);
         }
     }
 
@@ -131,16 +147,32 @@ start(containerId, useless.get(0).uuid(), false);
 
     /** The replica without which the others are still spread over racks, on the fullest datanode. */
     private Optional<Replica> mostDispensable(ContainerRow row, List<Replica> staying) {
-return staying.stream().filter(replica -> nodes.healthy(replica.uuid()))
-.filter(replica -> without(staying, replica).stream().anyMatch(other -> other.index() == replica.index() && other.service() == OperationalState.IN_SERVICE))
-.max(Comparator.comparing((Replica replica) -> -crowding(row, without(staying, replica))).thenComparing(replica -> replica.uuid().equals(preferred.get(row.getId()))).thenComparing(replica -> nodes.usedShare(replica.uuid())).thenComparing(Replica::uuid));
-}
+        return staying.stream()
+                .filter(replica -> nodes.healthy(replica.uuid()))
+                .filter(replica -> without(staying, replica).stream()
+                        .anyMatch(other ->
+                                other.index() == replica.index() && other.service() == OperationalState.IN_SERVICE))
+                .max(Comparator.comparing((Replica replica) -> -crowding(row, without(staying, replica)))
+                        .thenComparing(replica -> replica.uuid().equals(preferred.get(row.getId())))
+                        .thenComparing(replica -> nodes.usedShare(replica.uuid()))
+                        .thenComparing(Replica::uuid));
+    }
 
-private static List<Replica> without(List<Replica> replicas, Replica one) { return replicas.stream().filter(replica -> !replica.uuid().equals(one.uuid())).toList(); }
+    private static List<Replica> without(List<Replica> replicas, Replica one) {
+        return replicas.stream()
+                .filter(replica -> !replica.uuid().equals(one.uuid()))
+                .toList();
+    }
 
-private long crowding(ContainerRow row, List<Replica> copies) { return placement.of(row.getReplication()).crowding(copies.stream().map(Replica::datanode).toList(), row.getReplication().getFactor()); }
+    private long crowding(ContainerRow row, List<Replica> copies) {
+        return placement
+                .of(row.getReplication())
+                .crowding(
+                        copies.stream().map(Replica::datanode).toList(),
+                        row.getReplication().getFactor());
+    }
 
-private void start(long containerId, String uuid, boolean onlyIfEmpty) {
+    private void start(long containerId, String uuid, boolean onlyIfEmpty) {
         Set<String> own = running.computeIfAbsent(containerId, id -> new HashSet<>());
         if (!own.contains(uuid)) {
             if (load.getOrDefault(uuid, 0) >= perDatanode || !nodes.copiesReplicas(uuid)) {
@@ -169,7 +201,7 @@ private void start(long containerId, String uuid, boolean onlyIfEmpty) {
         Set<String> own = running.remove(containerId);
         if (own != null) {
             own.forEach(this::release);
-own.forEach(uuid -> commands.withdraw(uuid, "remove " + containerId));
+            own.forEach(uuid -> commands.withdraw(uuid, "remove " + containerId));
         }
     }
 

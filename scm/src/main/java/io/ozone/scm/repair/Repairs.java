@@ -15,7 +15,7 @@ public final class Repairs {
     public final ContainerRepair containers;
     public final ServiceChanges service;
     public final KnownDatanodes datanodes;
-public final Moves moves;
+    public final Moves moves;
 
     /** @param term in which this SCM leads */
     public Repairs(
@@ -47,7 +47,7 @@ public final Moves moves;
                 clock,
                 settings.get(ScmSettings.REPLICATION_INTERVAL));
         moves = new Moves(space, nodes, health, placement, containers, copies, removals);
-service = new ServiceChanges(space, nodes, health, containers, clock);
+        service = new ServiceChanges(space, nodes, health, containers, clock);
         datanodes = new KnownDatanodes(space, nodes);
     }
 }

@@ -145,7 +145,8 @@ public final class ServiceChanges {
 
     private boolean lacksCopies(Verdict verdict) {
         // With fewer datanodes than copies, as many copies as there are datanodes must do.
-        boolean full = verdict.lives() > 0 && verdict.whole().size() >= nodes.usable().size();
+        boolean full =
+                verdict.lives() > 0 && verdict.whole().size() >= nodes.usable().size();
         return !full
                 && switch (verdict.health()) {
                     case CONTAINER_MIS_REPLICATED -> false;

@@ -1,13 +1,11 @@
 package io.ozone.scm.service;
 
-import io.ozone.scm.balance.Balancer;
-import io.ozone.wire.scm.BalancerRequest;
-import io.ozone.wire.scm.BalancerStatus;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.scm.background.BlockDeletion;
 import io.ozone.scm.background.ContainerCloser;
+import io.ozone.scm.balance.Balancer;
 import io.ozone.scm.block.WritablePipelines;
 import io.ozone.scm.node.Nodes;
 import io.ozone.scm.repair.Repairs;
@@ -17,6 +15,8 @@ import io.ozone.scm.state.ContainerRows;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.Pipeline;
+import io.ozone.wire.scm.BalancerRequest;
+import io.ozone.wire.scm.BalancerStatus;
 import io.ozone.wire.scm.ChangePipelinesReply;
 import io.ozone.wire.scm.ChangePipelinesRequest;
 import io.ozone.wire.scm.CloseContainerReply;
@@ -78,7 +78,7 @@ public final class AdminService extends ScmAdminGrpc.ScmAdminImplBase {
     private final SafeMode safeMode;
     private final ContainerCloser containers;
     private final Repairs repairs;
-private final Balancer balancer;
+    private final Balancer balancer;
     private final BlockDeletion deletion;
     private final Background background;
     private final Supplier<ScmInfo> info;
@@ -97,7 +97,8 @@ private final Balancer balancer;
             PipelineChanges pipelineChanges,
             SafeMode safeMode,
             ContainerCloser containers,
-            Repairs repairs, Balancer balancer,
+            Repairs repairs,
+            Balancer balancer,
             BlockDeletion deletion,
             Background background,
             Supplier<ScmInfo> info) {
@@ -108,7 +109,8 @@ private final Balancer balancer;
         this.pipelineChanges = pipelineChanges;
         this.safeMode = safeMode;
         this.containers = containers;
-        this.repairs = repairs; this.balancer = balancer;
+        this.repairs = repairs;
+        this.balancer = balancer;
         this.deletion = deletion;
         this.background = background;
         this.info = info;
@@ -323,20 +325,22 @@ private final Balancer balancer;
     }
 
     @Override
-public void controlBalancer(BalancerRequest request, StreamObserver<BalancerStatus> observer) {
-UnaryCalls.answer(observer, () -> {
-gate.require(ScmEndpoints.CLIENT);
-switch (request.getAction()) {
-case START -> balancer.start(request.getOptions());
-case STOP -> balancer.stop();
-default -> { return balancer.status(); }
-}
-background.runSoon();
-return balancer.status();
-});
-}
+    public void controlBalancer(BalancerRequest request, StreamObserver<BalancerStatus> observer) {
+        UnaryCalls.answer(observer, () -> {
+            gate.require(ScmEndpoints.CLIENT);
+            switch (request.getAction()) {
+                case START -> balancer.start(request.getOptions());
+                case STOP -> balancer.stop();
+                default -> {
+                    return balancer.status();
+                }
+            }
+            background.runSoon();
+            return balancer.status();
+        });
+    }
 
-@Override
+    @Override
     public void setOperationalState(
             SetOperationalStateRequest request, StreamObserver<SetOperationalStateReply> observer) {
         UnaryCalls.answer(observer, () -> {

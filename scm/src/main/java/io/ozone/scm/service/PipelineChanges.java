@@ -1,15 +1,14 @@
 package io.ozone.scm.service;
 
-import io.ozone.common.erasure.Schemes;
-import io.ozone.scm.block.StripedPipelines;
 import static io.ozone.wire.PipelineState.PIPELINE_ALLOCATED;
 import static io.ozone.wire.PipelineState.PIPELINE_CLOSED;
 import static io.ozone.wire.PipelineState.PIPELINE_DORMANT;
 import static io.ozone.wire.PipelineState.PIPELINE_OPEN;
 
+import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.scm.background.PipelineCreation;
-import io.ozone.scm.block.BlockAllocator;
+import io.ozone.scm.block.StripedPipelines;
 import io.ozone.scm.block.TooFewDatanodes;
 import io.ozone.scm.block.WritablePipelines;
 import io.ozone.scm.node.Nodes;
@@ -30,21 +29,29 @@ public final class PipelineChanges {
     private final BlockSpace space;
     private final Nodes nodes;
     private final PipelineCreation creation;
-private final StripedPipelines striped;
+    private final StripedPipelines striped;
     private final WritablePipelines writable;
 
-    public PipelineChanges(BlockSpace space, Nodes nodes, PipelineCreation creation, StripedPipelines striped, WritablePipelines writable) {
+    public PipelineChanges(
+            BlockSpace space,
+            Nodes nodes,
+            PipelineCreation creation,
+            StripedPipelines striped,
+            WritablePipelines writable) {
         this.space = space;
         this.nodes = nodes;
-        this.creation = creation; this.striped = striped;
+        this.creation = creation;
+        this.striped = striped;
         this.writable = writable;
     }
 
     /** @throws io.ozone.common.error.OzoneException NOT_ENOUGH_DATANODES */
     Pipeline create(Replication replication) {
         Schemes.check(replication);
-if (Schemes.isStriped(replication)) { return writable.describe(striped.create(replication)); }
-int factor = replication.getFactor();
+        if (Schemes.isStriped(replication)) {
+            return writable.describe(striped.create(replication));
+        }
+        int factor = replication.getFactor();
         return creation.createExtra(factor)
                 .map(writable::describe)
                 .orElseThrow(() -> TooFewDatanodes.failure(factor, nodes));

@@ -1,12 +1,12 @@
 package io.ozone.scm.state;
 
-import io.ozone.wire.scm.BalancerRow;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.kv.Cursor;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.PipelineState;
+import io.ozone.wire.scm.BalancerRow;
 import io.ozone.wire.scm.ContainerRow;
 import io.ozone.wire.scm.ContainerTransitionCommand;
 import io.ozone.wire.scm.CreateContainerCommand;
@@ -200,11 +200,15 @@ public final class BlockSpace {
     }
 
     /** The balancer's current or last run. */
-public BalancerRow balancer() { return log.reader().get(ScmTables.SERVICES, ScmTables.BALANCER).orElse(BalancerRow.getDefaultInstance()); }
+    public BalancerRow balancer() {
+        return log.reader().get(ScmTables.SERVICES, ScmTables.BALANCER).orElse(BalancerRow.getDefaultInstance());
+    }
 
-public void putBalancer(BalancerRow row) { propose(ScmCommand.newBuilder().setPutBalancer(row), () -> {}); }
+    public void putBalancer(BalancerRow row) {
+        propose(ScmCommand.newBuilder().setPutBalancer(row), () -> {});
+    }
 
-/** @param readBack reads the rows that the command changes */
+    /** @param readBack reads the rows that the command changes */
     private synchronized void propose(ScmCommand.Builder command, Runnable readBack) {
         unread.add(readBack);
         ScmReply reply = await(log.submit(command.build()).orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS));

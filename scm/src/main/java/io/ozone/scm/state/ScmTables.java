@@ -1,9 +1,9 @@
 package io.ozone.scm.state;
 
-import io.ozone.wire.scm.BalancerRow;
 import io.ozone.kv.Codec;
 import io.ozone.kv.Schema;
 import io.ozone.kv.Table;
+import io.ozone.wire.scm.BalancerRow;
 import io.ozone.wire.scm.ContainerRow;
 import io.ozone.wire.scm.DeletedBlocksTx;
 import io.ozone.wire.scm.NodeRow;
@@ -44,12 +44,14 @@ public final class ScmTables {
             new Table<>("secretKeys", Codec.LONG, Codec.message(SecretKey.parser()));
 
     /** {@link #BALANCER} to its current or last run. */
-public static final Table<String, BalancerRow> SERVICES = new Table<>("statefulServiceConfig", Codec.TEXT, Codec.message(BalancerRow.parser()));
+    public static final Table<String, BalancerRow> SERVICES =
+            new Table<>("statefulServiceConfig", Codec.TEXT, Codec.message(BalancerRow.parser()));
 
-public static final String BALANCER = "ContainerBalancer";
+    public static final String BALANCER = "ContainerBalancer";
 
-public static final Schema SCHEMA = new Schema(
-            "scm", List.of(PIPELINES, CONTAINERS, SEQUENCES, DELETED_BLOCKS, NODES, CERTIFICATES, SECRET_KEYS, SERVICES));
+    public static final Schema SCHEMA = new Schema(
+            "scm",
+            List.of(PIPELINES, CONTAINERS, SEQUENCES, DELETED_BLOCKS, NODES, CERTIFICATES, SECRET_KEYS, SERVICES));
 
     private ScmTables() {}
 }

@@ -1,7 +1,7 @@
 package io.ozone.scm.topology;
 
-import io.ozone.wire.Replication;
 import io.ozone.wire.Datanode;
+import io.ozone.wire.Replication;
 import java.util.Collection;
 import java.util.List;
 
@@ -17,14 +17,18 @@ public interface Placement {
     boolean isSpread(Collection<Datanode> copies, int factor);
 
     /** How many of the copies would have to move for them to be spread. */
-default long crowding(Collection<Datanode> copies, int factor) { return isSpread(copies, factor) ? 0 : 1; }
+    default long crowding(Collection<Datanode> copies, int factor) {
+        return isSpread(copies, factor) ? 0 : 1;
+    }
 
-/** Why copies are not spread, for an administrator. */
+    /** Why copies are not spread, for an administrator. */
     String explain(Collection<Datanode> copies, int factor);
 
     /** The placement for containers of this replication. */
-default Placement of(Replication replication) { return this; }
+    default Placement of(Replication replication) {
+        return this;
+    }
 
-/** Whether the racks of these datanodes are known, or can't be found out now. */
+    /** Whether the racks of these datanodes are known, or can't be found out now. */
     boolean isSettled(List<Datanode> datanodes);
 }

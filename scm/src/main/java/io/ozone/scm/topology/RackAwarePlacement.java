@@ -1,16 +1,15 @@
 package io.ozone.scm.topology;
 
-import java.util.Map;
-import io.ozone.wire.Replication;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.time.Clock;
 import io.ozone.scm.node.Nodes;
 import io.ozone.wire.Datanode;
+import io.ozone.wire.Replication;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
@@ -40,9 +39,11 @@ public final class RackAwarePlacement implements Placement {
     }
 
     @Override
-public Placement of(Replication replication) { return Schemes.isStriped(replication) ? new ScatteredPlacement(this, nodes, replication.getCode()) : this; }
+    public Placement of(Replication replication) {
+        return Schemes.isStriped(replication) ? new ScatteredPlacement(this, nodes, replication.getCode()) : this;
+    }
 
-@Override
+    @Override
     public List<Datanode> choose(int count, Collection<Datanode> existing, Collection<String> excluded, long bytes) {
         List<Datanode> free = new ArrayList<>(nodes.usable());
         free.removeIf(datanode -> excluded.contains(datanode.getUuid()) || !nodes.hasRoom(datanode.getUuid(), bytes));

@@ -1,15 +1,16 @@
 package io.ozone.scm.topology;
 
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.stream.Collectors;
+import io.ozone.scm.node.Nodes;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.ErasureCode;
-import java.util.stream.IntStream;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import io.ozone.scm.node.Nodes;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
 /**
  * Scatters the replicas of an erasure-coded container over racks. It survives the loss of a rack when none has more
  * replicas than the code has parity; where there are too few racks for that, they get as few as can be.
@@ -18,11 +19,17 @@ record ScatteredPlacement(RackAwarePlacement racks, Nodes nodes, ErasureCode cod
     @Override
     public List<Datanode> choose(int count, Collection<Datanode> existing, Collection<String> excluded, long bytes) {
         List<Datanode> free = new ArrayList<>(nodes.usable());
-        free.removeIf(datanode -> excluded.contains(datanode.getUuid()) || !datanode.getErasureCoding() || !nodes.hasRoom(datanode.getUuid(), bytes));
+        free.removeIf(datanode -> excluded.contains(datanode.getUuid())
+                || !datanode.getErasureCoding()
+                || !nodes.hasRoom(datanode.getUuid(), bytes));
         List<Datanode> all = new ArrayList<>(existing);
         while (all.size() < existing.size() + count && !free.isEmpty()) {
             Map<String, Long> taken = byRack(all);
-            TreeMap<Long, List<Datanode>> byTaken = free.stream().collect(Collectors.groupingBy(datanode -> taken.getOrDefault(datanode.getLocation(), 0L), TreeMap::new, Collectors.toList()));
+            TreeMap<Long, List<Datanode>> byTaken = free.stream()
+                    .collect(Collectors.groupingBy(
+                            datanode -> taken.getOrDefault(datanode.getLocation(), 0L),
+                            TreeMap::new,
+                            Collectors.toList()));
             Datanode next = racks.emptierOfTwo(byTaken.firstEntry().getValue());
             free.remove(next);
             all.add(next);
@@ -31,7 +38,10 @@ record ScatteredPlacement(RackAwarePlacement racks, Nodes nodes, ErasureCode cod
     }
 
     private static Map<String, Long> byRack(Collection<Datanode> datanodes) {
-        return datanodes.stream().map(Datanode::getLocation).filter(rack -> !rack.isEmpty()).collect(Collectors.groupingBy(rack -> rack, TreeMap::new, Collectors.counting()));
+        return datanodes.stream()
+                .map(Datanode::getLocation)
+                .filter(rack -> !rack.isEmpty())
+                .collect(Collectors.groupingBy(rack -> rack, TreeMap::new, Collectors.counting()));
     }
 
     @Override
@@ -42,17 +52,24 @@ record ScatteredPlacement(RackAwarePlacement racks, Nodes nodes, ErasureCode cod
     @Override
     public long crowding(Collection<Datanode> copies, int factor) {
         int most = mostInRack(factor);
-        return byRack(copies).values().stream().mapToLong(count -> Math.max(0, count - most)).sum();
+        return byRack(copies).values().stream()
+                .mapToLong(count -> Math.max(0, count - most))
+                .sum();
     }
 
     private int mostInRack(int factor) {
         Collection<Long> sizes = racks.usableRacks().values();
-        return IntStream.range(code.getParity(), factor).filter(most -> sizes.stream().mapToLong(size -> Math.min(size, most)).sum() >= factor).findFirst().orElse(factor);
+        return IntStream.range(code.getParity(), factor)
+                .filter(most ->
+                        sizes.stream().mapToLong(size -> Math.min(size, most)).sum() >= factor)
+                .findFirst()
+                .orElse(factor);
     }
 
     @Override
     public String explain(Collection<Datanode> copies, int factor) {
-        return "no rack need have more than " + mostInRack(factor) + " of its replicas, but they have " + byRack(copies);
+        return "no rack need have more than " + mostInRack(factor) + " of its replicas, but they have "
+                + byRack(copies);
     }
 
     @Override

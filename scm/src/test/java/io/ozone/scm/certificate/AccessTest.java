@@ -1,7 +1,5 @@
 package io.ozone.scm.certificate;
 
-import io.ozone.wire.datanode.DatanodePipelinesGrpc;
-import io.ozone.wire.datanode.LaneGrpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -26,6 +24,8 @@ import io.ozone.server.security.OwnCertificate;
 import io.ozone.server.security.ServerSecurity;
 import io.ozone.wire.datanode.DatanodeCopiesGrpc;
 import io.ozone.wire.datanode.DatanodeDataGrpc;
+import io.ozone.wire.datanode.DatanodePipelinesGrpc;
+import io.ozone.wire.datanode.LaneGrpc;
 import io.ozone.wire.om.OzoneManagerGrpc;
 import io.ozone.wire.raft.LogFeedGrpc;
 import io.ozone.wire.raft.RaftAdminGrpc;
@@ -97,8 +97,9 @@ class AccessTest {
             new LoginGrpc.LoginImplBase() {},
             new DatanodeDataGrpc.DatanodeDataImplBase() {},
             new DatanodeCopiesGrpc.DatanodeCopiesImplBase() {},
-            new LaneGrpc.LaneImplBase() {}, new DatanodePipelinesGrpc.DatanodePipelinesImplBase() {},
-new LogFeedGrpc.LogFeedImplBase() {},
+            new LaneGrpc.LaneImplBase() {},
+            new DatanodePipelinesGrpc.DatanodePipelinesImplBase() {},
+            new LogFeedGrpc.LogFeedImplBase() {},
             new ReconGrpc.ReconImplBase() {});
 
     @TempDir

@@ -1,24 +1,14 @@
 package io.ozone.scm.certificate;
 
-import org.awaitility.Awaitility;
-import java.nio.ByteBuffer;
-import io.ozone.server.lane.CallData;
-import io.ozone.common.lane.DataCall;
-import io.ozone.wire.datanode.DatanodeCopiesGrpc;
-import io.ozone.wire.datanode.ExportReply;
-import io.ozone.wire.datanode.ExportRequest;
-import io.ozone.server.lane.LaneServer;
-import io.ozone.server.Metrics;
-import java.util.Optional;
-import io.ozone.common.lane.Patience;
-import java.util.Random;
-import io.ozone.common.lane.SharedBuffer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.lane.DataCall;
+import io.ozone.common.lane.Patience;
+import io.ozone.common.lane.SharedBuffer;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.LeaderCalls;
 import io.ozone.common.rpc.RetryPolicy;
@@ -31,12 +21,19 @@ import io.ozone.common.tls.Pem;
 import io.ozone.common.tls.Role;
 import io.ozone.common.tls.Trust;
 import io.ozone.server.GrpcServer;
+import io.ozone.server.Metrics;
+import io.ozone.server.lane.CallData;
+import io.ozone.server.lane.LaneServer;
 import io.ozone.server.security.OwnCertificate;
 import io.ozone.server.security.ServerSecurity;
+import io.ozone.wire.datanode.DatanodeCopiesGrpc;
+import io.ozone.wire.datanode.ExportReply;
+import io.ozone.wire.datanode.ExportRequest;
 import io.ozone.wire.security.ListCertificatesReply;
 import io.ozone.wire.security.ListCertificatesRequest;
 import io.ozone.wire.security.ScmSecurityGrpc;
 import io.ozone.wire.security.ScmSecurityGrpc.ScmSecurityImplBase;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.cert.X509Certificate;
@@ -44,8 +41,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -223,37 +223,52 @@ class ConnectionsTest {
         }
     }
 
-@Test
-void theLaneHasTheSameEncryptionAndRules() throws Exception {
-Settings settings = Settings.of(Map.of("ozone.security.enabled", "true", "ozone.scm.names", "localhost"));
-OwnCertificate certificate = OwnCertificate.of(directory, Role.DATANODE, "localhost");
-certificate.write(signed(root, new Member(CLUSTER, Role.DATANODE, "host2"), now, DAY));
-try (ServerSecurity datanode = ServerSecurity.open(settings, certificate, Clock.SYSTEM);
-Metrics metrics = new Metrics();
-LaneServer lane = LaneServer.open("test", "127.0.0.1", 0, 10, datanode, metrics);
-GrpcServer finder = GrpcServer.open("test", "127.0.0.1", 0, Runnable::run, List.of(lane), List.of(), datanode);
-Channels peer = new Channels(member(root, CLUSTER, Role.DATANODE, now, DAY));
-Channels nobody = new Channels(new Credentials(security.credentials().trust()))) {
-lane.serve(new DatanodeCopiesGrpc.DatanodeCopiesImplBase() {
-@Override
-public void export(ExportRequest request, StreamObserver<ExportReply> replies) {
-CallData.send(replies, ExportReply.getDefaultInstance(), CallData.take(request));
-replies.onCompleted();
-}}, List.of());
+    @Test
+    void theLaneHasTheSameEncryptionAndRules() throws Exception {
+        Settings settings = Settings.of(Map.of("ozone.security.enabled", "true", "ozone.scm.names", "localhost"));
+        OwnCertificate certificate = OwnCertificate.of(directory, Role.DATANODE, "localhost");
+        certificate.write(signed(root, new Member(CLUSTER, Role.DATANODE, "host2"), now, DAY));
+        try (ServerSecurity datanode = ServerSecurity.open(settings, certificate, Clock.SYSTEM);
+                Metrics metrics = new Metrics();
+                LaneServer lane = LaneServer.open("test", "127.0.0.1", 0, 10, datanode, metrics);
+                GrpcServer finder =
+                        GrpcServer.open("test", "127.0.0.1", 0, Runnable::run, List.of(lane), List.of(), datanode);
+                Channels peer = new Channels(member(root, CLUSTER, Role.DATANODE, now, DAY));
+                Channels nobody =
+                        new Channels(new Credentials(security.credentials().trust()))) {
+            lane.serve(
+                    new DatanodeCopiesGrpc.DatanodeCopiesImplBase() {
+                        @Override
+                        public void export(ExportRequest request, StreamObserver<ExportReply> replies) {
+                            CallData.send(replies, ExportReply.getDefaultInstance(), CallData.take(request));
+                            replies.onCompleted();
+                        }
+                    },
+                    List.of());
 
-for (int length : List.of(0, 1, 16_384, 16_385, 70_000, 3_000_001)) {
-byte[] bytes = new byte[length];
-new Random(length).nextBytes(bytes);
-assertThat(echo(peer, finder, bytes)).isEqualTo(ByteBuffer.wrap(bytes));
-}
-assertThatThrownBy(() -> echo(nobody, finder, new byte[1])).hasMessageContaining("is for datanodes");
-}}
+            for (int length : List.of(0, 1, 16_384, 16_385, 70_000, 3_000_001)) {
+                byte[] bytes = new byte[length];
+                new Random(length).nextBytes(bytes);
+                assertThat(echo(peer, finder, bytes)).isEqualTo(ByteBuffer.wrap(bytes));
+            }
+            assertThatThrownBy(() -> echo(nobody, finder, new byte[1])).hasMessageContaining("is for datanodes");
+        }
+    }
 
-private static ByteBuffer echo(Channels channels, GrpcServer finder, byte[] bytes) {
-DataCall<ExportRequest, ExportReply> call = Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> channels.lanes().onLane(finder.address(), DatanodeCopiesGrpc.getExportMethod(), Patience.of(Duration.ofMinutes(1))), Optional::isPresent).orElseThrow();
-call.send(ExportRequest.getDefaultInstance(), SharedBuffer.wrap(ByteBuffer.wrap(bytes)), true);
-ByteBuffer echoed = call.take().data().bytes();
-call.finish();
-return echoed;
-}
+    private static ByteBuffer echo(Channels channels, GrpcServer finder, byte[] bytes) {
+        DataCall<ExportRequest, ExportReply> call = Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(
+                        () -> channels.lanes()
+                                .onLane(
+                                        finder.address(),
+                                        DatanodeCopiesGrpc.getExportMethod(),
+                                        Patience.of(Duration.ofMinutes(1))),
+                        Optional::isPresent)
+                .orElseThrow();
+        call.send(ExportRequest.getDefaultInstance(), SharedBuffer.wrap(ByteBuffer.wrap(bytes)), true);
+        ByteBuffer echoed = call.take().data().bytes();
+        call.finish();
+        return echoed;
+    }
 }

@@ -1,11 +1,11 @@
 package io.ozone.server.lane;
 
-import java.nio.ByteBuffer;
+import com.google.protobuf.Message;
+import io.grpc.stub.StreamObserver;
 import io.ozone.common.lane.DataField;
 import io.ozone.common.lane.FileRange;
 import io.ozone.common.lane.SharedBuffer;
-import io.grpc.stub.StreamObserver;
-import com.google.protobuf.Message;
+import java.nio.ByteBuffer;
 
 /** How services get and send the data of their messages, whether the lane or gRPC carries the call. For callbacks only. */
 public final class CallData {
@@ -19,7 +19,9 @@ public final class CallData {
 
     /** Memory for the data of a reply. */
     public static SharedBuffer allocate(int length) {
-        return ServedCall.CURRENT.get() == null ? SharedBuffer.wrap(ByteBuffer.allocate(length)) : SharedBuffer.allocate(length);
+        return ServedCall.CURRENT.get() == null
+                ? SharedBuffer.wrap(ByteBuffer.allocate(length))
+                : SharedBuffer.allocate(length);
     }
 
     /** Sends a reply, and releases its data. */

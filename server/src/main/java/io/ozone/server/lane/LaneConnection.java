@@ -1,25 +1,25 @@
 package io.ozone.server.lane;
 
+import com.google.protobuf.MessageLite;
 import io.grpc.Attributes;
-import java.time.Duration;
+import io.grpc.Metadata;
+import io.grpc.ServerMethodDefinition;
 import io.ozone.common.error.ErrorCode;
-import io.ozone.wire.ErrorDetail;
 import io.ozone.common.lane.Frames;
-import java.util.function.Function;
-import java.io.IOException;
-import io.ozone.wire.datanode.LaneCallStart;
-import io.ozone.wire.datanode.LaneOffer;
 import io.ozone.common.lane.Lanes;
 import io.ozone.common.lane.Link;
+import io.ozone.common.lane.Patience;
+import io.ozone.common.lane.SharedBuffer;
+import io.ozone.common.rpc.RequestTrace;
+import io.ozone.wire.ErrorDetail;
+import io.ozone.wire.datanode.LaneCallStart;
+import io.ozone.wire.datanode.LaneOffer;
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.time.Duration;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import com.google.protobuf.MessageLite;
-import io.grpc.Metadata;
-import io.ozone.common.lane.Patience;
-import io.ozone.common.rpc.RequestTrace;
-import io.ozone.common.lane.SharedBuffer;
-import io.grpc.ServerMethodDefinition;
-import java.net.ProtocolException;
 
 /** Reads the calls of one connection, and runs their services in its own thread. */
 final class LaneConnection {
@@ -63,7 +63,8 @@ final class LaneConnection {
     private void greet() throws IOException {
         frames.link().begin(GREETING);
         Frames.Frame hello = frames.read(GREETING);
-        if (hello.kind() != Frames.Kind.HELLO || !LaneOffer.parseFrom(hello.message()).equals(offer)) {
+        if (hello.kind() != Frames.Kind.HELLO
+                || !LaneOffer.parseFrom(hello.message()).equals(offer)) {
             throw new ProtocolException("the client expects another server");
         }
         write(Frames.Kind.HELLO, offer);
@@ -101,7 +102,12 @@ final class LaneConnection {
         }
         ServerMethodDefinition<?, ?> method = methods.apply(start.getMethod());
         if (method == null) {
-            write(Frames.Kind.END, ErrorDetail.newBuilder().setCode(ErrorCode.NOT_IMPLEMENTED.name()).setMessage("This datanode's release does not serve the call").build());
+            write(
+                    Frames.Kind.END,
+                    ErrorDetail.newBuilder()
+                            .setCode(ErrorCode.NOT_IMPLEMENTED.name())
+                            .setMessage("This datanode's release does not serve the call")
+                            .build());
             return;
         }
         Metadata headers = new Metadata();

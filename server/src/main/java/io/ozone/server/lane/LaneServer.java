@@ -1,38 +1,38 @@
 package io.ozone.server.lane;
 
 import io.grpc.BindableService;
-import java.util.concurrent.ConcurrentHashMap;
-import io.micrometer.core.instrument.Counter;
-import io.ozone.server.DaemonThreads;
-import java.time.Duration;
-import io.ozone.common.error.ErrorCode;
-import io.ozone.wire.datanode.FindLaneRequest;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import io.ozone.wire.datanode.LaneGrpc;
-import io.ozone.wire.datanode.LaneOffer;
-import io.ozone.common.lane.Link;
-import java.util.List;
-import java.util.concurrent.locks.LockSupport;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
-import io.ozone.server.Metrics;
-import java.util.Optional;
-import io.ozone.common.rpc.Rpc;
 import io.grpc.ServerInterceptor;
-import io.ozone.server.security.ServerSecurity;
-import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
-import io.grpc.stub.StreamObserver;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
-import io.ozone.common.lane.TlsLink;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerMethodDefinition;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
+import io.grpc.stub.StreamObserver;
+import io.micrometer.core.instrument.Counter;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.lane.Link;
+import io.ozone.common.lane.TlsLink;
+import io.ozone.common.rpc.Rpc;
+import io.ozone.server.DaemonThreads;
+import io.ozone.server.Metrics;
+import io.ozone.server.security.ServerSecurity;
+import io.ozone.wire.datanode.FindLaneRequest;
+import io.ozone.wire.datanode.LaneGrpc;
+import io.ozone.wire.datanode.LaneOffer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Listens for connections of the lane, and gives each a thread. It closes those beyond its limit at once; their clients
@@ -58,11 +58,15 @@ public final class LaneServer extends LaneGrpc.LaneImplBase implements AutoClose
 
     private LaneServer(ServerSocketChannel listener, int limit, ServerSecurity security, Metrics metrics) {
         this.listener = listener;
-        this.offer = LaneOffer.newBuilder().setPort(listener.socket().getLocalPort()).setId(ThreadLocalRandom.current().nextLong()).build();
+        this.offer = LaneOffer.newBuilder()
+                .setPort(listener.socket().getLocalPort())
+                .setId(ThreadLocalRandom.current().nextLong())
+                .build();
         this.limit = limit;
         this.security = security;
         this.tls = security.tls();
-        this.refused = metrics.counter("ozone.lane.refused", "Connections that found the lane full; their calls went by gRPC");
+        this.refused =
+                metrics.counter("ozone.lane.refused", "Connections that found the lane full; their calls went by gRPC");
         this.calls = metrics.counter("ozone.lane.calls", "Calls that came on the lane");
         metrics.gauge("ozone.lane.connections", "Open connections of the lane, each with a thread", connections::size);
     }
@@ -73,7 +77,8 @@ public final class LaneServer extends LaneGrpc.LaneImplBase implements AutoClose
      * @param limit most connections
      * @throws OzoneException CONFIGURATION when the port is taken
      */
-    public static LaneServer open(String name, String host, int port, int limit, ServerSecurity security, Metrics metrics) {
+    public static LaneServer open(
+            String name, String host, int port, int limit, ServerSecurity security, Metrics metrics) {
         try {
             LaneServer server = new LaneServer(listen(new InetSocketAddress(host, port)), limit, security, metrics);
             server.acceptor.start();
@@ -86,7 +91,9 @@ public final class LaneServer extends LaneGrpc.LaneImplBase implements AutoClose
     private static ServerSocketChannel listen(InetSocketAddress address) throws IOException {
         ServerSocketChannel listener = ServerSocketChannel.open();
         try {
-            listener.setOption(StandardSocketOptions.SO_REUSEADDR, true).socket().bind(address, BACKLOG);
+            listener.setOption(StandardSocketOptions.SO_REUSEADDR, true)
+                    .socket()
+                    .bind(address, BACKLOG);
             return listener;
         } catch (IOException e) {
             listener.close();

@@ -1,28 +1,28 @@
 package io.ozone.server.lane;
 
-import io.grpc.Attributes;
-import java.util.concurrent.CountDownLatch;
-import io.ozone.common.lane.DataField;
-import io.ozone.wire.ErrorDetail;
-import io.ozone.common.lane.FileRange;
-import io.ozone.common.lane.Frames;
-import java.io.IOException;
-import java.io.InterruptedIOException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import com.google.protobuf.MessageLite;
+import io.grpc.Attributes;
+import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
-import io.ozone.common.lane.Patience;
-import io.ozone.common.rpc.Rpc;
 import io.grpc.ServerCall;
-import io.ozone.common.lane.SharedBuffer;
+import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import java.util.concurrent.TimeUnit;
-import io.grpc.Context;
-import io.grpc.ServerMethodDefinition;
+import io.ozone.common.lane.DataField;
+import io.ozone.common.lane.FileRange;
+import io.ozone.common.lane.Frames;
+import io.ozone.common.lane.Patience;
+import io.ozone.common.lane.SharedBuffer;
+import io.ozone.common.rpc.Rpc;
+import io.ozone.wire.ErrorDetail;
+import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.ProtocolException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A call on the lane, as gRPC's interceptors and services see it. The connection's thread runs their callbacks.
@@ -93,7 +93,8 @@ final class ServedCall<Q, A> extends ServerCall<Q, A> {
         if (halfClosed) {
             throw new ProtocolException("the client sent a request after its last one");
         }
-        Q request = DataField.parser(getMethodDescriptor().getRequestMarshaller()).parseFrom(frame.message());
+        Q request =
+                DataField.parser(getMethodDescriptor().getRequestMarshaller()).parseFrom(frame.message());
         requestData = frame.data();
         halfClosed = frame.kind() == Frames.Kind.LAST;
         run(() -> {
@@ -192,7 +193,8 @@ final class ServedCall<Q, A> extends ServerCall<Q, A> {
                 frames.write(Frames.Kind.MESSAGE, (MessageLite) reply, replyData, patience);
             }
             // Otherwise it goes out with the end of the call, or after the callback.
-            if (Thread.currentThread() != owner && !getMethodDescriptor().getType().serverSendsOneMessage()) {
+            if (Thread.currentThread() != owner
+                    && !getMethodDescriptor().getType().serverSendsOneMessage()) {
                 frames.flush(patience);
             }
         });
@@ -212,7 +214,8 @@ final class ServedCall<Q, A> extends ServerCall<Q, A> {
         if (isOver()) {
             return;
         }
-        boolean mayWait = Thread.currentThread() == owner && getMethodDescriptor().getType().clientSendsOneMessage();
+        boolean mayWait = Thread.currentThread() == owner
+                && getMethodDescriptor().getType().clientSendsOneMessage();
         try {
             write.run(mayWait ? Patience.ENDLESS : Patience.NONE);
         } catch (IOException | RuntimeException e) {

@@ -36,8 +36,8 @@ final class AccessRules {
             Map.entry("ozone.datanode.DatanodeData", Set.of(Party.BLOCK_TOKEN)),
             Map.entry("ozone.datanode.DatanodeData/Echo", Set.of(Party.MEMBERS)),
             Map.entry("ozone.datanode.Lane", Set.of(Party.ANYONE)),
-Map.entry("ozone.datanode.DatanodePipelines", Set.of(Party.DATANODES)),
-Map.entry("ozone.datanode.DatanodeCopies", Set.of(Party.DATANODES))));
+            Map.entry("ozone.datanode.DatanodePipelines", Set.of(Party.DATANODES)),
+            Map.entry("ozone.datanode.DatanodeCopies", Set.of(Party.DATANODES))));
 
     private AccessRules() {}
 

@@ -1,59 +1,61 @@
 package io.ozone.server.lane;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.BeforeEach;
-import io.grpc.BindableService;
-import java.nio.ByteBuffer;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.google.protobuf.ByteString;
-import io.ozone.common.rpc.Channels;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
+import com.google.protobuf.Message;
+import io.grpc.BindableService;
+import io.grpc.MethodDescriptor;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.DataCall;
+import io.ozone.common.lane.LaneCall;
+import io.ozone.common.lane.Patience;
+import io.ozone.common.lane.SharedBuffer;
+import io.ozone.common.rpc.Channels;
+import io.ozone.common.rpc.Rpc;
+import io.ozone.server.GrpcServer;
+import io.ozone.server.Metrics;
+import io.ozone.server.security.ServerSecurity;
 import io.ozone.wire.datanode.DatanodeCopiesGrpc;
 import io.ozone.wire.datanode.DatanodeDataGrpc;
-import java.time.Duration;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import io.ozone.wire.datanode.ExportReply;
 import io.ozone.wire.datanode.ExportRequest;
 import io.ozone.wire.datanode.FindLaneRequest;
-import io.ozone.server.GrpcServer;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.util.stream.IntStream;
-import io.ozone.common.lane.LaneCall;
 import io.ozone.wire.datanode.LaneGrpc;
 import io.ozone.wire.datanode.LaneOffer;
-import java.util.List;
-import io.grpc.MethodDescriptor;
-import io.ozone.server.Metrics;
-import java.util.Optional;
-import io.ozone.common.error.OzoneException;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.ozone.common.lane.Patience;
-import java.util.Random;
 import io.ozone.wire.datanode.ReadReply;
 import io.ozone.wire.datanode.ReadRequest;
-import io.ozone.common.rpc.Rpc;
-import io.grpc.stub.ServerCallStreamObserver;
-import io.ozone.server.security.ServerSecurity;
-import java.net.ServerSocket;
-import io.ozone.common.lane.SharedBuffer;
-import java.net.Socket;
-import java.util.stream.Stream;
-import io.grpc.stub.StreamObserver;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import java.util.function.UnaryOperator;
-import org.junit.jupiter.params.provider.ValueSource;
 import io.ozone.wire.datanode.WriteReply;
 import io.ozone.wire.datanode.WriteRequest;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import com.google.protobuf.Message;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 @Timeout(120)
 class LaneServerTest {
     private static final String HOST = "127.0.0.1";
@@ -83,7 +85,9 @@ class LaneServerTest {
                 return;
             }
             last = CallData.take(request).lasting();
-            threads.execute(() -> Rpc.reply(replies, WriteReply.newBuilder().setAcknowledged(last.size()).build()));
+            threads.execute(() -> Rpc.reply(
+                    replies,
+                    WriteReply.newBuilder().setAcknowledged(last.size()).build()));
         }
 
         @Override
@@ -105,11 +109,16 @@ class LaneServerTest {
 
     private static <T> StreamObserver<T> observer(Consumer<T> next) {
         return new StreamObserver<>() {
-            @Override public void onNext(T value) { next.accept(value); }
+            @Override
+            public void onNext(T value) {
+                next.accept(value);
+            }
 
-            @Override public void onError(Throwable failure) {}
+            @Override
+            public void onError(Throwable failure) {}
 
-            @Override public void onCompleted() {}
+            @Override
+            public void onCompleted() {}
         };
     }
 
@@ -146,19 +155,26 @@ class LaneServerTest {
         metrics.close();
     }
 
-    private <Q extends Message, A extends Message> DataCall<Q, A> onLane(MethodDescriptor<Q, A> method, Patience patience) {
-        return Awaitility.await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(5)).until(() -> channels.lanes().onLane(grpc.address(), method, patience), Optional::isPresent).orElseThrow();
+    private <Q extends Message, A extends Message> DataCall<Q, A> onLane(
+            MethodDescriptor<Q, A> method, Patience patience) {
+        return Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofMillis(5))
+                .until(() -> channels.lanes().onLane(grpc.address(), method, patience), Optional::isPresent)
+                .orElseThrow();
     }
 
     /** Returns whether the lane carried the write. */
     private boolean roundTrip(int length) {
         byte[] bytes = new byte[length];
         new Random(length).nextBytes(bytes);
-        DataCall<WriteRequest, WriteReply> write = channels.lanes().call(grpc.address(), DatanodeDataGrpc.getWriteMethod(), LONG_CALL, PATIENCE);
+        DataCall<WriteRequest, WriteReply> write =
+                channels.lanes().call(grpc.address(), DatanodeDataGrpc.getWriteMethod(), LONG_CALL, PATIENCE);
         write.send(WriteRequest.getDefaultInstance(), SharedBuffer.wrap(ByteBuffer.wrap(bytes)), true);
         assertThat(write.take().message().getAcknowledged()).isEqualTo(length);
         write.finish();
-        DataCall<ReadRequest, ReadReply> read = channels.lanes().call(grpc.address(), DatanodeDataGrpc.getReadMethod(), LONG_CALL, PATIENCE);
+        DataCall<ReadRequest, ReadReply> read =
+                channels.lanes().call(grpc.address(), DatanodeDataGrpc.getReadMethod(), LONG_CALL, PATIENCE);
         read.send(ReadRequest.newBuilder().setLength(3).build());
         for (int i = 0; i < 3; i++) {
             DataCall.Reply<ReadReply> reply = read.take();
@@ -178,14 +194,20 @@ class LaneServerTest {
     void dataOfEverySizeAroundThoseOfTheBuffersArrives() {
         awaitLane();
 
-        assertThat(IntStream.concat(IntStream.range((16 << 10) - 80, (16 << 10) + 2), IntStream.of(0, 64 << 10, (64 << 10) + 1, 4 << 20, (4 << 20) + 1))).allMatch(this::roundTrip);
+        assertThat(IntStream.concat(
+                        IntStream.range((16 << 10) - 80, (16 << 10) + 2),
+                        IntStream.of(0, 64 << 10, (64 << 10) + 1, 4 << 20, (4 << 20) + 1)))
+                .allMatch(this::roundTrip);
     }
 
     @Test
     void anErrorKeepsItsCodeAndLeader() {
         try (DataCall<WriteRequest, WriteReply> call = onLane(DatanodeDataGrpc.getWriteMethod(), PATIENCE)) {
             call.send(WriteRequest.newBuilder().setOffset(-1).build());
-            assertThatThrownBy(call::take).hasMessage("ask the other one").isInstanceOfSatisfying(OzoneException.class, e -> assertThat(e.leader()).contains("other:1"));
+            assertThatThrownBy(call::take)
+                    .hasMessage("ask the other one")
+                    .isInstanceOfSatisfying(
+                            OzoneException.class, e -> assertThat(e.leader()).contains("other:1"));
         }
         try (DataCall<ExportRequest, ExportReply> call = onLane(DatanodeCopiesGrpc.getExportMethod(), PATIENCE)) {
             call.send(ExportRequest.getDefaultInstance());
@@ -208,14 +230,20 @@ class LaneServerTest {
     @Test
     void aWriterGetsNoFurtherThanTheSocketsHoldAndThenTimesOut() {
         SharedBuffer chunk = SharedBuffer.allocate(4 << 20);
-        try (DataCall<WriteRequest, WriteReply> call = onLane(DatanodeDataGrpc.getWriteStreamMethod(), Patience.of(Duration.ofMillis(100)))) {
-            assertThatThrownBy(() -> IntStream.range(0, 50).forEach(i -> call.send(WriteRequest.getDefaultInstance(), chunk, false))).hasMessageContainingAll(grpc.address(), "took nothing for 100 ms");
+        try (DataCall<WriteRequest, WriteReply> call =
+                onLane(DatanodeDataGrpc.getWriteStreamMethod(), Patience.of(Duration.ofMillis(100)))) {
+            assertThatThrownBy(() -> IntStream.range(0, 50)
+                            .forEach(i -> call.send(WriteRequest.getDefaultInstance(), chunk, false)))
+                    .hasMessageContainingAll(grpc.address(), "took nothing for 100 ms");
         }
     }
 
     @Test
     void callsBeyondTheLimitGoByGrpc() {
-        List<DataCall<ReadRequest, ReadReply>> held = Stream.generate(() -> onLane(DatanodeDataGrpc.getReadMethod(), PATIENCE)).limit(3).toList();
+        List<DataCall<ReadRequest, ReadReply>> held = Stream.generate(
+                        () -> onLane(DatanodeDataGrpc.getReadMethod(), PATIENCE))
+                .limit(3)
+                .toList();
 
         assertThat(roundTrip(1 << 20)).isFalse();
         held.get(0).close();
@@ -226,7 +254,10 @@ class LaneServerTest {
     @ValueSource(booleans = {true, false})
     void aPortThatIsSilentOrAnothersFailsNoCall(boolean silent) throws IOException {
         try (ServerSocket hole = new ServerSocket(0, 5, InetAddress.getByName(HOST))) {
-            offers = offer -> (silent ? offer.toBuilder().setPort(hole.getLocalPort()) : offer.toBuilder().setId(offer.getId() + 1)).build();
+            offers = offer -> (silent
+                            ? offer.toBuilder().setPort(hole.getLocalPort())
+                            : offer.toBuilder().setId(offer.getId() + 1))
+                    .build();
 
             Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> {
                 assertThat(roundTrip(1000)).isFalse();
@@ -252,14 +283,27 @@ class LaneServerTest {
         for (int i = 0; i < 200; i++) {
             byte[] noise = new byte[random.nextInt(40)];
             random.nextBytes(noise);
-            ByteBuffer bytes = ByteBuffer.allocate(100).put((byte) 'H').putInt(hello.length).putInt(0).put(hello)
-                    .put((byte) "HCMLE?".charAt(random.nextInt(6))).putInt(random.nextBoolean() ? noise.length : random.nextInt()).putInt(random.nextInt() >> random.nextInt(32)).put(noise);
+            ByteBuffer bytes = ByteBuffer.allocate(100)
+                    .put((byte) 'H')
+                    .putInt(hello.length)
+                    .putInt(0)
+                    .put(hello)
+                    .put((byte) "HCMLE?".charAt(random.nextInt(6)))
+                    .putInt(random.nextBoolean() ? noise.length : random.nextInt())
+                    .putInt(random.nextInt() >> random.nextInt(32))
+                    .put(noise);
             try (Socket socket = new Socket(HOST, offer().getPort())) {
                 socket.getOutputStream().write(bytes.array(), 0, bytes.position());
                 socket.shutdownOutput();
                 assertThat(socket.getInputStream().readAllBytes()).startsWith('H');
             }
-            Awaitility.await().pollInterval(Duration.ofMillis(1)).until(() -> metrics.registry().get("ozone.lane.connections").gauge().value() == 0);
+            Awaitility.await()
+                    .pollInterval(Duration.ofMillis(1))
+                    .until(() -> metrics.registry()
+                                    .get("ozone.lane.connections")
+                                    .gauge()
+                                    .value()
+                            == 0);
         }
         awaitLane();
     }

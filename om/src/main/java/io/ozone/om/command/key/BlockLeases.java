@@ -1,23 +1,24 @@
 package io.ozone.om.command.key;
 
-import java.util.ArrayList;
-import io.ozone.wire.Block;
-import io.ozone.wire.om.BlockLease;
-import io.ozone.wire.Caller;
-import io.ozone.wire.om.CreateKeyCommand;
-import io.ozone.wire.om.EndBlockLeasesCommand;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.kv.Tx;
 import io.ozone.om.state.FreedBlocks;
-import io.ozone.wire.om.LeaseBlocksCommand;
-import java.util.List;
 import io.ozone.om.state.Namespace;
-import io.ozone.wire.om.OmCommand;
-import io.ozone.wire.om.OmReply;
 import io.ozone.om.state.OmTables;
-import io.ozone.wire.om.OpenedKey;
 import io.ozone.om.state.Refusal;
 import io.ozone.raft.Stamp;
-import io.ozone.kv.Tx;
+import io.ozone.wire.Block;
+import io.ozone.wire.Caller;
+import io.ozone.wire.om.BlockLease;
+import io.ozone.wire.om.CreateKeyCommand;
+import io.ozone.wire.om.EndBlockLeasesCommand;
+import io.ozone.wire.om.LeaseBlocksCommand;
+import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.OmReply;
+import io.ozone.wire.om.OpenedKey;
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * Blocks that a client writes before it names their keys, so that a small key takes one command. Each block leaves its
  * lease once: for a key, or for deletion when the lease ends.
@@ -28,8 +29,19 @@ public final class BlockLeases {
     public static OmReply begin(Tx tx, Stamp stamp, OmCommand whole) {
         LeaseBlocksCommand command = whole.getLeaseBlocks();
         Namespace.bucket(tx, command.getVolume(), command.getBucket());
-        tx.put(OmTables.BLOCK_LEASES, stamp.index(), BlockLease.newBuilder().setHolder(whole.getCaller().getClientId()).setCreatedMillis(stamp.timeMillis()).setReplication(command.getReplication()).addAllBlocks(command.getBlocksList()).build());
-        OpenedKey.Builder opened = OpenedKey.newBuilder().setSession(stamp.index()).setReplication(command.getReplication()).setBlockSize(command.getBlockSize());
+        tx.put(
+                OmTables.BLOCK_LEASES,
+                stamp.index(),
+                BlockLease.newBuilder()
+                        .setHolder(whole.getCaller().getClientId())
+                        .setCreatedMillis(stamp.timeMillis())
+                        .setReplication(command.getReplication())
+                        .addAllBlocks(command.getBlocksList())
+                        .build());
+        OpenedKey.Builder opened = OpenedKey.newBuilder()
+                .setSession(stamp.index())
+                .setReplication(command.getReplication())
+                .setBlockSize(command.getBlockSize());
         command.getBlocksList().forEach(block -> opened.addBlocksBuilder().setBlock(block));
         return OmReply.newBuilder().setOpenedKey(opened).build();
     }
@@ -51,13 +63,19 @@ public final class BlockLeases {
         if (left.isEmpty()) {
             tx.delete(OmTables.BLOCK_LEASES, command.getLease());
         } else {
-            tx.put(OmTables.BLOCK_LEASES, command.getLease(), lease.toBuilder().clearBlocks().addAllBlocks(left).build());
+            tx.put(
+                    OmTables.BLOCK_LEASES,
+                    command.getLease(),
+                    lease.toBuilder().clearBlocks().addAllBlocks(left).build());
         }
         return command.getCommit().getBlocksList();
     }
 
     private static Refusal refusal(CreateKeyCommand command, String reason) {
-        return new Refusal(ErrorCode.SESSION_NOT_FOUND, "Key " + command.getKey() + " can't be committed: lease " + command.getLease() + " " + reason + "; write it again");
+        return new Refusal(
+                ErrorCode.SESSION_NOT_FOUND,
+                "Key " + command.getKey() + " can't be committed: lease " + command.getLease() + " " + reason
+                        + "; write it again");
     }
 
     public static OmReply end(Tx tx, Stamp stamp, EndBlockLeasesCommand command) {

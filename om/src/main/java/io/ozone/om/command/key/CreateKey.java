@@ -67,7 +67,9 @@ public final class CreateKey {
             open.setEncryption(command.getEncryption());
         }
         if (command.hasCommit()) {
-if (command.getLease() != 0) { open.addAllBlocks(BlockLeases.take(tx, whole.getCaller(), command)); }
+            if (command.getLease() != 0) {
+                open.addAllBlocks(BlockLeases.take(tx, whole.getCaller(), command));
+            }
             return CommitKey.apply(tx, stamp, whole.getCaller(), command.getCommit(), bucket, open.build());
         }
         String row = Rows.openKey(command.getVolume(), command.getBucket(), command.getKey(), stamp.index());
@@ -75,7 +77,8 @@ if (command.getLease() != 0) { open.addAllBlocks(BlockLeases.take(tx, whole.getC
         OpenedKey.Builder opened = OpenedKey.newBuilder()
                 .setSession(stamp.index())
                 .setReplication(command.getReplication())
-                .setBlockSize(command.getBlockSize()).setLeastStripedLength(command.getLeastStripedLength());
+                .setBlockSize(command.getBlockSize())
+                .setLeastStripedLength(command.getLeastStripedLength());
         for (Block block : command.getBlocksList()) {
             opened.addBlocks(BlockLocation.newBuilder().setBlock(block));
         }
@@ -114,8 +117,9 @@ if (command.getLease() != 0) { open.addAllBlocks(BlockLeases.take(tx, whole.getC
         if (!command.getReplication().equals(replication)) {
             throw new Refusal(
                     ErrorCode.INVALID_ARGUMENT,
-                    "A part can't be kept as " + Schemes.name(command.getReplication()) + ": its upload " + command.getUploadId() + " has " + Schemes.name(replication));
-}
+                    "A part can't be kept as " + Schemes.name(command.getReplication()) + ": its upload "
+                            + command.getUploadId() + " has " + Schemes.name(replication));
+        }
         if (command.hasEncryption() != upload.hasEncryption()) {
             throw new Refusal(
                     ErrorCode.INVALID_ARGUMENT,
