@@ -66,7 +66,10 @@ final class BlockReader {
         this.relocate = relocate;
     }
 
-    /** The next bytes, at least one; null at the end of the range. They are valid until the next call, or {@link #close}. */
+    /**
+     * The next bytes, at least one; null at the end of the range. They are valid until the next call, or {@link
+     * #close}.
+     */
     ByteBuffer next() {
         stuckSinceNanos = System.nanoTime();
         while (position < end) {

@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Blocks that this client has leased from OM for small keys. Thread-safe. It leases about as many as it has just written
- * to the bucket, so a quiet bucket has no lease and few blocks stay unused. Nobody waits for another's lease: without a
- * block, a key is written in a session.
+ * Blocks that this client has leased from OM for small keys. Thread-safe. It leases about as many as it has just
+ * written to the bucket, so a quiet bucket has no lease and few blocks stay unused. Nobody waits for another's lease:
+ * without a block, a key is written in a session.
  */
 final class LeasedBlocks {
     private static final Logger LOG = LoggerFactory.getLogger(LeasedBlocks.class);

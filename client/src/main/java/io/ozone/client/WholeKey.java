@@ -5,7 +5,9 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import java.util.Optional;
 
-/** Writes a key whose value is in memory. A gateway writes a small one to a leased block, which saves a commit at OM. */
+/**
+ * Writes a key whose value is in memory. A gateway writes a small one to a leased block, which saves a commit at OM.
+ */
 record WholeKey(OmCalls om, Datanodes datanodes, String volume, String bucket, String key, PutOptions options) {
     KeyInfo write(ByteString data) {
         WriteOptions limits = datanodes.writeOptions();

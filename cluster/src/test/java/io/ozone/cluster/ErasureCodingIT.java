@@ -10,9 +10,11 @@ import io.ozone.client.OzoneBucket;
 import io.ozone.client.OzoneClient;
 import io.ozone.client.PutOptions;
 import io.ozone.client.VolumeOptions;
+import io.ozone.cluster.proof.Invocation;
 import io.ozone.common.checksum.Checksums;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.rpc.Channels;
+import io.ozone.common.settings.Settings;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.Pipeline;
@@ -26,8 +28,10 @@ import io.ozone.wire.scm.ScmAdminGrpc;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +51,12 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.core.ResponseBytes;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import software.amazon.awssdk.services.s3.model.StorageClass;
 
 /** Erasure-coded keys on seven datanodes. The tests share the cluster, and the later ones harm it. */
 @Timeout(400)
@@ -69,7 +79,6 @@ final class ErasureCodingIT {
     void start(@TempDir Path directory) {
         cluster = EmbeddedCluster.at(directory)
                 .ephemeralPorts()
-                .withoutS3()
                 .datanodes(7)
                 .set("ozone.om.ec.min.key.size", Integer.toString(LEAST_STRIPED))
                 .set("ozone.client.stream.buffer.max.size", "8MB")
@@ -190,6 +199,52 @@ final class ErasureCodingIT {
                             .setReplicaIndex(other)
                             .build()))
                     .hasMessageContaining("shards of index " + own);
+        }
+    }
+
+    @Test
+    @Order(2)
+    void s3AndTheCommandLineChooseACode(@TempDir Path files) throws IOException {
+        byte[] content = Content.of(1, (5 << 20) + 1);
+        Settings settings = cluster.clientSettings();
+        Invocation.output(settings, "sh bucket create s3v/coded --user anna --type EC --replication rs-3-2-512k");
+        Invocation.output(settings, "sh key put s3v/coded/file " + Files.write(files.resolve("file"), content));
+        assertThat(Invocation.output(settings, "sh key info s3v/coded/file")).containsIgnoringCase("rs-3-2-512k");
+
+        client.setS3Secret("anna", AuditIT.SECRET, "anna");
+        try (S3Client s3 = AuditIT.s3Client(cluster)) {
+            s3.createBucket(request -> request.bucket("plain"));
+            s3.putObject(
+                    request -> request.bucket("plain")
+                            .key("whole")
+                            .storageClass(StorageClass.STANDARD_IA)
+                            .metadata(Map.of("storage-config", "rs-3-2-512k")),
+                    RequestBody.fromBytes(content));
+            String upload = s3.createMultipartUpload(
+                            request -> request.bucket("coded").key("parts"))
+                    .uploadId();
+            List<CompletedPart> parts = new ArrayList<>();
+            for (byte[] bytes :
+                    List.of(Arrays.copyOf(content, 5 << 20), Arrays.copyOfRange(content, 5 << 20, content.length))) {
+                int number = parts.size() + 1;
+                String tag = s3.uploadPart(
+                                request -> request.bucket("coded")
+                                        .key("parts")
+                                        .uploadId(upload)
+                                        .partNumber(number),
+                                RequestBody.fromBytes(bytes))
+                        .eTag();
+                parts.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
+            }
+            s3.completeMultipartUpload(request ->
+                    request.bucket("coded").key("parts").uploadId(upload).multipartUpload(all -> all.parts(parts)));
+
+            Map.of("file", "coded", "parts", "coded", "whole", "plain").forEach((key, in) -> {
+                ResponseBytes<GetObjectResponse> object =
+                        s3.getObjectAsBytes(request -> request.bucket(in).key(key));
+                assertThat(object.response().storageClass()).isEqualTo(StorageClass.STANDARD_IA);
+                assertThat(Arrays.mismatch(object.asByteArray(), content)).isEqualTo(-1);
+            });
         }
     }
 

@@ -3,6 +3,7 @@ package io.ozone.om;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ozone.common.erasure.Schemes;
 import io.ozone.common.settings.Settings;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -21,8 +22,11 @@ class OmSettingsTest {
         assertThatThrownBy(() ->
                         OmSettings.defaultReplication(Settings.of(Map.of("ozone.server.default.replication", "2"))))
                 .hasMessageContaining("ozone.server.default.replication");
-        assertThatThrownBy(() -> OmSettings.defaultReplication(
-                        Settings.of(Map.of("ozone.server.default.replication.type", "EC"))))
-                .hasMessageContaining("EC");
+        assertThat(OmSettings.defaultReplication(Settings.of(Map.of(
+                        "ozone.server.default.replication.type",
+                        "EC",
+                        "ozone.server.default.replication",
+                        "rs-6-3-1024k"))))
+                .isEqualTo(Schemes.parse("rs-6-3"));
     }
 }

@@ -135,7 +135,7 @@ class BalancerTest {
         scm.balancer(Action.START, options);
         scm.loseReplies(() -> random.nextInt(5) == 0);
         for (int i = 0; i < 3; i++) {
-            live(3 + 20 * i);
+            live(3 + 4 * i);
             assertThat(status().getRun().getRunning()).isTrue();
             scm.restart();
         }

@@ -77,8 +77,9 @@ class RandomKeysTest {
     @Test
     void wrongReplicationIsTold() {
         assertThat(shell.run(("freon rk --factor=TWO" + NO_OM).split(" "))).isEqualTo(2);
-        assertThat(shell.err()).contains("'TWO'").contains("ONE or THREE");
-        assertThat(shell.run(("freon rk --type=EC" + NO_OM).split(" "))).isEqualTo(9);
+        assertThat(shell.err()).contains("'TWO'").contains("1 or 3 copies");
+        assertThat(shell.run(("freon rk --type=STAND_ALONE" + NO_OM).split(" ")))
+                .isEqualTo(9);
     }
 
     private static RandomKeys parse(String line) {

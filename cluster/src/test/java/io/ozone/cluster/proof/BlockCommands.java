@@ -46,6 +46,9 @@ final class BlockCommands {
         run("replicationmanager start", "running");
         run("replicationmanager status", "true");
         run("scm deletedBlocksTxn summary", "parked");
+        run("containerbalancer start -t 100", json ? "running" : "started");
+        run("containerbalancer status -v", "100");
+        run("containerbalancer stop", json ? "running" : "stopped");
     }
 
     private void pipelines() {

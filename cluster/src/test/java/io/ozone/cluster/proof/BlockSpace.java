@@ -3,6 +3,8 @@ package io.ozone.cluster.proof;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.common.rpc.Channels;
+import io.ozone.wire.scm.BalancerRequest;
+import io.ozone.wire.scm.BalancerStatus;
 import io.ozone.wire.scm.ContainerHealth;
 import io.ozone.wire.scm.ContainerHealthCount;
 import io.ozone.wire.scm.ContainerInfo;
@@ -68,6 +70,12 @@ final class BlockSpace implements AutoCloseable {
     ReplicationManagerReply repairs(ReplicationManagerRequest.Action action) {
         return scm().controlReplicationManager(
                         ReplicationManagerRequest.newBuilder().setAction(action).build());
+    }
+
+    BalancerStatus balancer() {
+        return scm().controlBalancer(BalancerRequest.newBuilder()
+                .setAction(ReplicationManagerRequest.Action.STATUS)
+                .build());
     }
 
     List<ContainerInfo> containers() {

@@ -9,8 +9,8 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
 /**
- * Memory for the cells of one stripe. All writers and repairs of a process share one bounded pool, and wait for it. Each
- * takes what it needs at once and gives it back after the stripe, so none waits while it holds some.
+ * Memory for the cells of one stripe. All writers and repairs of a process share one bounded pool, and wait for it.
+ * Each takes what it needs at once and gives it back after the stripe, so none waits while it holds some.
  */
 public final class Cells implements AutoCloseable {
     private static final int LIMIT =

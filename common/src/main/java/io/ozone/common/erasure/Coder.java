@@ -46,7 +46,9 @@ public interface Coder {
                 .toArray(int[][]::new);
     }
 
-    /** A cell as a sum of the data cells. Parity is a Cauchy matrix, so any rows are independent. This is stored format. */
+    /**
+     * A cell as a sum of the data cells. Parity is a Cauchy matrix, so any rows are independent. This is stored format.
+     */
     private static int[] row(ErasureCode code, int index) {
         int[] row = new int[code.getData()];
         if (index <= code.getData()) {

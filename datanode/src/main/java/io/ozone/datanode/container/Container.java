@@ -135,7 +135,8 @@ public final class Container {
     }
 
     /**
-     * Call it after rows were read. A replica that is deleted or moved loses its rows, and must not pass for one with fewer.
+     * Call it after rows were read. A replica that is deleted or moved loses its rows, and must not pass for one with
+     * fewer.
      *
      * @throws OzoneException CONTAINER_NOT_FOUND
      */

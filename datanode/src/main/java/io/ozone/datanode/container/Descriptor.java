@@ -27,7 +27,9 @@ record Descriptor(
         long scannedMillis,
         Provenance provenance,
         int replicaIndex) {
-    /** Only one with a replica index has it. Earlier releases then refuse it, and serve no shard as if it were a block. */
+    /**
+     * Only one with a replica index has it. Earlier releases then refuse it, and serve no shard as if it were a block.
+     */
     private static final int FORMAT_VERSION = 2;
 
     private static final String CHECKSUM = "checksum: ";

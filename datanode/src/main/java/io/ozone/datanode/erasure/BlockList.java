@@ -10,7 +10,9 @@ import io.ozone.wire.datanode.ListBlocksRequest;
 import io.ozone.wire.scm.ShardSource;
 import java.util.concurrent.TimeUnit;
 
-/** The local ids of the blocks of another datanode's replica, in order, a page at a time. Failures are OzoneExceptions. */
+/**
+ * The local ids of the blocks of another datanode's replica, in order, a page at a time. Failures are OzoneExceptions.
+ */
 final class BlockList {
     private static final int SECONDS = 30;
 

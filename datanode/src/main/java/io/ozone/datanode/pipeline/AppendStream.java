@@ -20,8 +20,8 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
 
 /**
- * Carries entries to a follower on the lane, from the first one that it lacks, until anything is amiss. One thread sends
- * them and reads the replies. Small entries that come while a request is under way travel together.
+ * Carries entries to a follower on the lane, from the first one that it lacks, until anything is amiss. One thread
+ * sends them and reads the replies. Small entries that come while a request is under way travel together.
  */
 final class AppendStream {
     /** Longest time for which small entries wait for the reply to those before them. */

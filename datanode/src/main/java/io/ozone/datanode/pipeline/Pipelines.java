@@ -316,7 +316,9 @@ public final class Pipelines implements AutoCloseable {
         }
     }
 
-    /** Before an erasure-coded container is closed: a member without a shard of it gets an empty replica, which says so. */
+    /**
+     * Before an erasure-coded container is closed: a member without a shard of it gets an empty replica, which says so.
+     */
     public void ensureShards(String pipelineId, long containerId) {
         int index = leads(pipelineId) ? Members.replicaIndex(leader(pipelineId)) : 0;
         if (index > 0) {

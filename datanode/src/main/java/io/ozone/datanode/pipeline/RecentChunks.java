@@ -5,7 +5,9 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The bytes of a leader's latest large chunks by their log index, so that followers get them from memory. Thread-safe. */
+/**
+ * The bytes of a leader's latest large chunks by their log index, so that followers get them from memory. Thread-safe.
+ */
 final class RecentChunks {
     private final long limit;
     private final NavigableMap<Long, SharedBuffer> chunks = new TreeMap<>();

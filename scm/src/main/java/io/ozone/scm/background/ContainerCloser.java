@@ -190,8 +190,8 @@ public final class ContainerCloser {
 
     /**
      * An acknowledged block is in all replicas, so each closes alone and is complete unless its log was damaged. The
-     * container closes when enough have to compute the others, or when no more will. Its BCSID says only whether a block may
-     * have been acknowledged.
+     * container closes when enough have to compute the others, or when no more will. Its BCSID says only whether a
+     * block may have been acknowledged.
      */
     private void closingStriped(ContainerRow row, Map<String, ContainerReport> replicas) {
         PipelineRow pipeline = space.pipeline(row.getPipelineId()).orElseThrow();

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Moves closed containers until every datanode's usage is within a threshold of that of all. The run and its moves are a
- * row, written before a move begins, so the next leader goes on with them; it begins the iteration anew. Thread-safe.
+ * Moves closed containers until every datanode's usage is within a threshold of that of all. The run and its moves are
+ * a row, written before a move begins, so the next leader goes on with them; it begins the iteration anew. Thread-safe.
  */
 public final class Balancer {
     /** One after another, they end the run. */

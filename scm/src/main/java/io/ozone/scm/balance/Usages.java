@@ -13,7 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** How full the datanodes that take part are, with the moves under way counted as done. Shares are of their capacity. */
+/**
+ * How full the datanodes that take part are, with the moves under way counted as done. Shares are of their capacity.
+ */
 final class Usages {
     /** One datanode. */
     static final class Usage {

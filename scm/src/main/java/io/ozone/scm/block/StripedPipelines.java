@@ -32,8 +32,8 @@ import java.util.stream.Stream;
 /**
  * Chooses and creates the pipelines of erasure codes. They are made when clients use the code.
  *
- * <p>Such a pipeline takes no write without one of its members, and a datanode is stale only after minutes. So one that a
- * client could not write to is avoided for all clients until its next heartbeat, and a pipeline without it is made.
+ * <p>Such a pipeline takes no write without one of its members, and a datanode is stale only after minutes. So one that
+ * a client could not write to is avoided for all clients until its next heartbeat, and a pipeline without it is made.
  */
 public final class StripedPipelines {
     /** Times the wanted number, with those that avoid some datanode. */

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 
 /**
  * Moves replicas for the balancer. A move is a copy and nothing else: repair then finds one replica too many, and has
- * the source's deleted by its usual rules. So however a move ends, the container keeps as many as it needs. Only the task
- * thread uses this.
+ * the source's deleted by its usual rules. So however a move ends, the container keeps as many as it needs. Only the
+ * task thread uses this.
  */
 public final class Moves {
     public enum State {

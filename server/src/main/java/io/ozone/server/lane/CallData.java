@@ -7,7 +7,9 @@ import io.ozone.common.lane.FileRange;
 import io.ozone.common.lane.SharedBuffer;
 import java.nio.ByteBuffer;
 
-/** How services get and send the data of their messages, whether the lane or gRPC carries the call. For callbacks only. */
+/**
+ * How services get and send the data of their messages, whether the lane or gRPC carries the call. For callbacks only.
+ */
 public final class CallData {
     private CallData() {}
 

@@ -28,7 +28,8 @@ import org.slf4j.LoggerFactory;
  * A call on the lane, as gRPC's interceptors and services see it. The connection's thread runs their callbacks.
  *
  * <p>Only that thread waits for a client, and only in calls of one request. Replies of other threads, such as the one
- * that applies a log, are a few bytes. A client that lets so many lie that the socket takes no more loses its connection.
+ * that applies a log, are a few bytes. A client that lets so many lie that the socket takes no more loses its
+ * connection.
  */
 final class ServedCall<Q, A> extends ServerCall<Q, A> {
     static final Context.Key<ServedCall<?, ?>> CURRENT = Context.key("lane-call");

@@ -1,0 +1,2 @@
+/** How fast erasure codes are computed. */
+package io.ozone.benchmarks.erasure;
