@@ -23,7 +23,6 @@ import org.slf4j.LoggerFactory;
  * KeyOutputStream} bounds that memory: it ends blocks after half of {@code ozone.client.stream.buffer.max.size}, far
  * below the longest block that the server takes.
  *
- *
  * <p><b>Retries.</b> When the {@link BlockTransfer} can't go on, the writer sends all chunks again to a new block: in
  * another container when this one takes no more writes, else on other datanodes. The commit of the key does not name
  * the abandoned block, so OM deletes it. When the writer has used up its number of blocks, it throws the last failure

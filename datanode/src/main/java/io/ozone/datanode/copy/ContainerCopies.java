@@ -31,9 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches copies of containers from other datanodes, or computes lost indexes of erasure-coded ones.
- * A few run at a time; the urgent ones go first. A broken stream
- * goes on where it ended, at the same source or the next one.
+ * Fetches copies of containers from other datanodes, or computes lost indexes of erasure-coded ones. A few run at a
+ * time; the urgent ones go first. A broken stream goes on where it ended, at the same source or the next one.
  */
 public final class ContainerCopies implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ContainerCopies.class);
