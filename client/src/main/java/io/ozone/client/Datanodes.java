@@ -8,7 +8,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.lane.DataCall;
-import io.ozone.common.lane.Patience;
+import io.ozone.common.lane.IdleTimeout;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.WaitNotices;
 import io.ozone.common.settings.Settings;
@@ -141,7 +141,7 @@ final class Datanodes {
                         address,
                         method,
                         window,
-                        new Patience(
+                        new IdleTimeout(
                                 timeout,
                                 waited -> notices.waiting(
                                         waited, ErrorCode.TIMEOUT.failure("Datanode %s %s", address, lack))));

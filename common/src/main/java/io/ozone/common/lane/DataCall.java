@@ -13,19 +13,19 @@ import org.slf4j.LoggerFactory;
  */
 public abstract class DataCall<Q extends Message, A extends Message> implements AutoCloseable {
     /** The end follows the last reply at once. */
-    private static final Patience FOR_THE_END = Patience.of(Duration.ofMillis(200));
+    private static final IdleTimeout FOR_THE_END = IdleTimeout.of(Duration.ofMillis(200));
 
     private static final Logger LOG = LoggerFactory.getLogger(DataCall.class);
 
     final String address;
-    final Patience patience;
+    final IdleTimeout idleTimeout;
 
     /** @param data the receiver's own */
     public record Reply<A>(A message, SharedBuffer data) {}
 
-    DataCall(String address, Patience patience) {
+    DataCall(String address, IdleTimeout idleTimeout) {
         this.address = address;
-        this.patience = patience;
+        this.idleTimeout = idleTimeout;
     }
 
     /** Sends a request, and waits while the datanode takes no more. The data is not used after the call. */
@@ -42,12 +42,12 @@ public abstract class DataCall<Q extends Message, A extends Message> implements 
     /** After {@link #arrives}; null = the call has ended well. */
     abstract Reply<A> next();
 
-    /** Called when the patience has ended without a reply. */
+    /** Called when the timeout has ended without a reply. */
     void silent() {}
 
     /** Waits for the next reply, which must come. */
     public final Reply<A> take() {
-        if (!patience.await(this::arrives)) {
+        if (!idleTimeout.await(this::arrives)) {
             silent();
             throw timeout("sent");
         }
@@ -77,6 +77,6 @@ public abstract class DataCall<Q extends Message, A extends Message> implements 
     final OzoneException timeout(String verb) {
         return ErrorCode.TIMEOUT.failure(
                 "Datanode %s %s nothing for %d ms",
-                address, verb, patience.limit().toMillis());
+                address, verb, idleTimeout.limit().toMillis());
     }
 }

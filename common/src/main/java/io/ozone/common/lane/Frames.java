@@ -71,9 +71,9 @@ public final class Frames {
         return in.hasRemaining() || fill() || link.awaitBytes(nanos) && fill();
     }
 
-    /** Whether a frame begins to arrive before the patience ends. */
-    public boolean arrives(Patience patience) throws IOException {
-        return patience.await(this::arrives);
+    /** Whether a frame begins to arrive before the timeout ends. */
+    public boolean arrives(IdleTimeout idleTimeout) throws IOException {
+        return idleTimeout.await(this::arrives);
     }
 
     private boolean fill() throws IOException {
@@ -82,10 +82,10 @@ public final class Frames {
         return any;
     }
 
-    public Frame read(Patience patience) throws IOException {
+    public Frame read(IdleTimeout idleTimeout) throws IOException {
         while (in.remaining() < HEADER_BYTES) {
             if (!fill()) {
-                link.awaitBytes(patience);
+                link.awaitBytes(idleTimeout);
             }
         }
         Kind kind = Kind.of(in.get());
@@ -94,35 +94,35 @@ public final class Frames {
         if (messageLength < 0 || dataLength < 0 || (long) messageLength + dataLength > Channels.MAX_MESSAGE_BYTES) {
             throw new ProtocolException("it sends a frame of more than " + Channels.MAX_MESSAGE_BYTES + " bytes");
         }
-        return new Frame(kind, readToHeap(messageLength, patience), readData(dataLength, patience));
+        return new Frame(kind, readToHeap(messageLength, idleTimeout), readData(dataLength, idleTimeout));
     }
 
-    private SharedBuffer readData(int length, Patience patience) throws IOException {
+    private SharedBuffer readData(int length, IdleTimeout idleTimeout) throws IOException {
         Optional<SharedBuffer> pooled = SharedBuffer.pooled(length);
         if (pooled.isEmpty()) {
-            return length == 0 ? SharedBuffer.EMPTY : SharedBuffer.wrap(readToHeap(length, patience));
+            return length == 0 ? SharedBuffer.EMPTY : SharedBuffer.wrap(readToHeap(length, idleTimeout));
         }
-        readAll(pooled.get().bytes(), patience);
+        readAll(pooled.get().bytes(), idleTimeout);
         return pooled.get();
     }
 
     /** The memory grows with what arrives, and not with what a peer announces. */
-    private ByteBuffer readToHeap(int length, Patience patience) throws IOException {
+    private ByteBuffer readToHeap(int length, IdleTimeout idleTimeout) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(Math.min(length, FIRST_HEAP_BYTES));
-        readAll(bytes, patience);
+        readAll(bytes, idleTimeout);
         while (bytes.position() < length) {
             bytes = ByteBuffer.allocate(Math.min(length, GROWTH * bytes.position()))
                     .put(bytes.flip());
-            readAll(bytes, patience);
+            readAll(bytes, idleTimeout);
         }
         return bytes.flip();
     }
 
-    private void readAll(ByteBuffer into, Patience patience) throws IOException {
+    private void readAll(ByteBuffer into, IdleTimeout idleTimeout) throws IOException {
         move(in, into);
         while (into.hasRemaining()) {
             if (!link.read(into)) {
-                link.awaitBytes(patience);
+                link.awaitBytes(idleTimeout);
             }
         }
     }
@@ -134,43 +134,43 @@ public final class Frames {
     }
 
     /** A small frame waits for {@link #flush}. The data is not used after the call. */
-    public void write(Kind kind, MessageLite message, SharedBuffer data, Patience patience) throws IOException {
-        begin(kind, message, data.length(), patience);
-        put(data.bytes(), patience);
+    public void write(Kind kind, MessageLite message, SharedBuffer data, IdleTimeout idleTimeout) throws IOException {
+        begin(kind, message, data.length(), idleTimeout);
+        put(data.bytes(), idleTimeout);
     }
 
-    /** Whether {@link #write(MessageLite, FileRange, Patience)} can be used. */
+    /** Whether {@link #write(MessageLite, FileRange, IdleTimeout)} can be used. */
     public boolean takesFiles() {
         return link.takesFiles();
     }
 
-    public void write(MessageLite message, FileRange data, Patience patience) throws IOException {
-        begin(Kind.MESSAGE, message, data.length(), patience);
-        flush(patience);
-        link.write(data, patience);
+    public void write(MessageLite message, FileRange data, IdleTimeout idleTimeout) throws IOException {
+        begin(Kind.MESSAGE, message, data.length(), idleTimeout);
+        flush(idleTimeout);
+        link.write(data, idleTimeout);
     }
 
-    private void begin(Kind kind, MessageLite message, int dataLength, Patience patience) throws IOException {
+    private void begin(Kind kind, MessageLite message, int dataLength, IdleTimeout idleTimeout) throws IOException {
         if (out.remaining() < HEADER_BYTES) {
-            flush(patience);
+            flush(idleTimeout);
         }
         byte[] encoded = message.toByteArray();
         out.put(kind.code).putInt(encoded.length).putInt(dataLength);
-        put(ByteBuffer.wrap(encoded), patience);
+        put(ByteBuffer.wrap(encoded), idleTimeout);
     }
 
-    private void put(ByteBuffer bytes, Patience patience) throws IOException {
+    private void put(ByteBuffer bytes, IdleTimeout idleTimeout) throws IOException {
         if (bytes.remaining() <= out.remaining()) {
             out.put(bytes);
         } else {
-            flush(patience);
-            link.write(bytes, patience);
+            flush(idleTimeout);
+            link.write(bytes, idleTimeout);
         }
     }
 
-    public void flush(Patience patience) throws IOException {
+    public void flush(IdleTimeout idleTimeout) throws IOException {
         if (out.position() > 0) {
-            link.write(out.flip(), patience);
+            link.write(out.flip(), idleTimeout);
             out.clear();
         }
     }

@@ -22,8 +22,8 @@ final class GrpcCall<Q extends Message, A extends Message> extends DataCall<Q, A
     private OzoneException failure;
 
     /** @param ahead how many replies may arrive before they are taken */
-    GrpcCall(String address, Channel channel, MethodDescriptor<Q, A> method, Patience patience, int ahead) {
-        super(address, patience);
+    GrpcCall(String address, Channel channel, MethodDescriptor<Q, A> method, IdleTimeout idleTimeout, int ahead) {
+        super(address, idleTimeout);
         MethodDescriptor.Marshaller<A> standard = method.getResponseMarshaller();
         call = channel.newCall(
                 method.toBuilder(
@@ -38,7 +38,7 @@ final class GrpcCall<Q extends Message, A extends Message> extends DataCall<Q, A
     @Override
     public void send(Q request, SharedBuffer data, boolean last) {
         while (begun && !ended && !call.isReady()) {
-            if (!patience.await(thread::await)) {
+            if (!idleTimeout.await(thread::await)) {
                 throw timeout("took");
             }
         }

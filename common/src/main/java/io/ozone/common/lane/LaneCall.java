@@ -21,8 +21,8 @@ public final class LaneCall<Q extends Message, A extends Message> extends DataCa
     private boolean ended;
     private boolean closed;
 
-    LaneCall(String address, PeerLane peer, Frames frames, MethodDescriptor<Q, A> method, Patience patience) {
-        super(address, patience);
+    LaneCall(String address, PeerLane peer, Frames frames, MethodDescriptor<Q, A> method, IdleTimeout idleTimeout) {
+        super(address, idleTimeout);
         this.peer = peer;
         this.frames = frames;
         this.method = method;
@@ -40,10 +40,10 @@ public final class LaneCall<Q extends Message, A extends Message> extends DataCa
                 RequestTrace.current()
                         .ifPresent(
                                 trace -> start.setRequestId(trace.requestId()).setTraceParent(trace.parent()));
-                frames.write(Frames.Kind.CALL, start.build(), SharedBuffer.EMPTY, patience);
+                frames.write(Frames.Kind.CALL, start.build(), SharedBuffer.EMPTY, idleTimeout);
             }
-            frames.write(last ? Frames.Kind.LAST : Frames.Kind.MESSAGE, request, data, patience);
-            frames.flush(patience);
+            frames.write(last ? Frames.Kind.LAST : Frames.Kind.MESSAGE, request, data, idleTimeout);
+            frames.flush(idleTimeout);
         } catch (IOException e) {
             throw broken(e, "took");
         }
@@ -69,7 +69,7 @@ public final class LaneCall<Q extends Message, A extends Message> extends DataCa
             return null;
         }
         try {
-            Frames.Frame frame = frames.read(patience);
+            Frames.Frame frame = frames.read(idleTimeout);
             if (frame.kind() == Frames.Kind.MESSAGE) {
                 return new Reply<>(
                         DataField.parser(method.getResponseMarshaller()).parseFrom(frame.message()), frame.data());

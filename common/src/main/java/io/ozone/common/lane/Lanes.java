@@ -46,21 +46,21 @@ public final class Lanes implements AutoCloseable {
      * @param window about how many bytes of the call will be under way at a time
      */
     public <Q extends Message, A extends Message> DataCall<Q, A> call(
-            String address, MethodDescriptor<Q, A> method, long window, Patience patience) {
+            String address, MethodDescriptor<Q, A> method, long window, IdleTimeout idleTimeout) {
         PeerLane peer = peer(address);
         Frames frames = peer.take(window >= LONG_CALL_BYTES);
         return frames != null
-                ? new LaneCall<>(address, peer, frames, method, patience)
+                ? new LaneCall<>(address, peer, frames, method, idleTimeout)
                 : new GrpcCall<>(
-                        address, channels.to(address), method, patience, (int) Math.max(2, window / REPLY_BYTES));
+                        address, channels.to(address), method, idleTimeout, (int) Math.max(2, window / REPLY_BYTES));
     }
 
     /** A long call that is of use only on the lane; empty when there is none now. */
     public <Q extends Message, A extends Message> Optional<LaneCall<Q, A>> onLane(
-            String address, MethodDescriptor<Q, A> method, Patience patience) {
+            String address, MethodDescriptor<Q, A> method, IdleTimeout idleTimeout) {
         PeerLane peer = peer(address);
         return Optional.ofNullable(peer.take(true))
-                .map(frames -> new LaneCall<>(address, peer, frames, method, patience));
+                .map(frames -> new LaneCall<>(address, peer, frames, method, idleTimeout));
     }
 
     private PeerLane peer(String address) {

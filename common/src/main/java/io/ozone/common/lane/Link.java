@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A TCP connection whose waits have limits. One thread reads and waits. One thread at a time writes; when that is
- * another one, it does so without patience.
+ * another one, it does so without waiting.
  */
 public class Link implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Link.class);
@@ -49,7 +49,7 @@ public class Link implements AutoCloseable {
     }
 
     /** Makes the connection ready for use. */
-    public void begin(Patience patience) throws IOException {}
+    public void begin(IdleTimeout idleTimeout) throws IOException {}
 
     /** Who the peer is, as gRPC's interceptors expect it. */
     public Attributes attributes() throws IOException {
@@ -75,20 +75,20 @@ public class Link implements AutoCloseable {
     }
 
     /** Writes all remaining bytes. */
-    void write(ByteBuffer from, Patience patience) throws IOException {
+    void write(ByteBuffer from, IdleTimeout idleTimeout) throws IOException {
         int end = from.limit();
         while (from.hasRemaining()) {
             socket.write(from.limit(sliceEnd(from)));
             if (from.hasRemaining()) {
-                await(SelectionKey.OP_WRITE, patience);
+                await(SelectionKey.OP_WRITE, idleTimeout);
             }
             from.limit(end);
         }
     }
 
-    final void write(FileRange range, Patience patience) throws IOException {
+    final void write(FileRange range, IdleTimeout idleTimeout) throws IOException {
         for (long done = range.sendTo(socket, 0); done < range.length(); done += range.sendTo(socket, done)) {
-            await(SelectionKey.OP_WRITE, patience);
+            await(SelectionKey.OP_WRITE, idleTimeout);
         }
     }
 
@@ -96,8 +96,8 @@ public class Link implements AutoCloseable {
         return buffer.isDirect() ? buffer.limit() : buffer.position() + Math.min(buffer.remaining(), HEAP_SLICE_BYTES);
     }
 
-    final void awaitBytes(Patience patience) throws IOException {
-        await(SelectionKey.OP_READ, patience);
+    final void awaitBytes(IdleTimeout idleTimeout) throws IOException {
+        await(SelectionKey.OP_READ, idleTimeout);
     }
 
     /** Returns false when the time is up, or after {@link #wake}. */
@@ -105,8 +105,8 @@ public class Link implements AutoCloseable {
         return select(SelectionKey.OP_READ, nanos);
     }
 
-    private void await(int operation, Patience patience) throws IOException {
-        if (!patience.await(nanos -> select(operation, nanos))) {
+    private void await(int operation, IdleTimeout idleTimeout) throws IOException {
+        if (!idleTimeout.await(nanos -> select(operation, nanos))) {
             throw new SocketTimeoutException();
         }
     }

@@ -197,15 +197,15 @@ final class PeerLane {
 
     private Frames greet(Link link, LaneOffer expected) throws IOException {
         try {
-            Patience patience = Patience.of(CONNECT);
-            link.begin(patience);
+            IdleTimeout idleTimeout = IdleTimeout.of(CONNECT);
+            link.begin(idleTimeout);
             if (tls != null && CallIdentity.peer(link.attributes()).member().role() != Role.DATANODE) {
                 throw new ProtocolException("the server is no datanode");
             }
             Frames frames = new Frames(link);
-            frames.write(Frames.Kind.HELLO, expected, SharedBuffer.EMPTY, patience);
-            frames.flush(patience);
-            if (!LaneOffer.parseFrom(frames.read(patience).message()).equals(expected)) {
+            frames.write(Frames.Kind.HELLO, expected, SharedBuffer.EMPTY, idleTimeout);
+            frames.flush(idleTimeout);
+            if (!LaneOffer.parseFrom(frames.read(idleTimeout).message()).equals(expected)) {
                 throw new ProtocolException("another server listens there");
             }
             return frames;

@@ -34,17 +34,17 @@ public final class TlsLink extends Link {
     }
 
     @Override
-    public void begin(Patience patience) throws IOException {
+    public void begin(IdleTimeout idleTimeout) throws IOException {
         engine.beginHandshake();
         while (true) {
             switch (engine.getHandshakeStatus()) {
                 case NEED_TASK -> runTasks();
-                case NEED_WRAP -> write(ByteBuffer.allocate(0), patience);
+                case NEED_WRAP -> write(ByteBuffer.allocate(0), idleTimeout);
                 case NEED_UNWRAP, NEED_UNWRAP_AGAIN -> {
                     if (!decryptAside()
                             && engine.getHandshakeStatus() == SSLEngineResult.HandshakeStatus.NEED_UNWRAP
                             && !receive()) {
-                        awaitBytes(patience);
+                        awaitBytes(idleTimeout);
                     }
                 }
                 case FINISHED, NOT_HANDSHAKING -> {
@@ -98,14 +98,14 @@ public final class TlsLink extends Link {
     }
 
     @Override
-    void write(ByteBuffer from, Patience patience) throws IOException {
+    void write(ByteBuffer from, IdleTimeout idleTimeout) throws IOException {
         do {
             SSLEngineResult result = checked(engine.wrap(from, unsent));
             if (from.hasRemaining() && result.bytesProduced() == 0) {
                 throw new SSLException("the peer has begun another handshake");
             }
             if (!from.hasRemaining() || unsent.remaining() < RECORD_BYTES) {
-                super.write(unsent.flip(), patience);
+                super.write(unsent.flip(), idleTimeout);
                 unsent.clear();
             }
         } while (from.hasRemaining());

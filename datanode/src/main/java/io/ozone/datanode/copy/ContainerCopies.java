@@ -3,7 +3,7 @@ package io.ozone.datanode.copy;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.DataCall;
-import io.ozone.common.lane.Patience;
+import io.ozone.common.lane.IdleTimeout;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.settings.Units;
 import io.ozone.datanode.container.Containers;
@@ -81,8 +81,8 @@ public final class ContainerCopies implements AutoCloseable {
             cancelled = true;
         }
 
-        Patience patience() {
-            return new Patience(SILENCE, waited -> requireWanted());
+        IdleTimeout idleTimeout() {
+            return new IdleTimeout(SILENCE, waited -> requireWanted());
         }
 
         void requireWanted() {
@@ -162,7 +162,7 @@ public final class ContainerCopies implements AutoCloseable {
                                 copy.command,
                                 channels,
                                 replica,
-                                copy.patience(),
+                                copy.idleTimeout(),
                                 bytes -> progress(copy, replica, bytes))
                         .run();
                 return null;
@@ -216,7 +216,7 @@ public final class ContainerCopies implements AutoCloseable {
                         Units.format(source.getHost(), source.getReplicationPort()),
                         DatanodeCopiesGrpc.getExportMethod(),
                         WINDOW_BYTES,
-                        copy.patience())) {
+                        copy.idleTimeout())) {
             call.send(request);
             DataCall.Reply<ExportReply> reply;
             do {

@@ -6,7 +6,7 @@ import io.ozone.common.erasure.Coder;
 import io.ozone.common.erasure.StripeLayout;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
-import io.ozone.common.lane.Patience;
+import io.ozone.common.lane.IdleTimeout;
 import io.ozone.common.rpc.Channels;
 import io.ozone.datanode.container.IncomingReplica;
 import io.ozone.wire.Checksum;
@@ -45,7 +45,7 @@ public final class Reconstruction {
     private final ErasureCode code;
     private final Channels channels;
     private final IncomingReplica replica;
-    private final Patience patience;
+    private final IdleTimeout idleTimeout;
     private final LongConsumer progress;
 
     /** Those that have failed come last. */
@@ -59,13 +59,13 @@ public final class Reconstruction {
             CopyContainerCommand command,
             Channels channels,
             IncomingReplica replica,
-            Patience patience,
+            IdleTimeout idleTimeout,
             LongConsumer progress) {
         this.command = command;
         this.code = command.getCode();
         this.channels = channels;
         this.replica = replica;
-        this.patience = patience;
+        this.idleTimeout = idleTimeout;
         this.progress = progress;
         this.sources = new ArrayList<>(command.getShardsList());
     }
@@ -162,7 +162,7 @@ public final class Reconstruction {
         try {
             for (ShardSource source : chosen) {
                 reading = source;
-                streams.add(new ShardStream(channels, source, patience));
+                streams.add(new ShardStream(channels, source, idleTimeout));
                 streams.get(streams.size() - 1).open(command, localId);
             }
             Stripes stripes = streams.get(0).row().getStripes();

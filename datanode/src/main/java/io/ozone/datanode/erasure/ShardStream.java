@@ -5,7 +5,7 @@ import io.ozone.common.erasure.Cells;
 import io.ozone.common.erasure.StripeLayout;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.lane.DataCall;
-import io.ozone.common.lane.Patience;
+import io.ozone.common.lane.IdleTimeout;
 import io.ozone.common.lane.SharedBuffer;
 import io.ozone.common.rpc.Channels;
 import io.ozone.wire.ContainerState;
@@ -29,10 +29,10 @@ final class ShardStream implements AutoCloseable {
     private SharedBuffer received = SharedBuffer.EMPTY;
     private ByteBuffer unread = received.bytes();
 
-    ShardStream(Channels channels, ShardSource source, Patience patience) {
+    ShardStream(Channels channels, ShardSource source, IdleTimeout idleTimeout) {
         this.source = source;
         this.call = channels.lanes()
-                .call(BlockList.address(source), DatanodeCopiesGrpc.getExportMethod(), WINDOW_BYTES, patience);
+                .call(BlockList.address(source), DatanodeCopiesGrpc.getExportMethod(), WINDOW_BYTES, idleTimeout);
     }
 
     ShardSource source() {

@@ -1,9 +1,9 @@
 package io.ozone.datanode.pipeline;
 
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.lane.IdleTimeout;
 import io.ozone.common.lane.LaneCall;
 import io.ozone.common.lane.Lanes;
-import io.ozone.common.lane.Patience;
 import io.ozone.server.DaemonThreads;
 import io.ozone.wire.datanode.AppendReply;
 import io.ozone.wire.datanode.AppendRequest;
@@ -43,7 +43,7 @@ final class LaneAppender extends GrpcLogAppender {
 
     private final Lanes lanes;
     private final PipelineData data;
-    private final Patience patience;
+    private final IdleTimeout idleTimeout;
     private final AtomicBoolean attempting = new AtomicBoolean();
     private final Object turn = new Object();
     private volatile long nextAttemptNanos = System.nanoTime();
@@ -61,7 +61,7 @@ final class LaneAppender extends GrpcLogAppender {
         long timeout = RaftServerConfigKeys.Rpc.requestTimeout(
                         division.getRaftServer().getProperties())
                 .toLong(TimeUnit.MILLISECONDS);
-        this.patience = new Patience(Duration.ofMillis(timeout), waited -> requireLeader());
+        this.idleTimeout = new IdleTimeout(Duration.ofMillis(timeout), waited -> requireLeader());
     }
 
     /** A member that leads no more may have entries of another leader in its log. */
@@ -122,7 +122,10 @@ final class LaneAppender extends GrpcLogAppender {
 
     private void useLane() {
         try {
-            lanes.onLane(getFollower().getPeer().getClientAddress(), DatanodePipelinesGrpc.getAppendMethod(), patience)
+            lanes.onLane(
+                            getFollower().getPeer().getClientAddress(),
+                            DatanodePipelinesGrpc.getAppendMethod(),
+                            idleTimeout)
                     .ifPresent(this::carry);
         } finally {
             nextAttemptNanos = System.nanoTime() + PAUSE_NANOS;
@@ -133,7 +136,7 @@ final class LaneAppender extends GrpcLogAppender {
     private void carry(LaneCall<AppendRequest, AppendReply> call) {
         try (call) {
             synchronized (turn) {
-                stream = new AppendStream(this, call, data, patience.limit());
+                stream = new AppendStream(this, call, data, idleTimeout.limit());
             }
             if (ratisFinishes()) {
                 stream.run();

@@ -3,7 +3,7 @@ package io.ozone.datanode.reconcile;
 import io.grpc.StatusRuntimeException;
 import io.ozone.common.checksum.Checksums;
 import io.ozone.common.lane.DataCall;
-import io.ozone.common.lane.Patience;
+import io.ozone.common.lane.IdleTimeout;
 import io.ozone.common.lane.RawBytes;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.Rpc;
@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
 /** The replica of a container on another datanode. Failed calls throw an OzoneException. */
 final class Peer {
     private static final int LIST_SECONDS = 60;
-    private static final Patience PATIENCE = Patience.of(Duration.ofMinutes(1));
+    private static final IdleTimeout IDLE_TIMEOUT = IdleTimeout.of(Duration.ofMinutes(1));
 
     /** Takes the verified chunks of a block in order. */
     interface ChunkSink {
@@ -65,7 +65,7 @@ final class Peer {
                 .setOneBlock(true)
                 .build();
         try (DataCall<ExportRequest, ExportReply> call =
-                channels.lanes().call(address, DatanodeCopiesGrpc.getExportMethod(), 0, PATIENCE)) {
+                channels.lanes().call(address, DatanodeCopiesGrpc.getExportMethod(), 0, IDLE_TIMEOUT)) {
             call.send(request);
             return read(call, localId, sink);
         }

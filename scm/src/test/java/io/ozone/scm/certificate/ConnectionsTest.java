@@ -7,7 +7,7 @@ import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.DataCall;
-import io.ozone.common.lane.Patience;
+import io.ozone.common.lane.IdleTimeout;
 import io.ozone.common.lane.SharedBuffer;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.LeaderCalls;
@@ -263,7 +263,7 @@ class ConnectionsTest {
                                 .onLane(
                                         finder.address(),
                                         DatanodeCopiesGrpc.getExportMethod(),
-                                        Patience.of(Duration.ofMinutes(1))),
+                                        IdleTimeout.of(Duration.ofMinutes(1))),
                         Optional::isPresent)
                 .orElseThrow();
         call.send(ExportRequest.getDefaultInstance(), SharedBuffer.wrap(ByteBuffer.wrap(bytes)), true);

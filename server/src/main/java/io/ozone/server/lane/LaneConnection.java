@@ -6,9 +6,9 @@ import io.grpc.Metadata;
 import io.grpc.ServerMethodDefinition;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.lane.Frames;
+import io.ozone.common.lane.IdleTimeout;
 import io.ozone.common.lane.Lanes;
 import io.ozone.common.lane.Link;
-import io.ozone.common.lane.Patience;
 import io.ozone.common.lane.SharedBuffer;
 import io.ozone.common.rpc.RequestTrace;
 import io.ozone.wire.ErrorDetail;
@@ -25,9 +25,9 @@ import org.slf4j.LoggerFactory;
 final class LaneConnection {
     private static final Logger LOG = LoggerFactory.getLogger(LaneConnection.class);
 
-    private static final Patience GREETING = Patience.of(Duration.ofSeconds(10));
-    private static final Patience WITHIN_FRAME = Patience.of(Duration.ofMinutes(1));
-    private static final Patience BETWEEN_FRAMES = Patience.of(Lanes.KEPT.multipliedBy(2));
+    private static final IdleTimeout GREETING = IdleTimeout.of(Duration.ofSeconds(10));
+    private static final IdleTimeout WITHIN_FRAME = IdleTimeout.of(Duration.ofMinutes(1));
+    private static final IdleTimeout BETWEEN_FRAMES = IdleTimeout.of(Lanes.KEPT.multipliedBy(2));
 
     private final Frames frames;
     private final LaneOffer offer;

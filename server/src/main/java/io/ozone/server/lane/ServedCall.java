@@ -12,7 +12,7 @@ import io.grpc.StatusRuntimeException;
 import io.ozone.common.lane.DataField;
 import io.ozone.common.lane.FileRange;
 import io.ozone.common.lane.Frames;
-import io.ozone.common.lane.Patience;
+import io.ozone.common.lane.IdleTimeout;
 import io.ozone.common.lane.SharedBuffer;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.wire.ErrorDetail;
@@ -56,7 +56,7 @@ final class ServedCall<Q, A> extends ServerCall<Q, A> {
     private volatile boolean cancelled;
 
     private interface Write {
-        void run(Patience patience) throws IOException;
+        void run(IdleTimeout idleTimeout) throws IOException;
     }
 
     ServedCall(Frames frames, ServerMethodDefinition<Q, A> method, Attributes peer) {
@@ -187,16 +187,16 @@ final class ServedCall<Q, A> extends ServerCall<Q, A> {
 
     @Override
     public void sendMessage(A reply) {
-        write(patience -> {
+        write(idleTimeout -> {
             if (replyFile != null) {
-                frames.write((MessageLite) reply, replyFile, patience);
+                frames.write((MessageLite) reply, replyFile, idleTimeout);
             } else {
-                frames.write(Frames.Kind.MESSAGE, (MessageLite) reply, replyData, patience);
+                frames.write(Frames.Kind.MESSAGE, (MessageLite) reply, replyData, idleTimeout);
             }
             // Otherwise it goes out with the end of the call, or after the callback.
             if (Thread.currentThread() != owner
                     && !getMethodDescriptor().getType().serverSendsOneMessage()) {
-                frames.flush(patience);
+                frames.flush(idleTimeout);
             }
         });
     }
@@ -204,9 +204,9 @@ final class ServedCall<Q, A> extends ServerCall<Q, A> {
     @Override
     public void close(Status status, Metadata trailers) {
         ErrorDetail result = status.isOk() ? ErrorDetail.getDefaultInstance() : Rpc.detail(status, trailers);
-        write(patience -> {
-            frames.write(Frames.Kind.END, result, SharedBuffer.EMPTY, patience);
-            frames.flush(patience);
+        write(idleTimeout -> {
+            frames.write(Frames.Kind.END, result, SharedBuffer.EMPTY, idleTimeout);
+            frames.flush(idleTimeout);
             end();
         });
     }
@@ -218,7 +218,7 @@ final class ServedCall<Q, A> extends ServerCall<Q, A> {
         boolean mayWait = Thread.currentThread() == owner
                 && getMethodDescriptor().getType().clientSendsOneMessage();
         try {
-            write.run(mayWait ? Patience.ENDLESS : Patience.NONE);
+            write.run(mayWait ? IdleTimeout.ENDLESS : IdleTimeout.NONE);
         } catch (IOException | RuntimeException e) {
             // A part of a frame may have been sent, so nothing can follow.
             LOG.debug("A reply of {} can't be sent", getMethodDescriptor().getFullMethodName(), e);

@@ -11,8 +11,8 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.DataCall;
+import io.ozone.common.lane.IdleTimeout;
 import io.ozone.common.lane.LaneCall;
-import io.ozone.common.lane.Patience;
 import io.ozone.common.lane.SharedBuffer;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.Rpc;
@@ -59,7 +59,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(120)
 class LaneServerTest {
     private static final String HOST = "127.0.0.1";
-    private static final Patience PATIENCE = Patience.of(Duration.ofMinutes(1));
+    private static final IdleTimeout IDLE_TIMEOUT = IdleTimeout.of(Duration.ofMinutes(1));
     private static final long LONG_CALL = 4 << 20;
 
     private final Metrics metrics = new Metrics();
@@ -156,11 +156,11 @@ class LaneServerTest {
     }
 
     private <Q extends Message, A extends Message> DataCall<Q, A> onLane(
-            MethodDescriptor<Q, A> method, Patience patience) {
+            MethodDescriptor<Q, A> method, IdleTimeout idleTimeout) {
         return Awaitility.await()
                 .atMost(Duration.ofMinutes(1))
                 .pollInterval(Duration.ofMillis(5))
-                .until(() -> channels.lanes().onLane(grpc.address(), method, patience), Optional::isPresent)
+                .until(() -> channels.lanes().onLane(grpc.address(), method, idleTimeout), Optional::isPresent)
                 .orElseThrow();
     }
 
@@ -169,12 +169,12 @@ class LaneServerTest {
         byte[] bytes = new byte[length];
         new Random(length).nextBytes(bytes);
         DataCall<WriteRequest, WriteReply> write =
-                channels.lanes().call(grpc.address(), DatanodeDataGrpc.getWriteMethod(), LONG_CALL, PATIENCE);
+                channels.lanes().call(grpc.address(), DatanodeDataGrpc.getWriteMethod(), LONG_CALL, IDLE_TIMEOUT);
         write.send(WriteRequest.getDefaultInstance(), SharedBuffer.wrap(ByteBuffer.wrap(bytes)), true);
         assertThat(write.take().message().getAcknowledged()).isEqualTo(length);
         write.finish();
         DataCall<ReadRequest, ReadReply> read =
-                channels.lanes().call(grpc.address(), DatanodeDataGrpc.getReadMethod(), LONG_CALL, PATIENCE);
+                channels.lanes().call(grpc.address(), DatanodeDataGrpc.getReadMethod(), LONG_CALL, IDLE_TIMEOUT);
         read.send(ReadRequest.newBuilder().setLength(3).build());
         for (int i = 0; i < 3; i++) {
             DataCall.Reply<ReadReply> reply = read.take();
@@ -202,14 +202,14 @@ class LaneServerTest {
 
     @Test
     void anErrorKeepsItsCodeAndLeader() {
-        try (DataCall<WriteRequest, WriteReply> call = onLane(DatanodeDataGrpc.getWriteMethod(), PATIENCE)) {
+        try (DataCall<WriteRequest, WriteReply> call = onLane(DatanodeDataGrpc.getWriteMethod(), IDLE_TIMEOUT)) {
             call.send(WriteRequest.newBuilder().setOffset(-1).build());
             assertThatThrownBy(call::take)
                     .hasMessage("ask the other one")
                     .isInstanceOfSatisfying(
                             OzoneException.class, e -> assertThat(e.leader()).contains("other:1"));
         }
-        try (DataCall<ExportRequest, ExportReply> call = onLane(DatanodeCopiesGrpc.getExportMethod(), PATIENCE)) {
+        try (DataCall<ExportRequest, ExportReply> call = onLane(DatanodeCopiesGrpc.getExportMethod(), IDLE_TIMEOUT)) {
             call.send(ExportRequest.getDefaultInstance());
             assertThatThrownBy(call::take).hasMessageContaining("does not serve");
         }
@@ -219,7 +219,7 @@ class LaneServerTest {
     @Test
     void aServiceLearnsThatItsReaderHasGone() {
         roundTrip(1 << 20);
-        try (DataCall<ReadRequest, ReadReply> call = onLane(DatanodeDataGrpc.getReadMethod(), PATIENCE)) {
+        try (DataCall<ReadRequest, ReadReply> call = onLane(DatanodeDataGrpc.getReadMethod(), IDLE_TIMEOUT)) {
             call.send(ReadRequest.newBuilder().setLength(Long.MAX_VALUE).build());
             call.take();
         }
@@ -231,7 +231,7 @@ class LaneServerTest {
     void aWriterGetsNoFurtherThanTheSocketsHoldAndThenTimesOut() {
         SharedBuffer chunk = SharedBuffer.allocate(4 << 20);
         try (DataCall<WriteRequest, WriteReply> call =
-                onLane(DatanodeDataGrpc.getWriteStreamMethod(), Patience.of(Duration.ofMillis(100)))) {
+                onLane(DatanodeDataGrpc.getWriteStreamMethod(), IdleTimeout.of(Duration.ofMillis(100)))) {
             assertThatThrownBy(() -> IntStream.range(0, 50)
                             .forEach(i -> call.send(WriteRequest.getDefaultInstance(), chunk, false)))
                     .hasMessageContainingAll(grpc.address(), "took nothing for 100 ms");
@@ -241,7 +241,7 @@ class LaneServerTest {
     @Test
     void callsBeyondTheLimitGoByGrpc() {
         List<DataCall<ReadRequest, ReadReply>> held = Stream.generate(
-                        () -> onLane(DatanodeDataGrpc.getReadMethod(), PATIENCE))
+                        () -> onLane(DatanodeDataGrpc.getReadMethod(), IDLE_TIMEOUT))
                 .limit(3)
                 .toList();
 

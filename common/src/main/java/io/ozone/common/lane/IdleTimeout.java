@@ -9,11 +9,11 @@ import java.util.function.Consumer;
  *
  * @param waiting is told about once a second for how long it has made none; it may throw, which ends the wait
  */
-public record Patience(Duration limit, Consumer<Duration> waiting) {
-    public static final Patience NONE = of(Duration.ZERO);
+public record IdleTimeout(Duration limit, Consumer<Duration> waiting) {
+    public static final IdleTimeout NONE = of(Duration.ZERO);
 
     /** TCP's keep-alive still finds a peer that has vanished. */
-    public static final Patience ENDLESS = of(Duration.ofNanos(Long.MAX_VALUE));
+    public static final IdleTimeout ENDLESS = of(Duration.ofNanos(Long.MAX_VALUE));
 
     /** One part of a wait. */
     interface Step<E extends Exception> {
@@ -21,8 +21,8 @@ public record Patience(Duration limit, Consumer<Duration> waiting) {
         boolean await(long nanos) throws E;
     }
 
-    public static Patience of(Duration limit) {
-        return new Patience(limit, waited -> {});
+    public static IdleTimeout of(Duration limit) {
+        return new IdleTimeout(limit, waited -> {});
     }
 
     /** Repeats the step until it makes progress. Returns false at the limit. */
