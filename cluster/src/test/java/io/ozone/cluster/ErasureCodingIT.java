@@ -207,6 +207,7 @@ final class ErasureCodingIT {
     void s3AndTheCommandLineChooseACode(@TempDir Path files) throws IOException {
         byte[] content = Content.of(1, (5 << 20) + 1);
         Settings settings = cluster.clientSettings();
+        client.createVolume("s3v", VolumeOptions.DEFAULT);
         Invocation.output(settings, "sh bucket create s3v/coded --user anna --type EC --replication rs-3-2-512k");
         Invocation.output(settings, "sh key put s3v/coded/file " + Files.write(files.resolve("file"), content));
         assertThat(Invocation.output(settings, "sh key info s3v/coded/file")).containsIgnoringCase("rs-3-2-512k");

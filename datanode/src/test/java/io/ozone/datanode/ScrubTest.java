@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Scans of a real datanode's replicas. */
 class ScrubTest {
@@ -59,10 +61,11 @@ class ScrubTest {
         }
     }
 
-    @Test
-    void badDataThatAClientReportsIsLookedAtSoon() throws IOException {
-        Map<String, String> seldom = Map.of("hdds.container.scrub.min.gap", "10ms");
-        try (Datanodes nodes = new Datanodes(directory, 1, seldom)) {
+    /** The shorter time counts: a report never delays a scan that is due anyway. */
+    @ParameterizedTest
+    @CsvSource({"min.gap, 10ms", "data.scan.interval, 1s"})
+    void badDataThatAClientReportsIsLookedAtSoon(String setting, String time) throws IOException {
+        try (Datanodes nodes = new Datanodes(directory, 1, Map.of("hdds.container.scrub." + setting, time))) {
             List<Block> blocks = fill(nodes, 1);
             awaitScan(nodes);
             damage(nodes);

@@ -83,7 +83,15 @@ final class Members implements AutoCloseable {
                 RandomGenerator.getDefault());
         Containers containers = Containers.load(volumes, Clock.SYSTEM);
         Pipelines pipelines = Pipelines.start(
-                settings, self, home.resolve("raft"), volumes, containers, new PendingReports(0), Clock.SYSTEM, null);
+                settings,
+                self,
+                home.resolve("raft"),
+                volumes,
+                containers,
+                new PendingReports(0),
+                Clock.SYSTEM,
+                channels.lanes(),
+                null);
         service.serve(containers, pipelines, container -> {});
         return new Member(self, volumes, containers, pipelines, server);
     }

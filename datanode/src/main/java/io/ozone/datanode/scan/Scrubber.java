@@ -154,9 +154,8 @@ public final class Scrubber implements AutoCloseable {
         private Optional<Container> next() {
             return own().filter(container -> container.state() == ContainerState.CONTAINER_CLOSED
                             || container.state() == ContainerState.CONTAINER_QUASI_CLOSED)
-                    .filter(container -> isDue(
-                            lastLook(container),
-                            suspects.contains(container.id()) ? schedule.gap : schedule.dataInterval))
+                    .filter(container -> isDue(lastLook(container), schedule.dataInterval)
+                            || (suspects.contains(container.id()) && isDue(lastLook(container), schedule.gap)))
                     .min(Comparator.comparing((Container container) -> !suspects.contains(container.id()))
                             .thenComparing(this::lastLook));
         }
