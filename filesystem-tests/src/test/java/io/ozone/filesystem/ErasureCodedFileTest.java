@@ -48,7 +48,9 @@ class ErasureCodedFileTest {
             try (FSDataOutputStream out = files.create(file)) {
                 out.write(bytes, 0, 300_001);
                 out.hsync();
-                assertThat(files.open(file)).hasBinaryContent(Arrays.copyOf(bytes, 300_001));
+                try (FSDataInputStream in = files.open(file)) {
+                    assertThat(in.readAllBytes()).isEqualTo(Arrays.copyOf(bytes, 300_001));
+                }
                 out.write(bytes, 300_001, bytes.length - 300_001);
             }
 

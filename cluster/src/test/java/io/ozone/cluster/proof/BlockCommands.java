@@ -34,6 +34,8 @@ final class BlockCommands {
     private void containers(BlockSpace space) {
         String id = space.containers().stream()
                 .filter(one -> one.getRow().getState() == ContainerState.CONTAINER_CLOSED)
+                // One whose pipeline ended before its first write has none.
+                .filter(one -> one.getReplicasCount() > 0)
                 .map(one -> Long.toString(one.getRow().getId()))
                 .findFirst()
                 .orElseThrow();
