@@ -199,12 +199,12 @@ final class ScarceHostIT {
             assertThat(i).as("writes that a full disk took").isLessThan(MOST_WRITES);
         }
         assertThat(datanode.isRunning()).isTrue();
-        // It says so when it writes something, such as the log of a new pipeline.
+        // Whether a write meets the full disk first, or the check of its free space does.
         Awaitility.await("the datanode says why")
                 .atMost(TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(Files.readString(datanode.host().logs().resolve("ozone-datanode.log")))
-                                .contains("No space left on device"));
+                                .contains("is full and takes no new data", "hdds.datanode.volume.min.free.space"));
         acknowledged.readBack();
         datanode.kill();
         refusesAFullDisk(datanode);

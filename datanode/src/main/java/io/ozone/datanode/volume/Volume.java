@@ -3,6 +3,7 @@ package io.ozone.datanode.volume;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
 import io.ozone.common.time.Clock;
+import io.ozone.datanode.DatanodeSettings;
 import io.ozone.kv.Store;
 import io.ozone.kv.StoreOptions;
 import io.ozone.server.DaemonThreads;
@@ -19,6 +20,7 @@ import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,6 +60,7 @@ public final class Volume implements AutoCloseable {
     private volatile String failure;
 
     private volatile boolean slow;
+    private final AtomicBoolean loggedAsFull = new AtomicBoolean();
     private final ThreadPoolExecutor threads = DaemonThreads.pool("chunk-writer", THREADS);
 
     private record Space(long capacity, long usable, long takenNanos) {}
@@ -307,6 +310,7 @@ public final class Volume implements AutoCloseable {
         if (known == null || now - known.takenNanos > SPACE_AGE_NANOS) {
             try {
                 known = new Space(disk.getTotalSpace(), disk.getUsableSpace(), now);
+                logChange(known);
             } catch (IOException e) {
                 // A disk that went away has no space. The heartbeat, which reports the others too, must not fail.
                 LOG.debug("The free space of {} can't be read", home, e);
@@ -315,6 +319,27 @@ public final class Volume implements AutoCloseable {
             space = known;
         }
         return known;
+    }
+
+    /** The limits stop writes before any of them fails, so no error would tell the operator why they have stopped. */
+    private void logChange(Space now) {
+        long free = Math.max(0, now.usable - guard.reservedBytes());
+        long limit = guard.softLimit(now.capacity);
+        boolean full = free < limit;
+        if (loggedAsFull.getAndSet(full) == full) {
+            return;
+        }
+        if (full) {
+            LOG.warn(
+                    "The volume {} is full and takes no new data: {} bytes are free, and {} must stay free; add space or"
+                            + " lower {}",
+                    home,
+                    free,
+                    limit,
+                    DatanodeSettings.MIN_FREE_SPACE.name());
+        } else {
+            LOG.info("The volume {} takes data again: {} bytes are free", home, free);
+        }
     }
 
     /** Writes of a failed disk's store are given up: the pipelines' other members have the data. */
