@@ -84,8 +84,9 @@
     <!-- JUnit's tags that run, empty = all, and those that don't. -->
     <test.groups/>
     <test.excluded.groups>soak</test.excluded.groups>
-    <!-- JVM flags that tests and daemons share: RocksDB and Netty reach native code. -->
-    <test.jvm.args>-Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -Xmx1536m -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target</test.jvm.args>
+    <!-- Most tests end before the optimizing compiler pays for its time. Long runs and the ITs of cluster have it. -->
+    <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
+    <test.jvm.args>${test.compiler} -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -Xmx1536m -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target</test.jvm.args>
   </properties>
 
   <dependencyManagement>
@@ -272,6 +273,7 @@
       <!-- Long runs: many seeds, big files, many kills. -->
       <id>soak</id>
       <properties>
+        <test.compiler/>
         <test.groups>soak</test.groups>
         <test.excluded.groups/>
       </properties>

@@ -45,7 +45,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <!-- Whole clusters and their load generators share this heap; a killed or alone cluster has the default 1 GB. -->
-        <configuration><argLine>-Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -Xmx2g -XX:+ExitOnOutOfMemoryError</argLine></configuration>
+        <!-- The compiler inlines as little as that of a daemon. -->
+        <configuration><argLine>-Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -Xmx2g -XX:+ExitOnOutOfMemoryError -XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=800</argLine></configuration>
       </plugin>
     </plugins>
   </build>

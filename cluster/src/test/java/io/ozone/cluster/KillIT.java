@@ -43,7 +43,7 @@ final class KillIT {
     @Test
     void acknowledgedObjectsSurviveKillsWhileEightClientsWrite() throws Exception {
         for (int round = 0; round < 3; round++) {
-            try (LocalProcess local = LocalProcess.start(directory);
+            try (LocalProcess local = LocalProcess.start(directory, "-XX:TieredStopAtLevel=1");
                     OzoneClient client = local.client()) {
                 OzoneBucket bucket = bucket(client, round == 0);
                 check(bucket);

@@ -29,7 +29,8 @@ final class LargeObjectsIT {
 
     @BeforeAll
     static void start() throws Exception {
-        local = LocalProcess.start(directory);
+        local = LocalProcess.start(
+                directory, "-XX:MaxInlineLevel=6", "-XX:FreqInlineSize=100", "-XX:InlineSmallCode=800");
     }
 
     @AfterAll

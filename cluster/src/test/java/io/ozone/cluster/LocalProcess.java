@@ -27,7 +27,7 @@ final class LocalProcess implements AutoCloseable {
     }
 
     /** Starts it on free ports and returns when it accepts writes. */
-    static LocalProcess start(Path directory, String... options) throws IOException {
+    static LocalProcess start(Path directory, String... jvmOptions) throws IOException {
         Files.createDirectories(directory);
         Path output = directory.resolve("console.txt");
         Files.deleteIfExists(output);
@@ -41,7 +41,7 @@ final class LocalProcess implements AutoCloseable {
                 "--ephemeral",
                 "--data-dir",
                 directory.toString()));
-        command.addAll(List.of(options));
+        command.addAll(1, List.of(jvmOptions));
         Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())

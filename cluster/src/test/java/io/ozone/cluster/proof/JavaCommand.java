@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import io.ozone.cluster.Main;
 import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +21,7 @@ import org.awaitility.Awaitility;
 /** How a test starts Ozone's launcher from its own class path. */
 final class JavaCommand {
     /** Many JVMs share few processors, so they compile little and keep small heaps. */
-    static final List<String> SMALL = List.of(
+    private static final List<String> SMALL = List.of(
             "-Xmx512m",
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
@@ -29,12 +31,31 @@ final class JavaCommand {
 
     private static final Duration LONGEST_START = Duration.ofMinutes(2);
 
+    private static List<String> small;
+
     private JavaCommand() {}
 
-    /**
-     * Flags as the launcher gives them to daemons, with an archive of loaded classes that is made here, as the
-     * launcher's is, by a small cluster that starts and stops.
-     */
+    /** Flags for most tests. They start hundreds of daemons, so all share one archive of loaded classes. */
+    static synchronized List<String> small() {
+        if (small == null) {
+            // The JVM archives from jars only, and an IDE has directories.
+            boolean jars = Stream.of(classPath().split(File.pathSeparator)).allMatch(entry -> entry.endsWith(".jar"));
+            small = jars ? withArchive(SMALL, temporaryDirectory()) : SMALL;
+        }
+        return small;
+    }
+
+    private static Path temporaryDirectory() {
+        try {
+            Path directory = Files.createTempDirectory("ozone-classes");
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> Daemon.delete(directory)));
+            return directory;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Flags as the launcher gives them to daemons. */
     static List<String> production(Path work) {
         List<String> flags = new ArrayList<>(List.of(
                 "-Xms64m",
@@ -53,6 +74,12 @@ final class JavaCommand {
             flags.add("-D" + netty + ".tryReflectionSetAccessible=true");
             flags.add("-D" + netty + ".leakDetection.level=disabled");
         }
+        flags.add("-Xshare:on");
+        return withArchive(flags, work);
+    }
+
+    /** Adds an archive of loaded classes. A small cluster that starts and stops makes it, as for the launcher. */
+    private static List<String> withArchive(List<String> flags, Path work) {
         Path archive = work.resolve("daemon.jsa");
         List<String> making = new ArrayList<>(flags);
         making.addAll(List.of("-Xlog:disable", "-XX:ArchiveClassesAtExit=" + archive));
@@ -73,8 +100,8 @@ final class JavaCommand {
         cluster.destroy();
         Awaitility.await("the archive").atMost(LONGEST_START).until(() -> !cluster.isAlive());
         assertThat(archive).isNotEmptyFile();
-        flags.addAll(List.of("-XX:SharedArchiveFile=" + archive, "-Xshare:on", "-Xlog:disable"));
-        return flags;
+        return Stream.concat(flags.stream(), Stream.of("-XX:SharedArchiveFile=" + archive, "-Xlog:disable"))
+                .toList();
     }
 
     private static boolean knows(String option) {
@@ -86,7 +113,7 @@ final class JavaCommand {
         }
     }
 
-    /** @param flags {@link #SMALL} or those of {@link #production} */
+    /** @param flags those of {@link #small} or {@link #production} */
     static List<String> of(List<String> flags, List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

@@ -68,7 +68,7 @@ public final class ProcessCluster implements AutoCloseable {
         private final Map<String, String> overrides = new TreeMap<>();
         private Function<Host, Map<String, String>> own = host -> Map.of();
         private Shape shape = Shape.HIGHLY_AVAILABLE;
-        private List<String> jvm = JavaCommand.SMALL;
+        private List<String> jvm = JavaCommand.small();
         private Network network;
         private Path joinSecret;
         private Function<String, List<String>> circumstances = host -> List.of();

@@ -49,7 +49,7 @@ final class Program {
         Path work = SharedCluster.newDirectory(build);
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("-Xmx768m", "-XX:+UseSerialGC", "-Xshare:auto"));
+        command.addAll(List.of("-Xmx768m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto"));
         command.addAll(List.of("-Djava.io.tmpdir=" + work, "-Dhadoop.tmp.dir=" + work.resolve("hadoop")));
         command.addAll(options);
         command.addAll(List.of("-cp", classPath(site, build), mainClass));
