@@ -268,7 +268,7 @@ public final class ScmSettings {
             0.99,
             0,
             1,
-            "Share of closed containers of which a replica must be known"));
+            "Share of closed containers of which enough replicas must be known to read them"));
     public static final Setting<Double> SAFE_MODE_HEALTHY_PIPELINES = own(Setting.decimal(
             "hdds.scm.safemode.healthy.pipeline.pct",
             0.10,

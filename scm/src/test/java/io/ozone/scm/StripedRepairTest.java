@@ -13,6 +13,7 @@ import io.ozone.wire.scm.ChangePipelinesRequest;
 import io.ozone.wire.scm.ContainerFinding;
 import io.ozone.wire.scm.ContainerHealth;
 import io.ozone.wire.scm.OperationalState;
+import io.ozone.wire.scm.SafeModeRule;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -150,6 +151,22 @@ class StripedRepairTest {
         scm.live(LONG);
 
         assertWhole(block);
+    }
+
+    @Test
+    void safeModeWaitsForEnoughIndexesToReadAContainer() {
+        List<SimulatedDatanode> lost = holders(write(1000)).subList(0, 3);
+        lost.forEach(scm.cluster::die);
+        scm.restart();
+        scm.live(SHORT);
+        assertThat(scm.safeMode().getOn()).isTrue();
+        assertThat(scm.safeMode().getRulesList())
+                .filteredOn(rule -> !rule.getPassed())
+                .extracting(SafeModeRule::getName)
+                .contains("ECContainerSafeModeRule");
+        scm.cluster.comeBack(lost.get(0));
+        scm.live(SHORT);
+        assertThat(scm.safeMode().getOn()).as("%s", scm.safeMode()).isFalse();
     }
 
     @Test

@@ -29,11 +29,6 @@ public final class ContainerIds {
         return ids.getLongCardinality();
     }
 
-    /** Number of ids that are in both sets. */
-    public long countCommon(ContainerIds other) {
-        return Roaring64Bitmap.andCardinality(copy(), other.copy());
-    }
-
     /** The ids that are in this set now; the caller may change it. */
     public synchronized Roaring64Bitmap copy() {
         return ids.clone();

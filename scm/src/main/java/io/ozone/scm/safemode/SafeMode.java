@@ -4,7 +4,6 @@ import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.scm.node.Nodes;
 import io.ozone.scm.node.PipelineWatch;
-import io.ozone.scm.packed.ContainerIds;
 import io.ozone.scm.state.BlockSpace;
 import io.ozone.wire.PipelineState;
 import io.ozone.wire.scm.PipelineRow;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.roaringbitmap.longlong.Roaring64Bitmap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,14 +21,14 @@ import org.slf4j.LoggerFactory;
  * After a start SCM knows its containers from the Raft log, but not where their replicas are. In safe mode it allocates
  * no blocks.
  *
- * <p>It leaves safe mode when enough datanodes have registered, nearly every closed container has a known replica, and
+ * <p>It leaves safe mode when enough datanodes have registered, nearly every closed container can be read, and
  * the pipelines that were open at the start work again. An administrator can end safe mode earlier. It returns only
  * with the next start.
  */
 public final class SafeMode {
     /**
      * @param minDatanodes that must have registered
-     * @param containerShare of the closed containers with a known replica
+     * @param containerShare of the closed containers with enough known replicas to read them
      * @param healthyShare of the pipelines open at the start that have a leader and a quorum
      * @param reportedShare of the pipelines open at the start that some datanode reports
      * @param createPipelines whether pipelines are created as soon as enough datanodes have registered
@@ -49,6 +49,7 @@ public final class SafeMode {
     private final PipelineWatch watch;
     private volatile boolean on;
     private volatile List<String> awaited = List.of();
+    private volatile ReadableStripes stripes;
 
     public SafeMode(Limits limits, Nodes nodes, BlockSpace space, PipelineWatch watch) {
         this.limits = limits;
@@ -56,10 +57,15 @@ public final class SafeMode {
         this.space = space;
         this.watch = watch;
         this.on = limits.enabled;
+        this.stripes = new ReadableStripes(space, nodes, new Roaring64Bitmap());
     }
 
-    /** Called when this SCM begins to lead, after its state is loaded: remembers the pipelines that must work again. */
+    /** Called when this SCM begins to lead, after its state is loaded: remembers what must work again. */
     public void begin() {
+        if (on) {
+            stripes = new ReadableStripes(
+                    space, nodes, space.containers().striped().copy());
+        }
         awaited = space.pipelines().stream()
                 .filter(row -> row.getState() == PipelineState.PIPELINE_OPEN
                         && row.getReplication().equals(Schemes.THREE_COPIES))
@@ -80,7 +86,7 @@ public final class SafeMode {
             return;
         }
         boolean onlyDatanodes = !datanodes().getPassed()
-                && Stream.of(containers(), healthyPipelines(), reportedPipelines())
+                && Stream.of(containers(), stripedContainers(), healthyPipelines(), reportedPipelines())
                         .allMatch(SafeModeRule::getPassed);
         if (onlyDatanodes && !nodes.awaitsMore()) {
             throw ErrorCode.NOT_ENOUGH_DATANODES.failure(
@@ -108,6 +114,7 @@ public final class SafeMode {
 
     /** Leaves safe mode when all rules pass; true when this call did. */
     public boolean evaluate() {
+        stripes.check();
         if (!on || !rules().stream().allMatch(SafeModeRule::getPassed)) {
             return false;
         }
@@ -130,7 +137,7 @@ public final class SafeMode {
     }
 
     private List<SafeModeRule> rules() {
-        return List.of(datanodes(), containers(), healthyPipelines(), reportedPipelines());
+        return List.of(datanodes(), containers(), stripedContainers(), healthyPipelines(), reportedPipelines());
     }
 
     private SafeModeRule datanodes() {
@@ -142,13 +149,24 @@ public final class SafeMode {
     }
 
     private SafeModeRule containers() {
-        ContainerIds closed = space.containers().filled();
+        Roaring64Bitmap closed = space.containers().filled().copy();
+        closed.andNot(space.containers().striped().copy());
         return share(
                 "RatisContainerSafeModeRule",
-                closed.countCommon(nodes.containers()),
-                closed.size(),
+                Roaring64Bitmap.andCardinality(closed, nodes.containers().copy()),
+                closed.getLongCardinality(),
                 limits.containerShare,
                 "closed containers have a known replica");
+    }
+
+    private SafeModeRule stripedContainers() {
+        ReadableStripes now = stripes;
+        return share(
+                "ECContainerSafeModeRule",
+                now.readable(),
+                now.total(),
+                limits.containerShare,
+                "erasure-coded containers have enough known indexes");
     }
 
     private SafeModeRule healthyPipelines() {

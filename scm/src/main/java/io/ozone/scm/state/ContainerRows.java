@@ -1,5 +1,6 @@
 package io.ozone.scm.state;
 
+import io.ozone.common.erasure.Schemes;
 import io.ozone.kv.Codec;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
@@ -34,6 +35,8 @@ public final class ContainerRows {
     private final Set<Long> inTransition = ConcurrentHashMap.newKeySet();
     /** QUASI_CLOSED containers and CLOSED ones with blocks. */
     private final ContainerIds filled = new ContainerIds();
+    /** Those of them that are erasure-coded. */
+    private final ContainerIds striped = new ContainerIds();
 
     private final AtomicInteger highestFactor = new AtomicInteger(1);
 
@@ -54,6 +57,11 @@ public final class ContainerRows {
     /** QUASI_CLOSED containers and CLOSED ones with blocks: those that must have a replica somewhere. */
     public ContainerIds filled() {
         return filled;
+    }
+
+    /** Those of {@link #filled} that are erasure-coded. */
+    public ContainerIds striped() {
+        return striped;
     }
 
     /** Copies that the container with the most of them has; 1 = there is none. */
@@ -128,6 +136,9 @@ public final class ContainerRows {
         }
         boolean isFilled = quasiClosed || (state == ContainerState.CONTAINER_CLOSED && row.getKeyCount() > 0);
         filled.update(id, key -> isFilled);
+        if (Schemes.isStriped(row.getReplication())) {
+            striped.update(id, key -> isFilled);
+        }
         int factor = row.getReplication().getFactor();
         if (factor > highestFactor.get()) {
             highestFactor.accumulateAndGet(factor, Math::max);
