@@ -1,56 +1,114 @@
 package io.ozone.client;
 
 import io.grpc.StatusRuntimeException;
+import io.ozone.common.checksum.Checksums;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.erasure.StripeLayout;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.wire.BlockLocation;
+import io.ozone.wire.Checksum;
 import io.ozone.wire.Datanode;
-import io.ozone.wire.Replication;
 import io.ozone.wire.datanode.BlockRow;
 import io.ozone.wire.datanode.ChunkRow;
 import io.ozone.wire.datanode.DatanodeDataGrpc;
 import io.ozone.wire.datanode.GetBlockRequest;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
+import java.util.function.UnaryOperator;
 
-/** Asks datanodes for the stored checksums of blocks, without reading the data. */
+/** Asks datanodes for the stored checksums of blocks. It reads data only in place of a lost shard. */
 final class BlockChecksums {
     private final Datanodes datanodes;
+    private final UnaryOperator<BlockLocation> relocate;
 
-    BlockChecksums(Datanodes datanodes) {
+    /** @param relocate asks OM for the current replicas of a block */
+    BlockChecksums(Datanodes datanodes, UnaryOperator<BlockLocation> relocate) {
         this.datanodes = datanodes;
-    }
-
-    List<DataChecksum> of(List<BlockLocation> blocks) {
-        List<DataChecksum> all = new ArrayList<>();
-        for (BlockLocation block : blocks) {
-            for (ChunkRow chunk : chunks(block)) {
-                all.add(new DataChecksum(chunk.getExtent().getLength(), chunk.getChecksum()));
-            }
-        }
-        return all;
+        this.relocate = relocate;
     }
 
     /** In the order of the block's bytes. */
-    private List<ChunkRow> chunks(BlockLocation block) {
-        Replication replication = block.getPipeline().getReplication();
-        if (!Schemes.isStriped(replication)) {
-            return row(block, 0, block.getBlock().getLength()).getChunksList();
+    List<DataChecksum> of(BlockLocation block) {
+        try {
+            return at(block);
+        } catch (OzoneException e) {
+            if (Thread.currentThread().isInterrupted()) {
+                throw e;
+            }
+            // Repair and the balancer move replicas, and OM learns of that only when a reader misses them.
+            return at(relocate.apply(block));
         }
-        StripeLayout layout =
-                new StripeLayout(replication.getCode(), block.getBlock().getLength());
-        // The cells of a stripe have the same offset in their shards, and the sort is stable.
-        return IntStream.rangeClosed(1, layout.code().getData())
-                .boxed()
-                .flatMap(index -> row(block, index, layout.shardLength(index)).getChunksList().stream())
-                .sorted(Comparator.comparingLong(ChunkRow::getOffset))
-                .toList();
+    }
+
+    private List<DataChecksum> at(BlockLocation block) {
+        return Schemes.isStriped(block.getPipeline().getReplication())
+                ? ofCells(block)
+                : row(block, 0, block.getBlock().getLength()).getChunksList().stream()
+                        .map(BlockChecksums::stored)
+                        .toList();
+    }
+
+    private static DataChecksum stored(ChunkRow chunk) {
+        return new DataChecksum(chunk.getExtent().getLength(), chunk.getChecksum());
+    }
+
+    private List<DataChecksum> ofCells(BlockLocation block) {
+        StripeLayout layout = new StripeLayout(
+                block.getPipeline().getReplication().getCode(), block.getBlock().getLength());
+        Map<Integer, BlockRow> shards = shards(block, layout);
+        Checksum kind = shards.values().iterator().next().getChunks(0).getChecksum();
+        List<DataChecksum> cells = new ArrayList<>();
+        for (int stripe = 0; stripe < layout.stripes(); stripe++) {
+            for (int index = 1; index <= layout.code().getData() && layout.cellLength(stripe, index) > 0; index++) {
+                cells.add(
+                        shards.containsKey(index)
+                                ? stored(shards.get(index).getChunks(stripe))
+                                : computed(
+                                        block,
+                                        layout.cellStart(stripe, index),
+                                        layout.cellLength(stripe, index),
+                                        kind));
+            }
+        }
+        return cells;
+    }
+
+    /** By index, those with data that answer. When none does, one with parity, which tells the kind of checksum. */
+    private Map<Integer, BlockRow> shards(BlockLocation block, StripeLayout layout) {
+        Map<Integer, BlockRow> shards = new HashMap<>();
+        for (int index = 1;
+                index <= (shards.isEmpty() ? layout.indexes() : layout.code().getData());
+                index++) {
+            try {
+                if (layout.shardLength(index) > 0) {
+                    shards.put(index, row(block, index, layout.shardLength(index)));
+                }
+            } catch (OzoneException e) {
+                if (ReplicaReader.concernsAll(e) || index == layout.indexes()) {
+                    throw e;
+                }
+            }
+        }
+        return shards;
+    }
+
+    private DataChecksum computed(BlockLocation block, long start, int length, Checksum kind) {
+        ByteBuffer cell = ByteBuffer.allocate(length);
+        BlockReader reader = new BlockReader(datanodes, block, start, start + length, relocate);
+        try {
+            while (cell.hasRemaining()) {
+                cell.put(reader.next());
+            }
+        } finally {
+            reader.close();
+        }
+        return new DataChecksum(length, Checksums.compute(kind.getType(), kind.getBytesPerChecksum(), cell.flip()));
     }
 
     /** From the first replica of this index that has the whole length. */

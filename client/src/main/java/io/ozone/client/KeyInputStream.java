@@ -179,7 +179,7 @@ public final class KeyInputStream extends InputStream {
     }
 
     /** Looks the key up again, and uses the new locations for the later blocks too. */
-    private BlockLocation relocate(BlockLocation stale) {
+    BlockLocation relocate(BlockLocation stale) {
         KeyInfo fresh = bucket.lookupAgain(
                 key, versionId, List.of(stale.getBlock().getId().getContainerId()));
         for (BlockLocation location : fresh.locations()) {

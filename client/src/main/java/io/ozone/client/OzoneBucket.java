@@ -21,8 +21,10 @@ import io.ozone.wire.om.SetKeyTagsCommand;
 import io.ozone.wire.om.VersionList;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * The keys of one bucket. Thread-safe.
@@ -165,13 +167,18 @@ public final class OzoneBucket {
     }
 
     /**
-     * The stored checksums of a key's data, in order; nothing is read from disks. Of an encrypted key they are those of
-     * the encrypted data.
+     * The stored checksums of a key's data, in order; data is read only in place of a lost shard. Of an encrypted key
+     * they are those of the encrypted data.
      *
      * @param key from {@link #lookup}, with block locations
      */
     public List<DataChecksum> checksums(KeyInfo key) {
-        return new BlockChecksums(datanodes).of(key.locations());
+        try (KeyInputStream content = getStored(key, 0, key.length())) {
+            BlockChecksums checksums = new BlockChecksums(datanodes, content::relocate);
+            return key.locations().stream()
+                    .flatMap(block -> checksums.of(block).stream())
+                    .collect(Collectors.toCollection(ArrayList::new));
+        }
     }
 
     /** Looks a version up again; OM refreshes the locations of these containers. */

@@ -118,6 +118,7 @@ final class ErasureCodingIT {
             for (Map.Entry<String, Integer> key : lengths.entrySet()) {
                 byte[] content = Content.of(key.getValue(), key.getValue());
                 KeyInfo info = same.lookup(key.getKey());
+                assertChecksums(same.checksums(info), ByteBuffer.wrap(content));
                 for (int i = 0; i < 4; i++) {
                     int from = i == 0 ? 0 : random.nextInt(content.length);
                     int to = i == 0
@@ -131,6 +132,15 @@ final class ErasureCodingIT {
                 }
             }
         }
+    }
+
+    private static void assertChecksums(List<DataChecksum> pieces, ByteBuffer content) {
+        for (DataChecksum piece : pieces) {
+            assertThat(piece.checksum().getValues().size()).isPositive();
+            Checksums.verify(piece.checksum(), content.slice(content.position(), (int) piece.length()), "a cell");
+            content.position(content.position() + (int) piece.length());
+        }
+        assertThat(content.remaining()).isZero();
     }
 
     @Test
@@ -158,20 +168,6 @@ final class ErasureCodingIT {
                     .isEqualTo(expected);
             assertThat(bucket.get("streamed")).hasBinaryContent(content);
         }
-    }
-
-    @Test
-    @Order(2)
-    void theChecksumsOfAKeyAreThoseOfItsBytesInOrder() {
-        int length = 2 * STRIPE - 1;
-        ByteBuffer content = ByteBuffer.wrap(Content.of(length, length));
-
-        for (DataChecksum piece : bucket.checksums(bucket.lookup("key" + length))) {
-            Checksums.verify(piece.checksum(), content.slice(content.position(), (int) piece.length()), "a cell");
-            content.position(content.position() + (int) piece.length());
-        }
-
-        assertThat(content.remaining()).isZero();
     }
 
     @Test
@@ -273,41 +269,54 @@ final class ErasureCodingIT {
                 .toList();
         bucket.write("interrupted", PutOptions.DEFAULT, out -> {
             out.write(content, 0, 2 * STRIPE);
-            kill(lost);
+            kill(cluster, lost);
             out.write(content, 2 * STRIPE, length - 2 * STRIPE);
         });
         lengths.put("interrupted", length);
         readAll();
 
-        Set<Long> containers = lengths.keySet().stream()
-                .flatMap(key -> bucket.lookup(key).locations().stream())
-                .map(block -> block.getBlock().getId().getContainerId())
-                .collect(Collectors.toSet());
-        ScmAdminGrpc.ScmAdminBlockingStub scm =
-                ScmAdminGrpc.newBlockingStub(channels.to(cluster.address("scm.client")));
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(2))
-                .pollInterval(Duration.ofMillis(500))
-                .untilAsserted(() -> assertThat(scm.inspectContainers(InspectContainersRequest.newBuilder()
-                                        .addAllIds(containers)
-                                        .build())
-                                .getContainersList())
-                        .allSatisfy(container -> assertThat(container.getReplicasList())
-                                .filteredOn(replica ->
-                                        !lost.contains(replica.getDatanode().getUuid()))
-                                .extracting(replica -> replica.getReport().getReplicaIndex())
-                                .containsExactlyInAnyOrder(1, 2, 3, 4, 5)));
-
+        awaitRepair(cluster, lengths.keySet().stream().map(bucket::lookup).toList(), lost);
         // Of that pipeline's own replicas, only one is left.
-        kill(pipeline.getMembersList().stream()
-                .map(Datanode::getUuid)
-                .filter(uuid -> !lost.contains(uuid))
-                .limit(2)
-                .toList());
+        kill(
+                cluster,
+                pipeline.getMembersList().stream()
+                        .map(Datanode::getUuid)
+                        .filter(uuid -> !lost.contains(uuid))
+                        .limit(2)
+                        .toList());
         readAll();
     }
 
-    private void kill(List<String> uuids) {
+    /** Waits until other datanodes than the lost ones have each index of the keys, which have the same code. */
+    static void awaitRepair(EmbeddedCluster cluster, List<KeyInfo> keys, List<String> lost) {
+        Set<Long> containers = keys.stream()
+                .flatMap(key -> key.locations().stream())
+                .map(block -> block.getBlock().getId().getContainerId())
+                .collect(Collectors.toSet());
+        List<Integer> indexes = IntStream.rangeClosed(
+                        1, keys.get(0).replication().getFactor())
+                .boxed()
+                .toList();
+        try (Channels channels = new Channels()) {
+            ScmAdminGrpc.ScmAdminBlockingStub scm =
+                    ScmAdminGrpc.newBlockingStub(channels.to(cluster.address("scm.client")));
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(2))
+                    .pollInterval(Duration.ofMillis(500))
+                    .untilAsserted(() -> assertThat(scm.inspectContainers(InspectContainersRequest.newBuilder()
+                                            .addAllIds(containers)
+                                            .build())
+                                    .getContainersList())
+                            .hasSameSizeAs(containers)
+                            .allSatisfy(container -> assertThat(container.getReplicasList())
+                                    .filteredOn(replica ->
+                                            !lost.contains(replica.getDatanode().getUuid()))
+                                    .extracting(replica -> replica.getReport().getReplicaIndex())
+                                    .containsExactlyInAnyOrderElementsOf(indexes)));
+        }
+    }
+
+    static void kill(EmbeddedCluster cluster, List<String> uuids) {
         IntStream.range(0, cluster.datanodes())
                 .filter(i -> cluster.datanode(i) != null
                         && uuids.contains(cluster.datanode(i).uuid()))
