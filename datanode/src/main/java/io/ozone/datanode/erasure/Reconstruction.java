@@ -147,6 +147,11 @@ public final class Reconstruction {
             throw ErrorCode.IO_ERROR.failure(
                     "fewer than %d shards of block %d can be read%s", code.getData(), localId, reason);
         }
+        LOG.info(
+                "Block {} of container {} is left out: a whole replica lacks it, and too few others have it{}",
+                localId,
+                command.getContainerId(),
+                reason);
     }
 
     /** The first ones with different indexes. */
