@@ -92,6 +92,8 @@ final class Ports {
                     noted.load(reader);
                 }
             }
+            wanted.forEach((name, port) ->
+                    FreePort.keep(port != 0 ? port : noted(noted, name).orElse(0)));
             Map<String, Integer> ports = new TreeMap<>();
             wanted.forEach((name, port) -> ports.put(
                     name,

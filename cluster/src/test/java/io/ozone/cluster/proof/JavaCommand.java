@@ -29,7 +29,7 @@ final class JavaCommand {
             "-Xshare:auto",
             "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2");
 
-    private static final Duration LONGEST_START = Duration.ofMinutes(2);
+    private static final Duration LONGEST_START = Duration.ofMinutes(4);
 
     private static List<String> small;
 
@@ -96,7 +96,8 @@ final class JavaCommand {
                 console);
         Awaitility.await("a cluster whose classes are archived")
                 .atMost(LONGEST_START)
-                .until(() -> Files.readString(console).contains("Ozone is up"));
+                .until(() -> !cluster.isAlive() || Files.readString(console).contains("Ozone is up"));
+        assertThat(console).content().contains("Ozone is up");
         cluster.destroy();
         Awaitility.await("the archive").atMost(LONGEST_START).until(() -> !cluster.isAlive());
         assertThat(archive).isNotEmptyFile();

@@ -2,24 +2,36 @@ package io.ozone.common.rpc;
 
 import io.ozone.common.error.ErrorCode;
 import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.SocketException;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Finds ports for servers whose number is published before they listen, or that listen on the same port after a
  * restart: a peer's Raft address, a datanode's port. The ports lie below the kernel's range for outgoing connections
  * (by default 32768 and up). Any connection may take a port of that range while its server is down, and the server
  * could not start again.
+ *
+ * <p>A port looks free until its server listens, which may be seconds later. So a process takes its ports from ranges
+ * that it has claimed. The claim is a UDP socket on the range's first port, which the kernel frees with the process.
  */
 public final class FreePort {
-    private static final int LOWEST = 20_000;
+    static final int LOWEST = 20_000;
     static final int COUNT = 12_000;
 
-    /** A process tries all ports before it returns one again; each process starts at a random one. */
-    private static final AtomicInteger NEXT =
-            new AtomicInteger(ThreadLocalRandom.current().nextInt(COUNT));
+    static final int RANGE = 32;
+    /** Older claims are given up, so that no process has all. */
+    private static final int MOST_CLAIMS = 32;
+
+    private static final Queue<DatagramSocket> CLAIMS = new ArrayDeque<>();
+
+    /** A process goes through all ranges before it returns a port again; each process starts at a random one. */
+    private static int next = RANGE * ThreadLocalRandom.current().nextInt(COUNT / RANGE);
 
     private FreePort() {}
 
@@ -31,7 +43,7 @@ public final class FreePort {
     public static int on(String host) {
         IOException refusal = null;
         for (int attempt = 0; attempt < COUNT; attempt++) {
-            int port = LOWEST + Math.floorMod(NEXT.getAndIncrement(), COUNT);
+            int port = candidate();
             try (ServerSocket probe = new ServerSocket()) {
                 probe.bind(new InetSocketAddress(host, port));
                 return port;
@@ -42,5 +54,37 @@ public final class FreePort {
         throw ErrorCode.CONFIGURATION.failure(
                 "No port from %d to %d can be listened on at %s; the last answer: %s",
                 LOWEST, LOWEST + COUNT - 1, host, refusal.getMessage());
+    }
+
+    /** Keeps {@link #on}, in any process, from returning a port that an earlier process has found. */
+    public static void keep(int port) {
+        if (port >= LOWEST && port < LOWEST + COUNT) {
+            claim(port - (port - LOWEST) % RANGE);
+        }
+    }
+
+    /** Where no range can be claimed, it goes on without a claim. */
+    private static synchronized int candidate() {
+        if (next % RANGE == 0) {
+            for (int tried = 0; tried < COUNT / RANGE && !claim(LOWEST + next); tried++) {
+                next = (next + RANGE) % COUNT;
+            }
+            next++;
+        }
+        int port = LOWEST + next;
+        next = (next + 1) % COUNT;
+        return port;
+    }
+
+    private static synchronized boolean claim(int firstPort) {
+        try {
+            CLAIMS.add(new DatagramSocket(firstPort, InetAddress.getLoopbackAddress()));
+        } catch (SocketException e) {
+            return false;
+        }
+        if (CLAIMS.size() > MOST_CLAIMS) {
+            CLAIMS.remove().close();
+        }
+        return true;
     }
 }

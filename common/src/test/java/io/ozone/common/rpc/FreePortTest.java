@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.ozone.common.error.OzoneException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.BindException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +23,7 @@ class FreePortTest {
     private static final Path OUTGOING = Path.of("/proc/sys/net/ipv4/ip_local_port_range");
 
     @Test
-    void noOutgoingConnectionTakesAPortBeforeItsDoorOpens() throws Exception {
+    void noOutgoingConnectionTakesAPortBeforeItsServerListens() throws Exception {
         assumeTrue(Files.isReadable(OUTGOING), "only Linux says which ports outgoing connections have");
         int lowest = lowestOutgoing();
         assumeTrue(lowest >= 32_000, "a host whose outgoing connections were given more than the usual ports");
@@ -37,7 +40,7 @@ class FreePortTest {
     }
 
     @Test
-    void aPortIsNotGivenTwiceWhileItsDoorIsStillClosed() {
+    void aPortIsNotGivenTwiceBeforeItsServerListens() {
         List<Integer> ports =
                 IntStream.range(0, 500).mapToObj(i -> FreePort.on("127.0.0.1")).toList();
         assertThat(ports).doesNotHaveDuplicates();
@@ -52,6 +55,23 @@ class FreePortTest {
                 assertThat(FreePort.on("127.0.0.1")).isNotEqualTo(taken.getLocalPort());
             }
         }
+    }
+
+    @Test
+    void itsOwnRangeIsClaimedAndThatOfAnotherProcessIsPassedOver() throws Exception {
+        int own = FreePort.on("127.0.0.1");
+        int first = own - (own - FreePort.LOWEST) % FreePort.RANGE;
+        assertThatThrownBy(() -> claim(first).close()).isInstanceOf(BindException.class);
+        // So many that the claim is given up.
+        IntStream.range(0, FreePort.COUNT / 4).forEach(i -> FreePort.on("127.0.0.1"));
+        try (DatagramSocket another = claim(first)) {
+            assertThat(IntStream.range(0, FreePort.COUNT).map(i -> FreePort.on("127.0.0.1")))
+                    .noneMatch(port -> port >= first && port < first + FreePort.RANGE);
+        }
+    }
+
+    private static DatagramSocket claim(int port) throws IOException {
+        return new DatagramSocket(port, InetAddress.getLoopbackAddress());
     }
 
     @Test
