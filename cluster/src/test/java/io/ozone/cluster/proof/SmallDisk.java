@@ -68,6 +68,12 @@ final class SmallDisk implements AutoCloseable {
         return Path.of("/proc/" + holder.pid() + "/root" + directory);
     }
 
+    /** Mounts another, empty disk for the same commands, and returns its directory. */
+    Path mountBelow(String name, String size) {
+        inside("mkdir \"$0/%1$s\" && mount -t tmpfs -o size=%2$s none \"$0/%1$s\"".formatted(name, size));
+        return directory.resolve(name);
+    }
+
     /** Not a byte is left. */
     void fill() {
         inside("cat /dev/zero >\"$0/ballast\" 2>&1 || true");
