@@ -8,8 +8,8 @@ import org.roaringbitmap.longlong.LongIterator;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
- * Counts the erasure-coded containers of which enough indexes are reported to read them. That takes a look at each one's
- * replicas, and there may be millions. So one that was readable once is not looked at again.
+ * Counts the erasure-coded containers of which enough indexes are reported to read them. That takes a look at each
+ * one's replicas, and there may be millions. So one that was readable once is not looked at again.
  */
 final class ReadableStripes {
     /** Of one {@link #check}, which shares its thread with other tasks. */
