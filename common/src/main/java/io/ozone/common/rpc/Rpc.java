@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +28,13 @@ public final class Rpc {
 
     /** The description is for tools that do not read the detail. It is percent-encoded. */
     private static final int LONGEST_DESCRIPTION = 100;
+
+    /**
+     * A server that expects TLS closes the connection without a word. That is a reset when it has left bytes unread
+     * (RFC 2525, 2.17), and a broken pipe for a client that still writes.
+     */
+    private static final Pattern CLOSED =
+            Pattern.compile("Network closed for unknown reason|Connection reset|Broken pipe");
 
     private Rpc() {}
 
@@ -162,12 +170,14 @@ public final class Rpc {
         for (Throwable cause = status.getCause(); cause != null; cause = cause.getCause()) {
             reason = cause.getMessage() == null ? reason : cause.getMessage();
         }
-        if ("Network closed for unknown reason".equals(reason)) {
-            // So gRPC says it when the server has sent nothing, as one does that expects TLS.
-            return "it closed the connection at once; if it uses TLS, set ozone.security.enabled here, too";
+        if (reason == null) {
+            return "no reason is known";
+        }
+        if (CLOSED.matcher(reason).find()) {
+            return "it closed the connection. It may have ended; if it uses TLS, set ozone.security.enabled here, too";
         }
         // Netty names the system call: "finishConnect(..) failed with error(-111): Connection refused".
-        return reason == null ? "no reason is known" : reason.replaceFirst("^\\w+\\(\\.\\.\\) failed[^:]*: ", "");
+        return reason.replaceFirst("^\\w+\\(\\.\\.\\) failed[^:]*: ", "");
     }
 
     private static String cut(String text, int length) {

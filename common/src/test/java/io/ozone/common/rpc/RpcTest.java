@@ -17,6 +17,7 @@ import io.ozone.wire.datanode.EchoRequest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
@@ -139,5 +140,16 @@ class RpcTest {
                         .build())
                 .getPayload()
                 .toStringUtf8();
+    }
+
+    @Test
+    void eachWayInWhichAServerClosesTheConnectionHintsAtTls() {
+        for (Status status : List.of(
+                Status.UNAVAILABLE.withDescription("Network closed for unknown reason"),
+                Status.UNAVAILABLE.withCause(
+                        new IOException("recvAddress(..) failed with error(-104): Connection reset by peer")),
+                Status.UNAVAILABLE.withCause(new IOException("Broken pipe")))) {
+            assertThat(Rpc.fromStatus(status.asRuntimeException(), "OM")).hasMessageContaining("if it uses TLS");
+        }
     }
 }
