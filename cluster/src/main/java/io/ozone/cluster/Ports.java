@@ -2,9 +2,11 @@ package io.ozone.cluster;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.rpc.FreePort;
+import io.ozone.server.DurableFiles;
 import java.io.IOException;
 import java.io.Reader;
-import java.io.Writer;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -102,9 +104,9 @@ public final class Ports {
                                     .orElseGet(() -> FreePort.on(host))));
             requireFree(host, ports, elsewhere);
             ports.forEach((name, port) -> noted.setProperty(name, Integer.toString(port)));
-            try (Writer writer = Files.newBufferedWriter(file)) {
-                noted.store(writer, "Ports of this cluster");
-            }
+            StringWriter text = new StringWriter();
+            noted.store(text, "Ports of this cluster");
+            DurableFiles.replace(file, text.toString().getBytes(StandardCharsets.UTF_8));
             return new Ports(ports);
         } catch (IOException | IllegalArgumentException e) {
             throw ErrorCode.CONFIGURATION.failure("The file of ports %s can't be used: %s", file, e.getMessage());
