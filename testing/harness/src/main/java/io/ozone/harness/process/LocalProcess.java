@@ -3,6 +3,7 @@ package io.ozone.harness.process;
 import io.ozone.client.OzoneClient;
 import io.ozone.cluster.Main;
 import io.ozone.common.settings.Settings;
+import io.ozone.harness.fault.LoopDisks;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -30,8 +31,22 @@ public final class LocalProcess implements AutoCloseable {
     /** Starts it on free ports and returns when it accepts writes. */
     public static LocalProcess start(Path directory, String... jvmOptions) throws IOException {
         Files.createDirectories(directory);
-        Path output = directory.resolve("console.txt");
-        Files.deleteIfExists(output);
+        return start(command(directory, jvmOptions), directory, directory.resolve("console.txt"));
+    }
+
+    /**
+     * The same with its directory on the named disk. The console is beside the disk, where no power cut affects it.
+     *
+     * @param options of {@code ozone local}
+     */
+    public static LocalProcess startOn(LoopDisks disks, String name, List<String> options) throws IOException {
+        List<String> command = new ArrayList<>(disks.enter());
+        command.addAll(command(disks.directory(name), "-XX:TieredStopAtLevel=1"));
+        command.addAll(options);
+        return start(command, disks.content(name), disks.directory(name).resolveSibling("console.txt"));
+    }
+
+    private static List<String> command(Path directory, String... jvmOptions) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx1g",
@@ -43,10 +58,12 @@ public final class LocalProcess implements AutoCloseable {
                 "--data-dir",
                 directory.toString()));
         command.addAll(1, List.of(jvmOptions));
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
+        return command;
+    }
+
+    private static LocalProcess start(List<String> command, Path directory, Path output) throws IOException {
+        Files.deleteIfExists(output);
+        Process process = Spawner.start(command, Map.of(), output);
         LocalProcess local = new LocalProcess(directory, process, output);
         try {
             Awaitility.await("ozone local").atMost(Duration.ofMinutes(4)).until(() -> {
