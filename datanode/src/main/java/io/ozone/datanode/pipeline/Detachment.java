@@ -22,9 +22,13 @@ public final class Detachment {
         this.pipelines = pipelines;
     }
 
-    /** @return false when a member of the pipeline may still need entries of the replica: try again later */
+    /** @return false when this or another member may still need entries of the replica: try again later */
     public boolean detach(Container container) {
         String pipeline = container.pipelineId();
+        if (container.isOffline() && container.isAway() && pipelines.contains(pipeline)) {
+            // The log may have acknowledged entries that the replica could not take. It is set aside with them.
+            return false;
+        }
         long last = lastEntries.computeIfAbsent(container.id(), any -> pipelines.appliedIndex(pipeline));
         if (pipelines.reclaimableIndex(pipeline) < last) {
             snapshot(pipeline);

@@ -440,6 +440,21 @@ class PipelineLogsTest implements PipelineEvents {
         assertFinishedWithAllBlocks();
     }
 
+    @Test
+    void anOfflineReplicaKeepsItsEntriesUntilItsLogIsSetAside() throws IOException {
+        pipelines.snapshot(id);
+        await().until(() -> pipelines.reclaimableIndex(id) >= pipelines.appliedIndex(id));
+        container().markAwaitingLog();
+        Detachment detachment = new Detachment(pipelines);
+        assertThat(detachment.detach(container())).isFalse();
+
+        pipelines.remove(id);
+        assertThat(detachment.detach(container())).isTrue();
+        kill();
+        start("a");
+        assertFinishedWithAllBlocks();
+    }
+
     /** The entry of the second container makes the volume record the skipped entries as applied. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
