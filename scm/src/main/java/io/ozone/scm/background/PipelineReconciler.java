@@ -152,7 +152,7 @@ public final class PipelineReconciler {
         if (health.lost()) {
             close(
                     row,
-                    health.gone() + " of " + row.getMembersCount() + " members are gone "
+                    "has lost " + health.gone() + " of its " + row.getMembersCount() + " members "
                             + nodes.failures(row.getId()));
         } else if (Schemes.isStriped(row.getReplication())) {
             striped.findFault(row, health).ifPresent(fault -> close(row, fault));
