@@ -3,6 +3,7 @@ package io.ozone.datanode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.wire.ContainerState;
+import io.ozone.wire.Datanode;
 import io.ozone.wire.Pipeline;
 import io.ozone.wire.scm.CloseContainerCommand;
 import io.ozone.wire.scm.ContainerReport;
@@ -13,12 +14,18 @@ import io.ozone.wire.scm.DeleteReplicaCommand;
 import io.ozone.wire.scm.DeletedBlocksTx;
 import io.ozone.wire.scm.ReconcileContainerCommand;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -106,8 +113,12 @@ class MergeAndRemovalTest {
 
     /** The datanode reports the replica again when it has decided. */
     private boolean isRemoved(int node, int survivor, boolean readSurvivor) {
+        return isRemoved(node, removal(survivor, readSurvivor));
+    }
+
+    private boolean isRemoved(int node, DatanodeCommand.Builder removal) {
         long before = nodes.scm.reports(nodes.server(node).uuid(), container);
-        send(node, removal(survivor, readSurvivor));
+        send(node, removal);
         Datanodes.await()
                 .until(() -> report(node).isEmpty()
                         || nodes.scm.reports(nodes.server(node).uuid(), container) > before);
@@ -138,6 +149,77 @@ class MergeAndRemovalTest {
         });
         awaitRemoved(0, 1);
         assertReads(1, 1, 2, 3, 4, 5);
+    }
+
+    @Test
+    void aLateCommandForADamagedReplicaLeavesAnIntactOneAlone() {
+        fill(0, 1, 2);
+        fill(1, 1, 2);
+        DatanodeCommand.Builder late = removal(1, false);
+        late.getDeleteReplicaBuilder().setOnlyIfDamaged(true);
+
+        assertThat(isRemoved(0, late)).isFalse();
+        assertReads(0, 1, 2);
+        awaitRemoved(0, 1);
+    }
+
+    @Test
+    void aReplicaThatIsMendedDuringTheProofStays() throws Exception {
+        fill(0, 1, 2);
+        fill(1, 1, 2);
+        Files.write(
+                ContainerLifeTest.find(nodes.homes.get(0), container + ".data"),
+                new byte[10],
+                StandardOpenOption.WRITE);
+        ReconcileContainerCommand.Builder repair =
+                ReconcileContainerCommand.newBuilder().setContainerId(container);
+        send(0, DatanodeCommand.newBuilder().setReconcileContainer(repair));
+        ContainerLifeTest.awaitState(nodes, 0, container, ContainerState.CONTAINER_UNHEALTHY);
+
+        Datanode survivor = nodes.server(1).self();
+        ExecutorService relay = Executors.newCachedThreadPool();
+        try (ServerSocket gate = new ServerSocket(0, 1, InetAddress.getByName(survivor.getHost()))) {
+            DatanodeCommand.Builder removal = removal(1, false);
+            removal.getDeleteReplicaBuilder()
+                    .setOnlyIfDamaged(true)
+                    .getSurvivorsBuilder(0)
+                    .getDatanodeBuilder()
+                    .setReplicationPort(gate.getLocalPort());
+            Future<Socket> accepted = relay.submit(gate::accept);
+            Datanodes.await().until(() -> {
+                send(0, removal);
+                return accepted.isDone();
+            });
+            try (Socket proof = accepted.get();
+                    Socket real = new Socket(survivor.getHost(), survivor.getReplicationPort())) {
+                repair.addPeers(survivor);
+                Datanodes.await().until(() -> {
+                    send(0, DatanodeCommand.newBuilder().setReconcileContainer(repair));
+                    return report(0).orElseThrow().getState() == ContainerState.CONTAINER_CLOSED;
+                });
+                var unused = relay.submit(() -> proof.getInputStream().transferTo(real.getOutputStream()));
+                unused = relay.submit(() -> real.getInputStream().transferTo(proof.getOutputStream()));
+                // A replica is refused as a survivor while its own proof runs, and for good once it is deleted.
+                awaitRemoved(1, 0);
+            }
+        } finally {
+            relay.shutdownNow();
+        }
+        assertReads(0, 1, 2);
+    }
+
+    @Test
+    void theLastReplicaThatKnowsOfADeletionStaysUntilTheSurvivorHasLearnedOfIt() {
+        fill(0, 1, 2);
+        fill(1, 1, 2);
+        deleteBlock(0, 2);
+        assertThat(isRemoved(0, 1, false)).isFalse();
+
+        Datanodes.await().until(() -> {
+            merge(1, 0);
+            return report(1).orElseThrow().getKeyCount() == 1;
+        });
+        awaitRemoved(0, 1);
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.ozone.wire.PipelineState;
 import io.ozone.wire.scm.ChangePipelinesRequest;
 import io.ozone.wire.scm.ContainerFinding;
 import io.ozone.wire.scm.ContainerHealth;
+import io.ozone.wire.scm.DeleteReplicaCommand;
 import io.ozone.wire.scm.Heartbeat;
 import io.ozone.wire.scm.OperationalState;
 import java.nio.file.Path;
@@ -191,6 +192,20 @@ class RepairTest {
                 .hasSize(3)
                 .allMatch(node -> node.replicas.get(container).blocks.equals(Set.of(1L, 2L, 3L)));
         assertThat(health(container)).isEqualTo(ContainerHealth.CONTAINER_HEALTHY);
+    }
+
+    @Test
+    void aReplicaMakesRoomOnlyWhileItIsDamagedAndAfterBothSurvivorsWereRead() {
+        long container = closedContainer();
+        List<SimulatedDatanode> holders = holders(container);
+        scm.cluster.datanodes.stream().filter(node -> !holders.contains(node)).forEach(scm.cluster::die);
+        holders.get(0).replicas.get(container).state = ContainerState.CONTAINER_UNHEALTHY;
+        scm.live(LONG);
+
+        DeleteReplicaCommand command = holders.get(0).lastDeletion;
+        assertThat(command.getSurvivorsCount()).isEqualTo(2);
+        assertThat(command.getOnlyIfDamaged()).isTrue();
+        assertThat(command.getReadSurvivors()).isTrue();
     }
 
     @Test

@@ -247,6 +247,7 @@ final class SimulatedCluster {
 
     private void delete(SimulatedDatanode node, DeleteReplicaCommand command) {
         SimulatedDatanode.Replica replica = node.replicas.get(command.getContainerId());
+        node.lastDeletion = command;
         node.toldToDelete |= command.getSurvivorsCount() > 0;
         if (replica != null && !node.slowToDelete && isKeptElsewhere(replica, command)) {
             node.deletedReplicas.put(command.getContainerId(), node.replicas.remove(command.getContainerId()));

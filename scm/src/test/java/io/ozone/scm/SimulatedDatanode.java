@@ -5,6 +5,7 @@ import io.ozone.wire.Datanode;
 import io.ozone.wire.scm.CloseContainerCommand;
 import io.ozone.wire.scm.ContainerReport;
 import io.ozone.wire.scm.CopyContainerCommand;
+import io.ozone.wire.scm.DeleteReplicaCommand;
 import io.ozone.wire.scm.DeletedBlocksTx;
 import io.ozone.wire.scm.PipelineReport;
 import io.ozone.wire.scm.VolumeReport;
@@ -118,6 +119,9 @@ final class SimulatedDatanode {
     boolean slowToDelete;
 
     boolean toldToDelete;
+
+    /** The last command to delete a replica; null = there was none. */
+    DeleteReplicaCommand lastDeletion;
 
     /** Of its disk; 0 = it reports none. */
     long capacity;

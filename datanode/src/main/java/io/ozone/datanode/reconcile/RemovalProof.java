@@ -25,6 +25,7 @@ final class RemovalProof {
         if (container.isOpen()) {
             throw ErrorCode.INVALID_STATE.failure("it is open");
         }
+        requireStillDamaged(container, command);
         for (ShardSource survivor : command.getSurvivorsList()) {
             if (command.getReadSurvivors()) {
                 new Peer(lanes, survivor, container.id()).verify();
@@ -34,8 +35,19 @@ final class RemovalProof {
         container.requirePresent();
     }
 
+    /** A command for a damaged replica may arrive again after its new copy, and a repair may end during the proof. */
+    static void requireStillDamaged(Container container, DeleteReplicaCommand command) {
+        if (command.getOnlyIfDamaged() && !container.isDamaged()) {
+            throw ErrorCode.INVALID_STATE.failure("it is not damaged any more");
+        }
+    }
+
     private static void requireAllIn(Container container, BlockList survivor) {
         String address = BlockList.address(survivor.source());
+        if (survivor.deletedTransaction() < container.stats().getDeletedTransaction()) {
+            // SCM may have forgotten these deletions, and then only a merge with this replica frees their blocks.
+            throw ErrorCode.INVALID_STATE.failure("the replica at %s has yet to learn of its deletions", address);
+        }
         for (CommittedBlocks own = new CommittedBlocks(container, 0); own.hasNext(); ) {
             CommittedBlocks.Row row = own.next();
             while (survivor.peek() < row.localId()) {

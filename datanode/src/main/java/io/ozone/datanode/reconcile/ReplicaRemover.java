@@ -60,7 +60,7 @@ public final class ReplicaRemover implements AutoCloseable {
             container.setLeaving(true);
             CompletableFuture<?> unused = CompletableFuture.runAsync(
                             () -> RemovalProof.require(container, command, lanes), threads)
-                    .thenRunAsync(() -> delete(container, isCurrent), commands)
+                    .thenRunAsync(() -> delete(container, command, isCurrent), commands)
                     .whenComplete((done, failure) -> {
                         container.setLeaving(false);
                         if (failure != null) {
@@ -74,10 +74,11 @@ public final class ReplicaRemover implements AutoCloseable {
         }
     }
 
-    private void delete(Container container, BooleanSupplier isCurrent) {
+    private void delete(Container container, DeleteReplicaCommand command, BooleanSupplier isCurrent) {
         // The lock keeps a move to another disk from putting a replica in its place that was not proved.
         synchronized (container) {
             container.requirePresent();
+            RemovalProof.requireStillDamaged(container, command);
             if (isCurrent.getAsBoolean()) {
                 containers.delete(container.id());
             }

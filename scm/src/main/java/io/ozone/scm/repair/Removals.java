@@ -115,7 +115,7 @@ final class Removals {
             surplus.add(chosen.get());
         }
         surplus.addAll(verdict.surplus());
-        surplus.forEach(replica -> start(row.getId(), replica, survivors(replica, staying), false));
+        surplus.forEach(replica -> start(row.getId(), replica, survivors(replica, staying)));
     }
 
     /** A replica with an index is kept by those with the same one; any other by all. */
@@ -162,7 +162,7 @@ final class Removals {
                             && countSure(row, without(sure, replica)) == whole
                             && isSameAsSurvivors(replica, without(sure, replica)));
             only(row.getId(), second);
-            second.ifPresent(replica -> start(row.getId(), replica, survivors(replica, without(sure, replica)), false));
+            second.ifPresent(replica -> start(row.getId(), replica, survivors(replica, without(sure, replica))));
             return;
         }
         List<Replica> damaged = verdict.surplus().stream()
@@ -176,7 +176,12 @@ final class Removals {
                 .max(Comparator.comparing((Replica replica) -> leaving.contains(replica.uuid()))
                         .thenComparing(replica -> replica.report().getDiskFailed()));
         only(row.getId(), chosen);
-        chosen.ifPresent(replica -> start(row.getId(), replica, sure, whole == needed));
+        // What has damaged this replica may have damaged the survivors too, and no scan may have found that yet.
+        chosen.ifPresent(replica -> start(
+                row.getId(),
+                replica,
+                sure,
+                DeleteReplicaCommand.newBuilder().setOnlyIfDamaged(true).setReadSurvivors(true)));
     }
 
     /** Forgets the container's deletions, unless there is only this one. */
@@ -189,7 +194,7 @@ final class Removals {
 
     /** Has an empty replica of a deleted container deleted. The datanode refuses when it has blocks. */
     void remove(ContainerRow row, Replica replica) {
-        start(row.getId(), replica, List.of(), false);
+        start(row.getId(), replica, List.of());
     }
 
     private boolean isSure(Replica replica) {
@@ -223,8 +228,12 @@ final class Removals {
                         row.getReplication().getFactor());
     }
 
-    /** @param readSurvivors whether they have no redundancy, so that damage in them must be ruled out first */
-    private void start(long containerId, Replica replica, List<Replica> survivors, boolean readSurvivors) {
+    private void start(long containerId, Replica replica, List<Replica> survivors) {
+        start(containerId, replica, survivors, DeleteReplicaCommand.newBuilder());
+    }
+
+    private void start(
+            long containerId, Replica replica, List<Replica> survivors, DeleteReplicaCommand.Builder command) {
         if (!survivors.isEmpty() && !replica.merges()) {
             // Its datanode would delete it without asking the survivors.
             return;
@@ -240,10 +249,7 @@ final class Removals {
             count++;
         }
         orderedNanos.put(new Order(containerId, uuid), nodes.heardNanos(uuid).orElse(0));
-        DeleteReplicaCommand.Builder command = DeleteReplicaCommand.newBuilder()
-                .setContainerId(containerId)
-                .setOnlyIfEmpty(survivors.isEmpty())
-                .setReadSurvivors(readSurvivors);
+        command.setContainerId(containerId).setOnlyIfEmpty(survivors.isEmpty());
         survivors.forEach(survivor -> command.addSurvivorsBuilder()
                 .setDatanode(survivor.datanode())
                 .setReplicaIndex(survivor.index())
