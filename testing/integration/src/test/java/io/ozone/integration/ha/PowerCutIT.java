@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
@@ -44,6 +45,8 @@ final class PowerCutIT {
     private static final String CONTAINERS = "containers";
     private static final int WRITERS = 8;
     private static final int KEYS_OF_EACH_KIND = 10;
+    /** Before one cut. It bounds the images' size when one kind of key is never acknowledged. */
+    private static final int MOST_KEYS = 1_200;
 
     /** Chunks in the Raft log, one chunk in the data file, several chunks, and more than one stripe. */
     private static final List<Kind> KINDS = List.of(
@@ -140,7 +143,7 @@ final class PowerCutIT {
         try (OzoneClient client = local.client()) {
             OzoneBucket bucket = client.bucket("v1", "b1");
             for (int i = 0; i < WRITERS; i++) {
-                writers.add(threads.submit(() -> write(bucket, stop)));
+                writers.add(threads.submit(() -> write(bucket, stop, first + MOST_KEYS)));
             }
             Awaitility.await("acknowledged keys of each kind")
                     .atMost(Duration.ofMinutes(3))
@@ -153,7 +156,7 @@ final class PowerCutIT {
             threads.shutdown();
         }
         for (Future<?> writer : writers) {
-            writer.get();
+            writer.get(3, TimeUnit.MINUTES);
         }
     }
 
@@ -163,8 +166,8 @@ final class PowerCutIT {
                 .count();
     }
 
-    private void write(OzoneBucket bucket, AtomicBoolean stop) {
-        while (!stop.get()) {
+    private void write(OzoneBucket bucket, AtomicBoolean stop, int last) {
+        while (!stop.get() && begun.get() < last) {
             Key key = new Key(begun.getAndIncrement());
             if (tryPut(bucket, key)) {
                 acknowledged.add(key);
