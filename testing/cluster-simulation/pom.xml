@@ -17,6 +17,8 @@
     <bytebuddy.version>1.18.3</bytebuddy.version>
     <!-- A replay needs equal identity hash codes, and the same pools and spinning on every machine. -->
     <replay.jvm.args>-XX:+UnlockExperimentalVMOptions -XX:hashCode=2 -XX:ActiveProcessorCount=1</replay.jvm.args>
+    <!-- Each turn runs other code on other data, so huge pages pay. Only Linux has that option. -->
+    <memory.jvm.args>-Xmx2g -Xmn512m -XX:MaxDirectMemorySize=4g -XX:+UseSerialGC -XX:ReservedCodeCacheSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</memory.jvm.args>
     <!-- For a profiler or a coverage agent. -->
     <simulation.jvm.args/>
   </properties>
@@ -36,7 +38,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>${test.compiler} ${replay.jvm.args} ${simulation.jvm.args} -Djdk.attach.allowAttachSelf=true -Xmx2g -Xmn512m -XX:MaxDirectMemorySize=4g -XX:+UseSerialGC -XX:-PrintWarnings</argLine>
+          <argLine>${test.compiler} ${replay.jvm.args} ${simulation.jvm.args} -Djdk.attach.allowAttachSelf=true ${memory.jvm.args} -XX:-PrintWarnings</argLine>
         </configuration>
       </plugin>
     </plugins>

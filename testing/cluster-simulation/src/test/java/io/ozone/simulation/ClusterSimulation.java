@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ozone.simulation.cluster.Run;
 import io.ozone.simulation.runtime.Scheduler;
 import io.ozone.simulation.runtime.Weaver;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -41,7 +42,7 @@ class ClusterSimulation {
 
     @Tag("slow")
     @Test
-    void aSeedGivesTheSameTurnsEachTime() throws InterruptedException {
+    void aSeedGivesTheSameTurnsEachTime() throws InterruptedException, IOException {
         assertThat(Run.of(FIRST)).isEqualTo(Run.of(FIRST));
     }
 
@@ -50,14 +51,16 @@ class ClusterSimulation {
                 .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> run(seed)));
     }
 
-    private static void run(long seed) throws InterruptedException {
+    private static void run(long seed) throws InterruptedException, IOException {
         long start = System.nanoTime();
-        Scheduler.Summary summary = Run.of(seed);
+        Run.Result result = Run.of(seed);
+        Scheduler.Summary summary = result.summary();
         System.out.printf(
-                "Seed %d: %d s simulated in %d ms, %d turns%n",
+                "Seed %d: %d s simulated in %d ms, %d turns, checks: %s%n",
                 seed,
                 summary.simulated().toSeconds(),
                 Duration.ofNanos(System.nanoTime() - start).toMillis(),
-                summary.turns());
+                summary.turns(),
+                result.checks());
     }
 }

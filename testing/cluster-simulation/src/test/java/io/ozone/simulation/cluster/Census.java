@@ -1,34 +1,27 @@
 package io.ozone.simulation.cluster;
 
 import io.ozone.common.checksum.Checksums;
-import io.ozone.common.error.OzoneException;
-import io.ozone.datanode.volume.RowKey;
-import io.ozone.datanode.volume.VolumeTables;
-import io.ozone.kv.Cursor;
-import io.ozone.kv.Store;
 import io.ozone.simulation.cluster.Ledger.BlockName;
-import io.ozone.simulation.cluster.Ledger.Value;
 import io.ozone.simulation.runtime.SimulatedDisk;
 import io.ozone.wire.datanode.BlockRow;
 import io.ozone.wire.datanode.ChunkRow;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where the blocks really are at one instant, read from the rows and files of the running datanodes. It is a lower
- * bound: it sees neither stopped datanodes nor entries that are only in a pipeline's log.
+ * Where the blocks really are at one instant, read from the rows and files on all disks, also those of stopped
+ * datanodes. It is a lower bound, because it does not see entries that are only in a pipeline's log.
  */
 final class Census {
     /** Both replications of a run survive the loss of two datanodes. */
@@ -36,83 +29,130 @@ final class Census {
 
     private static final Pattern INDEX = Pattern.compile("replicaIndex: (\\d+)");
 
+    private final List<Replica> replicas = new ArrayList<>();
     private final Map<BlockName, List<Copy>> copies = new LinkedHashMap<>();
 
-    /** A copy of a block, or one of its shards. */
-    record Copy(Daemon datanode, SimulatedDisk disk, Path file, BlockRow row, int index, boolean intact) {
+    /** A container's directory on one disk. */
+    static final class Replica {
+        final Daemon datanode;
+        final Path directory;
+        final long container;
+        /** 0 for a whole copy. */
+        final int index;
+        /** Whether a running datanode uses it, and is not about to delete it. */
+        final boolean served;
+
+        private final String descriptor;
+        private boolean flawless = true;
+
+        private Replica(Daemon datanode, Path directory) {
+            this.datanode = datanode;
+            this.directory = directory;
+            container = Long.parseLong(directory.getFileName().toString());
+            descriptor = new String(Directories.read(descriptorFile()), StandardCharsets.ISO_8859_1);
+            Matcher named = INDEX.matcher(descriptor);
+            index = named.find() ? Integer.parseInt(named.group(1)) : 0;
+            served = datanode.serves(container, directory);
+        }
+
+        Path dataFile() {
+            return directory.resolve(container + ".data");
+        }
+
+        Path descriptorFile() {
+            return directory.resolve(container + ".container");
+        }
+
+        boolean isClosed() {
+            return descriptor.contains("CONTAINER_CLOSED");
+        }
+
+        boolean isQuasiClosed() {
+            return descriptor.contains("CONTAINER_QUASI_CLOSED");
+        }
+
+        boolean isReadable() {
+            return descriptor.contains("crc32c");
+        }
+
+        /** Whether it is not damaged, as far as anyone can tell from its own files. */
+        boolean isSound() {
+            return flawless && isReadable() && !descriptor.contains("UNHEALTHY");
+        }
+
         @Override
         public String toString() {
-            return datanode + (index > 0 ? "#" + index : "") + (intact ? "" : " (damaged)");
+            return datanode + (index > 0 ? "#" + index : "");
         }
     }
 
-    private record Replica(Path file, byte[] data, int index, boolean usable) {}
+    /** A copy of a block, or one of its shards. */
+    record Copy(Replica replica, BlockRow row, boolean intact) {
+        @Override
+        public String toString() {
+            return replica + (intact ? "" : " (damaged)");
+        }
+    }
 
     Census(Cluster cluster) {
-        for (Daemon datanode : cluster.all(Daemon.Role.DATANODE)) {
-            if (datanode.isUp()) {
-                datanode.process()
-                        .stores()
-                        .forEach((directory, store) -> datanode.dataDisks.stream()
-                                .filter(disk -> directory.startsWith(disk.root()))
-                                .forEach(disk -> add(datanode, disk, directory, store)));
-            }
-        }
+        this(cluster, any -> true);
     }
 
-    private void add(Daemon datanode, SimulatedDisk disk, Path directory, Store store) {
-        Map<Long, Replica> replicas = new HashMap<>();
-        Path current = directory.getParent().resolveSibling("current");
-        for (Path file : Directories.walk(current)) {
-            String name = file.getFileName().toString();
-            if (name.endsWith(".container")) {
-                replicas.put(Long.parseLong(name.substring(0, name.indexOf('.'))), read(file));
-            }
-        }
-        try (Cursor<RowKey, BlockRow> rows = store.scan(VolumeTables.BLOCKS, null, null)) {
-            while (rows.next()) {
-                Replica replica = replicas.get(rows.key().part(0));
-                if (replica != null) {
-                    boolean intact = replica.usable && matches(rows.value(), replica.data);
-                    copies.computeIfAbsent(
-                                    new BlockName(rows.key().part(0), rows.key().part(1)), any -> new ArrayList<>())
-                            .add(new Copy(datanode, disk, replica.file, rows.value(), replica.index, intact));
+    Census(Cluster cluster, Predicate<Long> containers) {
+        for (Daemon datanode : cluster.all(Daemon.Role.DATANODE)) {
+            for (SimulatedDisk disk : datanode.dataDisks) {
+                for (Path root : List.of(disk.root(), Daemon.unmounted(disk.root()))) {
+                    Directories.list(root.resolve("hdds")).forEach(home -> add(datanode, home, containers));
                 }
             }
-        } catch (OzoneException e) {
-            // The datanode has closed the store of a failed disk, so the disk has no copies.
         }
     }
 
-    private static Replica read(Path descriptor) {
-        try {
-            Path file = Path.of(descriptor.toString().replace(".container", ".data"));
-            String text = Files.readString(descriptor);
-            Matcher index = INDEX.matcher(text);
-            return new Replica(
-                    file,
-                    Files.exists(file) ? Files.readAllBytes(file) : new byte[0],
-                    index.find() ? Integer.parseInt(index.group(1)) : 0,
-                    !text.contains("UNHEALTHY"));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    private void add(Daemon datanode, Path home, Predicate<Long> containers) {
+        Optional<Path> store = Directories.list(home).stream()
+                .map(directory -> directory.resolve("container.db"))
+                .filter(directory -> Files.exists(directory.resolve("CURRENT")))
+                .findFirst();
+        for (Path group : Directories.list(home.resolve("current"))) {
+            for (Path directory : Directories.list(group)) {
+                if (containers.test(Long.valueOf(directory.getFileName().toString()))) {
+                    Replica replica = new Replica(datanode, directory);
+                    replicas.add(replica);
+                    store.ifPresent(found -> add(replica, datanode.rows(found, replica.container)));
+                }
+            }
         }
+    }
+
+    private void add(Replica replica, Map<Long, BlockRow> rows) {
+        byte[] data = Directories.read(replica.dataFile());
+        rows.forEach((localId, row) -> {
+            boolean intact = matches(row, data);
+            replica.flawless &= intact;
+            copies.computeIfAbsent(new BlockName(replica.container, localId), any -> new ArrayList<>())
+                    .add(new Copy(replica, row, intact && replica.isReadable()));
+        });
     }
 
     private static boolean matches(BlockRow block, byte[] data) {
         for (ChunkRow chunk : block.getChunksList()) {
             int from = (int) chunk.getExtent().getPosition();
             int length = (int) chunk.getExtent().getLength();
-            if (from + length > data.length
-                    || !Checksums.compute(
-                                    chunk.getChecksum().getType(),
-                                    chunk.getChecksum().getBytesPerChecksum(),
-                                    ByteBuffer.wrap(data, from, length))
-                            .equals(chunk.getChecksum())) {
+            if (length > 0
+                    && (from + length > data.length
+                            || !Checksums.compute(
+                                            chunk.getChecksum().getType(),
+                                            chunk.getChecksum().getBytesPerChecksum(),
+                                            ByteBuffer.wrap(data, from, length))
+                                    .equals(chunk.getChecksum()))) {
                 return false;
             }
         }
         return true;
+    }
+
+    List<Replica> replicas() {
+        return replicas;
     }
 
     Set<BlockName> blocks() {
@@ -124,12 +164,13 @@ final class Census {
     }
 
     /** How many more datanodes the block can lose if only the counted copies exist; negative when it is lost. */
-    int reserve(Value value, BlockName block, Predicate<Copy> counted) {
+    int reserve(BlockName block, Predicate<Copy> counted) {
+        boolean striped = copies(block).stream().anyMatch(copy -> copy.replica.index > 0);
         long distinct = copies(block).stream()
-                .filter(copy -> copy.intact && counted.test(copy))
-                .map(copy -> value.striped ? copy.index : copy.datanode)
+                .filter(counted)
+                .map(copy -> striped ? copy.replica.index : copy.replica.datanode)
                 .distinct()
                 .count();
-        return (int) distinct - (value.striped ? Plan.STRIPED.getCode().getData() : 1);
+        return (int) distinct - (striped ? Plan.STRIPED.getCode().getData() : 1);
     }
 }

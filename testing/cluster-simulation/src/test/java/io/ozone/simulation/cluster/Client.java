@@ -13,15 +13,14 @@ import io.ozone.simulation.runtime.Scheduler;
 import io.ozone.wire.Replication;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
-/** Writes, replaces, deletes and reads its own keys through the Java client. */
+/** Writes, replaces, deletes and reads keys through the Java client. */
 final class Client {
-    private static final int CHANGING_KEYS = 6;
+    private static final int KEYS = 30;
 
     private final OzoneBucket bucket;
     private final Plan plan;
@@ -29,45 +28,45 @@ final class Client {
     private final Tolerance tolerance;
     private final Random random;
     private final Journal journal;
-    private final List<Key> changing = new ArrayList<>();
-    private final List<Key> all = new ArrayList<>();
 
-    Client(Cluster cluster, Ledger ledger, Tolerance tolerance, Random random, Journal journal) {
+    Client(Cluster cluster, Ledger ledger, Tolerance tolerance) {
         this.bucket = cluster.connect().bucket(Cluster.VOLUME, Cluster.BUCKET);
         this.plan = cluster.plan;
         this.ledger = ledger;
         this.tolerance = tolerance;
-        this.random = random;
-        this.journal = journal;
+        this.random = cluster.random;
+        this.journal = cluster.journal;
     }
 
     void step() {
-        if (changing.size() < CHANGING_KEYS) {
-            changing.add(ledger.newKey());
-            all.add(changing.get(changing.size() - 1));
-        }
-        Key key = changing.get(random.nextInt(changing.size()));
-        int choice = random.nextInt(10);
-        if (choice < 3) {
-            readWithinTolerance(all.get(random.nextInt(all.size())));
-        } else if (choice < 5 && key.value != Ledger.ABSENT) {
-            change(key, Ledger.ABSENT);
-        } else {
+        List<Key> free = ledger.keys().stream()
+                .filter(key -> !key.busy && key.value != Ledger.ABSENT)
+                .toList();
+        boolean old = random.nextInt(KEYS) < Math.min(free.size(), KEYS * 3 / 4);
+        Key key = old ? free.get(random.nextInt(free.size())) : ledger.newKey();
+        key.busy = true;
+        key.kept |= old && !readWithinTolerance(key);
+        if (!old) {
             change(key, ledger.newValue());
+            key.kept |= random.nextInt(8) == 0;
+        } else if (!key.kept && random.nextDouble() < plan.changeShare()) {
+            change(key, random.nextBoolean() ? Ledger.ABSENT : ledger.newValue());
         }
-        // Some keys are kept to the end, so that no later write hides their loss.
-        if (key.pending != null || random.nextInt(12) == 0) {
-            changing.remove(key);
-        }
+        key.busy = false;
     }
 
-    private void change(Key key, Value next) {
+    void change(Key key, Value next) {
+        change(key, next, anyReplication(), Duration.ZERO);
+    }
+
+    /** @param pause between two blocks of the write */
+    void change(Key key, Value next, Replication replication, Duration pause) {
         ledger.begin(key, next);
         try {
             if (next == Ledger.ABSENT) {
                 bucket.delete(key.name);
             } else {
-                put(key, next);
+                put(key, next, replication, pause);
             }
             ledger.end(key, true);
             journal.detail("%s has %s", key.name, next);
@@ -82,38 +81,58 @@ final class Client {
         }
     }
 
-    private void put(Key key, Value value) throws IOException {
-        Replication replication =
-                plan.replications().get(random.nextInt(plan.replications().size()));
+    /** Keeps a key open with a finished block, as an upload over a slow line does. */
+    void upload() {
+        Key key = ledger.newKey();
+        key.busy = true;
+        key.kept = random.nextBoolean();
+        change(key, ledger.newValue(), anyReplication(), Duration.ofSeconds(random.nextInt(50)));
+        key.busy = false;
+    }
+
+    private Replication anyReplication() {
+        return plan.replications().get(random.nextInt(plan.replications().size()));
+    }
+
+    private void put(Key key, Value value, Replication replication, Duration pause) throws IOException {
         PutOptions options = PutOptions.DEFAULT.withReplication(replication).withEtag(Integer.toString(value.number));
         byte[] bytes = value.bytes();
-        if (random.nextBoolean()) {
+        if (pause.isZero() && random.nextBoolean()) {
             bucket.put(key.name, ByteString.copyFrom(bytes), options);
             return;
         }
         bucket.write(key.name, options, out -> {
             int first = random.nextInt(bytes.length);
             out.write(bytes, 0, first);
+            if (!pause.isZero()) {
+                out.sealBlock();
+            }
             // Faults hit in the middle of a block.
-            Scheduler.delay(Duration.ofMillis(random.nextInt(2_000)));
+            Scheduler.delay(pause.plusMillis(random.nextInt(2_000)));
             out.write(bytes, first, bytes.length - first);
         });
     }
 
-    private void readWithinTolerance(Key key) {
+    private boolean readWithinTolerance(Key key) {
         Duration start = Scheduler.elapsed();
-        read(key)
-                .filter(failure -> key.pending == null && tolerance.holdsSince(start))
-                .ifPresent(failure -> journal.violation("%s although the faults are tolerable", failure));
+        Optional<String> failure = read(key, random.nextInt(3) == 0);
+        if (key.pending == null && !ledger.isGivenUp(key) && tolerance.holdsSince(start)) {
+            journal.count("reads that must succeed");
+            failure.ifPresent(reason -> journal.violation("%s although the faults are tolerable", reason));
+        }
+        return failure.isEmpty();
     }
 
     /** Returns why the key can't be read. Wrong results are violations. */
-    Optional<String> read(Key key) {
+    Optional<String> read(Key key, boolean onlyPart) {
         try {
             Optional<KeyInfo> found = lookUp(key);
             if (found.isPresent()) {
-                try (KeyInputStream in = bucket.get(found.get(), 0, found.get().length())) {
-                    if (!Arrays.equals(in.readAllBytes(), key.value.bytes())) {
+                byte[] bytes = key.value.bytes();
+                int from = onlyPart ? random.nextInt(bytes.length) : 0;
+                int to = onlyPart ? random.nextInt(from, bytes.length) + 1 : bytes.length;
+                try (KeyInputStream in = bucket.get(found.get(), from, to - from)) {
+                    if (found.get().length() != bytes.length || !delivers(in, Arrays.copyOfRange(bytes, from, to))) {
                         journal.violation("%s returns wrong bytes from %s", key.name, key.value.blocks);
                     }
                 }
@@ -124,11 +143,27 @@ final class Client {
         }
     }
 
+    /** Compares each piece when it arrives, because an error after wrong bytes comes too late. */
+    private static boolean delivers(KeyInputStream in, byte[] wanted) throws IOException {
+        byte[] piece = new byte[3_000];
+        int done = 0;
+        for (int count = in.read(piece); count >= 0; count = in.read(piece)) {
+            if (done + count > wanted.length || !Arrays.equals(piece, 0, count, wanted, done, done + count)) {
+                return false;
+            }
+            done += count;
+        }
+        return done == wanted.length;
+    }
+
     private Optional<KeyInfo> lookUp(Key key) {
         KeyInfo found;
         try {
             found = bucket.lookup(key.name);
         } catch (OzoneException e) {
+            if (e.code() == ErrorCode.VOLUME_NOT_FOUND || e.code() == ErrorCode.BUCKET_NOT_FOUND) {
+                journal.violation("OM has forgotten the bucket: %s", e.getMessage());
+            }
             if (e.code() != ErrorCode.KEY_NOT_FOUND) {
                 throw e;
             }

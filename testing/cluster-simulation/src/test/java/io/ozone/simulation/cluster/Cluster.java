@@ -6,6 +6,7 @@ import io.ozone.common.rpc.LeaderCalls;
 import io.ozone.common.rpc.RetryPolicy;
 import io.ozone.common.settings.Settings;
 import io.ozone.simulation.cluster.Daemon.Role;
+import io.ozone.wire.Pipeline;
 import io.ozone.wire.scm.ContainerFinding;
 import io.ozone.wire.scm.ContainerHealth;
 import io.ozone.wire.scm.ContainerInfo;
@@ -14,16 +15,20 @@ import io.ozone.wire.scm.DatanodeInfo;
 import io.ozone.wire.scm.ListContainersReply;
 import io.ozone.wire.scm.ListContainersRequest;
 import io.ozone.wire.scm.ListDatanodesRequest;
+import io.ozone.wire.scm.ListPipelinesRequest;
 import io.ozone.wire.scm.ScmAdminGrpc;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -37,12 +42,23 @@ final class Cluster {
     /** Without the clones. */
     final List<Daemon> daemons = new ArrayList<>();
 
+    final Random random;
+    final Journal journal;
+    /** Whether a datanode may be released with too few copies: by force, or because a backup of SCM says so. */
+    boolean mayReleaseUnchecked;
+    /** OM frees blocks at a time of its clock, which may have been hours ahead. */
+    boolean hasPostponedDeletions;
+    /**
+     * Containers whose deleted blocks may come back. SCM does not wait with a deletion for a decommissioned datanode, a
+     * backup, or the absent replicas of a suppressed container.
+     */
+    final Set<Long> mayBeBack = new HashSet<>();
+
     private final Map<String, String> site;
-    private final Random random;
-    private final Journal journal;
     private final Channels channels = new Channels();
     private final LeaderCalls scm;
     private int machines = 10;
+    private Consumer<Path> beforeRemoval;
 
     Cluster(Plan plan, Path root, Random random, Journal journal) {
         this.plan = plan;
@@ -85,7 +101,9 @@ final class Cluster {
     Daemon addDatanode() {
         Daemon datanode = newMachine(Role.DATANODE, "dn" + (all(Role.DATANODE).size() + 1));
         datanode.settings.putAll(site);
-        for (int disks = random.nextInt(1, 3); disks > 0; disks--) {
+        datanode.settings.put("ozone.datanode.location", "/rack" + random.nextInt(plan.racks()));
+        datanode.machine.beforeRemoval(path -> beforeRemoval.accept(path));
+        for (int disks = Plan.oneOf(random, 1, 2, 2); disks > 0; disks--) {
             datanode.addDisk().setOtherBytes(random.nextInt(1 << 20));
         }
         daemons.add(datanode);
@@ -94,6 +112,26 @@ final class Cluster {
 
     Daemon newMachine(Role role, String name) {
         return new Daemon(role, name, newAddress(), root, journal);
+    }
+
+    /** The listener hears of the files that datanodes move or delete. */
+    void beforeRemoval(Consumer<Path> listener) {
+        beforeRemoval = listener;
+    }
+
+    Daemon datanode(String uuid) {
+        return daemons.stream()
+                .filter(daemon -> daemon.uuid.equals(uuid))
+                .findAny()
+                .orElseThrow();
+    }
+
+    /** For a datanode that SCM has not waited for. A container that keys use has not been deleted. */
+    void mayBringBack(Daemon datanode, Set<Long> used) {
+        new Census(this)
+                .replicas().stream()
+                        .filter(replica -> replica.datanode == datanode && !used.contains(replica.container))
+                        .forEach(replica -> mayBeBack.add(replica.container));
     }
 
     String newAddress() {
@@ -139,8 +177,23 @@ final class Cluster {
                 .toList();
     }
 
+    /** The UUIDs of the leaders of pipelines. */
+    List<String> leaders() {
+        return pipelines().stream().map(Pipeline::getLeader).toList();
+    }
+
+    List<Pipeline> pipelines() {
+        return ask(stub -> stub.listPipelines(ListPipelinesRequest.getDefaultInstance()))
+                .getPipelinesList();
+    }
+
+    List<DatanodeInfo> datanodes() {
+        return ask(stub -> stub.listDatanodes(ListDatanodesRequest.getDefaultInstance()))
+                .getDatanodesList();
+    }
+
     Optional<DatanodeInfo> describe(Daemon datanode) {
-        return ask(stub -> stub.listDatanodes(ListDatanodesRequest.getDefaultInstance())).getDatanodesList().stream()
+        return datanodes().stream()
                 .filter(info -> info.getDatanode().getUuid().equals(datanode.uuid))
                 .findAny();
     }

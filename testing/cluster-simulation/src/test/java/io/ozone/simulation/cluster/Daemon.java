@@ -3,25 +3,48 @@ package io.ozone.simulation.cluster;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.settings.Settings;
 import io.ozone.datanode.DatanodeServer;
+import io.ozone.datanode.container.Container;
+import io.ozone.datanode.container.Containers;
+import io.ozone.datanode.container.DeletedBlocks;
+import io.ozone.datanode.volume.RowKey;
+import io.ozone.datanode.volume.VolumeTables;
+import io.ozone.datanode.volume.Volumes;
+import io.ozone.kv.Batch;
+import io.ozone.kv.Cursor;
+import io.ozone.kv.Store;
 import io.ozone.om.OmServer;
 import io.ozone.scm.ScmServer;
+import io.ozone.simulation.runtime.Fields;
 import io.ozone.simulation.runtime.Scheduler;
 import io.ozone.simulation.runtime.SimulatedDisk;
 import io.ozone.simulation.runtime.SimulatedMachine;
 import io.ozone.simulation.runtime.SimulatedProcess;
+import io.ozone.wire.datanode.BlockRow;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.ConcurrentModificationException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** An OM, an SCM or a datanode on its machine. */
 final class Daemon {
     private static final long DISK_BYTES = 8 << 20;
     private static final int LONGEST_STOP_SECONDS = 90;
+
+    private static final List<Class<?>> BUGS = List.of(
+            NullPointerException.class,
+            IndexOutOfBoundsException.class,
+            ClassCastException.class,
+            ConcurrentModificationException.class,
+            AssertionError.class);
 
     enum Role {
         OM,
@@ -37,10 +60,18 @@ final class Daemon {
     final Map<String, String> settings = new TreeMap<>();
     /** A fault or the operator works on this daemon, and others leave it alone. */
     boolean busy;
+    /** After an error of its disk, a datanode may take a replica for damaged and be unable to record that. */
+    boolean seesErrors;
     /** Known once the datanode has started. */
     String uuid = "";
 
     private final Journal journal;
+    /** What {@link #rows} has read from stores that the process does not have open, by their directories. */
+    private final Map<Path, Map<Long, Map<Long, BlockRow>>> storedRows = new HashMap<>();
+
+    /** When a fault or the datanode itself has last destroyed something of a container here. */
+    private final Map<Long, Duration> losses = new HashMap<>();
+
     private SimulatedProcess process;
     private AutoCloseable server;
     private boolean wanted;
@@ -59,6 +90,104 @@ final class Daemon {
         return disk;
     }
 
+    /** The directory of a datanode's Raft logs. */
+    Path logs() {
+        return systemDisk.root().resolve("logs");
+    }
+
+    /** Where the files of a directory are while its disk is not mounted. */
+    static Path unmounted(Path directory) {
+        return Path.of(directory + "-unmounted");
+    }
+
+    /** What is left of deleted replicas and of unfinished copies. */
+    List<Path> leftovers() {
+        return ((Volumes) Fields.read(server, "volumes"))
+                .working().stream()
+                        .flatMap(volume -> Stream.of(volume.deletedContainers(), volume.incomingContainers()))
+                        .flatMap(directory -> Directories.list(directory).stream())
+                        .toList();
+    }
+
+    private Optional<Container> replica(long container) {
+        return isUp()
+                ? Optional.ofNullable((Containers) Fields.read(server, "containers"))
+                        .flatMap(all -> all.find(container))
+                : Optional.empty();
+    }
+
+    boolean serves(long container, Path directory) {
+        return replica(container)
+                .filter(used ->
+                        directory.equals(Fields.read(used, "directory")) && !used.isOffline() && !used.isLeaving())
+                .isPresent();
+    }
+
+    void noteLoss(long container) {
+        noteLoss(container, Duration.ZERO);
+    }
+
+    /** @param hidden how long the datanode itself may take to notice it */
+    void noteLoss(long container, Duration hidden) {
+        losses.merge(container, Scheduler.elapsed().plus(hidden), (one, other) -> Collections.max(List.of(one, other)));
+    }
+
+    void deleteRow(Ledger.BlockName block) {
+        Store store = replica(block.container()).orElseThrow().volume().store();
+        Batch batch = store.batch();
+        batch.delete(VolumeTables.BLOCKS, RowKey.of(block.container(), block.local()));
+        store.write(batch);
+    }
+
+    Optional<Duration> lastLoss(long container) {
+        return Optional.ofNullable(losses.get(container));
+    }
+
+    boolean hasDeleted(Ledger.BlockName block) {
+        return replica(block.container())
+                .filter(used -> !used.isOffline() && DeletedBlocks.contains(used, block.local()))
+                .isPresent();
+    }
+
+    boolean isDeleting(long container) {
+        return replica(container).filter(Container::isLeaving).isPresent();
+    }
+
+    /** The blocks of a container in one of this datanode's stores, by their local ids. */
+    Map<Long, BlockRow> rows(Path store, long container) {
+        Store open = process == null ? null : process.stores().get(store);
+        if (open != null) {
+
+            try {
+                return scan(open, RowKey.of(container)).getOrDefault(container, Map.of());
+            } catch (OzoneException e) {
+                process.stores().remove(store); // the datanode has closed it
+            }
+        }
+        Map<Long, Map<Long, BlockRow>> rows = storedRows.get(store);
+        if (rows == null) {
+            try (Store closed = Store.openReadOnly(store)) {
+                rows = closed.families().contains(VolumeTables.BLOCKS.name()) ? scan(closed, null) : Map.of();
+            }
+            // A process that is starting will open the store.
+            if (isUp() || !process.isAlive()) {
+                storedRows.put(store, rows);
+            }
+        }
+        return rows.getOrDefault(container, Map.of());
+    }
+
+    private static Map<Long, Map<Long, BlockRow>> scan(Store store, RowKey prefix) {
+        Map<Long, Map<Long, BlockRow>> found = new HashMap<>();
+        try (Cursor<RowKey, BlockRow> rows = store.scan(VolumeTables.BLOCKS, prefix, null)) {
+            while (rows.next()) {
+                found.computeIfAbsent(rows.key().part(0), any -> new TreeMap<>())
+                        .put(rows.key().part(1), rows.value());
+            }
+        }
+        return found;
+    }
+
     SimulatedProcess process() {
         return process;
     }
@@ -70,25 +199,34 @@ final class Daemon {
     void start() {
         wanted = true;
         server = null;
+        storedRows.clear();
         SimulatedProcess started = machine.start();
         process = started;
-        started.onUncaught(failure -> journal.detail("%s: a thread ended with %s", this, failure));
+        started.onUncaught(this::threadEnded);
         started.execute(() -> {
             try {
                 server = serve();
             } catch (OzoneException | UncheckedIOException e) {
                 exit(e);
             } catch (RuntimeException e) {
-                journal.detail("%s did not start: %s", this, List.of(e.getStackTrace()));
+                threadEnded(e);
                 exit(e);
             }
         });
+    }
+
+    private void threadEnded(Throwable failure) {
+        journal.detail("%s: a thread ended with %s", this, failure);
+        if (BUGS.stream().anyMatch(type -> type.isInstance(failure))) {
+            journal.violation("%s has a bug: %s at %s", this, failure, List.of(failure.getStackTrace()));
+        }
     }
 
     private AutoCloseable serve() {
         Map<String, String> own = new TreeMap<>(settings);
         own.put("ozone.metadata.dirs", systemDisk.root().toString());
         own.put("hdds.datanode.hostname", machine.address());
+        own.put("hdds.container.ratis.datanode.storage.dir", logs().toString());
         own.put(
                 "hdds.datanode.dir",
                 dataDisks.stream().map(disk -> disk.root().toString()).collect(Collectors.joining(",")));
@@ -147,6 +285,15 @@ final class Daemon {
     void shutDownMachine() {
         kill();
         machine.settleDisks();
+    }
+
+    /** Copies all directories, as a snapshot of the machine does. */
+    Path backUp() {
+        Path backup = Path.of(home + "-backup");
+        shutDownMachine();
+        Directories.copy(home, backup);
+        start();
+        return backup;
     }
 
     /** As SIGTERM, and then SIGKILL. */

@@ -1,22 +1,28 @@
 package io.ozone.simulation.cluster;
 
 import io.ozone.simulation.cluster.Census.Copy;
+import io.ozone.simulation.cluster.Census.Replica;
 import io.ozone.simulation.cluster.Ledger.BlockName;
-import io.ozone.simulation.cluster.Ledger.Key;
 import io.ozone.simulation.runtime.Scheduler;
-import io.ozone.simulation.runtime.SimulatedDisk;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The faults that destroy data. Each happens only when the {@link Census} shows that every acknowledged block survives
- * it, so a block that is lost in the end was destroyed by the cluster itself.
+ * it, so a block that is lost in the end was destroyed by the cluster itself. The one exception is {@link #rotBlock}.
  */
 final class Destruction {
     private final Cluster cluster;
@@ -25,16 +31,23 @@ final class Destruction {
     private final Random random;
     private final Journal journal;
     private final List<Tolerance.Disturbance> unrepaired = new ArrayList<>();
-    private Duration latest = Duration.ZERO;
-    /** An old datanode brings back containers that the cluster has deleted and forgotten. */
-    boolean hasRestoredDatanode;
+    private final Map<Long, Duration> hitContainers = new HashMap<>();
 
-    Destruction(Cluster cluster, Ledger ledger, Tolerance tolerance, Random random, Journal journal) {
+    /** Directories of replicas that were being deleted when another replica of their container was hit. */
+    private final Set<Path> outdatedProofs = new HashSet<>();
+
+    private Duration latestOfOpen = Duration.ZERO;
+    private Duration repairedBefore = Duration.ZERO;
+
+    /** Whether a block was left without a spare copy on sound replicas. */
+    boolean wasSevere;
+
+    Destruction(Cluster cluster, Ledger ledger, Tolerance tolerance) {
         this.cluster = cluster;
         this.ledger = ledger;
         this.tolerance = tolerance;
-        this.random = random;
-        this.journal = journal;
+        this.random = cluster.random;
+        this.journal = cluster.journal;
     }
 
     /** Whether data was destroyed, and no census since then has found all blocks with their full reserve. */
@@ -42,102 +55,216 @@ final class Destruction {
         return !unrepaired.isEmpty();
     }
 
-    Duration latest() {
-        return latest;
+    /** Whether SCM may have relied on a replica of the container that a fault had destroyed. */
+    boolean hasHit(long container) {
+        Duration hit = hitContainers.get(container);
+        return hit != null && (isUnrepaired() || hit.compareTo(repairedBefore) >= 0);
     }
 
-    void noticeRepair(Census census) {
-        if (isUnrepaired()
-                && allBlocks(
-                        block -> census.reserve(block.key.value, block.name, any -> true) >= Census.FULL_RESERVE)) {
+    /** Whether a replica that the deletion of this one relies on may have been destroyed after it was asked. */
+    boolean hasHitProof(Replica erased) {
+        return outdatedProofs.contains(erased.directory);
+    }
+
+    void noticeRepair() {
+        if (!isUnrepaired()) {
+            repairedBefore = Scheduler.elapsed().minusMinutes(3);
+            return;
+        }
+        Census census = new Census(cluster);
+        if (ledger.liveBlocks().stream()
+                .allMatch(block -> census.reserve(block, Destruction::isSound) >= Census.FULL_RESERVE)) {
             journal.note("all that was destroyed is repaired");
             unrepaired.forEach(Tolerance.Disturbance::end);
             unrepaired.clear();
         }
     }
 
-    private record KeyBlock(Key key, BlockName name) {}
-
-    /** False also when the blocks of a key are not known. */
-    private boolean allBlocks(Predicate<KeyBlock> condition) {
-        return ledger.keys().stream()
-                .allMatch(key -> key.value.blocks != null
-                        && key.value.blocks.stream().allMatch(block -> condition.test(new KeyBlock(key, block))));
+    private static boolean isSound(Copy copy) {
+        return copy.replica().served && copy.replica().isSound();
     }
 
-    /** Says whether these copies may be destroyed now. If so, the caller must destroy them before it waits. */
-    private boolean permit(Daemon datanode, Census census, Predicate<Copy> destroyed) {
-        int least = cluster.plan.severe() ? 0 : 1;
+    /**
+     * Says whether these copies may be destroyed now. If so, the caller must destroy them before it waits.
+     *
+     * @param hit the replicas that have the copies
+     */
+    private boolean permit(Daemon datanode, Census census, List<Replica> hit, Predicate<Copy> destroyed) {
+
+        Predicate<Copy> onOthers = copy -> isSound(copy) && !hit.contains(copy.replica());
+        Predicate<Copy> left = copy ->
+                copy.replica().served && copy.intact() && !(hit.contains(copy.replica()) && destroyed.test(copy));
+        List<Long> containers = hit.stream().map(replica -> replica.container).toList();
+        boolean hitsOpen = !hit.stream().allMatch(Replica::isClosed);
+        List<BlockName> blocks = Stream.concat(ledger.liveBlocks().stream(), census.blocks().stream())
+                .filter(block -> containers.contains(block.container()) && ledger.mayNeed(block))
+                .toList();
+        boolean mild = blocks.stream().allMatch(block -> census.reserve(block, onOthers) >= 1);
         // The census does not know the blocks of a running write, so each write suffers at most one destruction.
-        boolean allowed =
-                ledger.keys().stream().allMatch(key -> key.calledAt == null || key.calledAt.compareTo(latest) > 0)
-                        && (cluster.plan.severe() || !isUnrepaired())
-                        && datanode.isUp()
-                        && allBlocks(block -> census.reserve(block.key.value, block.name, destroyed.negate()) >= least);
+        boolean allowed = datanode.isUp()
+                && !(hitsOpen && ledger.hasCallSince(latestOfOpen))
+                && (mild
+                        || (cluster.plan.severe()
+                                && blocks.stream().allMatch(block -> census.reserve(block, left) >= 0)));
         if (allowed) {
-            latest = Scheduler.elapsed();
-            unrepaired.add(tolerance.begin(datanode));
+            wasSevere |= !mild;
+            latestOfOpen = hitsOpen ? Scheduler.elapsed() : latestOfOpen;
+            record(datanode, containers);
+            census.replicas().stream()
+                    .filter(replica ->
+                            containers.contains(replica.container) && replica.datanode.isDeleting(replica.container))
+                    .forEach(replica -> outdatedProofs.add(replica.directory));
         }
         return allowed;
     }
 
+    private void record(Daemon datanode, List<Long> containers) {
+        containers.forEach(id -> hitContainers.put(id, Scheduler.elapsed()));
+        containers.forEach(datanode::noteLoss);
+        journal.count("destructions");
+        unrepaired.add(tolerance.beginLoss(datanode));
+    }
+
+    private static List<Replica> below(Census census, Path directory) {
+        return census.replicas().stream()
+                .filter(replica -> replica.directory.startsWith(directory))
+                .toList();
+    }
+
     void flipBits(Daemon datanode) {
         Census census = new Census(cluster);
-        List<Copy> victims = census.blocks().stream()
-                .flatMap(block -> census.copies(block).stream())
-                .filter(copy -> copy.datanode() == datanode
-                        && copy.intact()
-                        && copy.row().getLength() > 0
-                        && random.nextInt(8) == 0)
-                .toList();
-        // SCM replaces a damaged replica as a whole.
-        List<Path> files = victims.stream().map(Copy::file).toList();
-        if (victims.isEmpty() || !permit(datanode, census, copy -> files.contains(copy.file()))) {
+        for (Replica replica : below(census, datanode.home)) {
+            List<Copy> victims = census.blocks().stream()
+                    .flatMap(block -> census.copies(block).stream())
+                    .filter(copy -> copy.replica() == replica && canFlip(copy) && random.nextInt(6) == 0)
+                    .toList();
+            if (!victims.isEmpty() && permit(datanode, census, List.of(replica), victims::contains)) {
+                journal.note("%s: bits flip in container %d", datanode, replica.container);
+                victims.forEach(this::flipBit);
+            }
+        }
+    }
+
+    private static boolean canFlip(Copy copy) {
+        return copy.intact() && copy.row().getLength() > 0;
+    }
+
+    private void flipBit(Copy copy) {
+        var extent = copy.row()
+                .getChunks(random.nextInt(copy.row().getChunksCount()))
+                .getExtent();
+        long position = extent.getPosition() + random.nextLong(Math.max(1, extent.getLength()));
+        Directories.run(() -> {
+            try (RandomAccessFile file =
+                    new RandomAccessFile(copy.replica().dataFile().toFile(), "rw")) {
+                file.seek(position);
+                int old = file.read();
+                file.seek(position);
+                file.write(old ^ (1 << random.nextInt(8)));
+            }
+        });
+    }
+
+    /** One block rots on so many datanodes that its key may be lost. All other keys must survive. */
+    void rotBlock() {
+        List<BlockName> blocks = ledger.liveBlocks();
+        if (blocks.isEmpty()) {
             return;
         }
-        journal.note(
-                "%s: bits flip in %s",
-                datanode, files.stream().map(Path::getFileName).toList());
-        for (Copy copy : victims) {
-            var extent = copy.row()
-                    .getChunks(random.nextInt(copy.row().getChunksCount()))
-                    .getExtent();
-            long position = extent.getPosition() + random.nextLong(Math.max(1, extent.getLength()));
-            Directories.run(() -> {
-                try (RandomAccessFile file = new RandomAccessFile(copy.file().toFile(), "rw")) {
-                    file.seek(position);
-                    int old = file.read();
-                    file.seek(position);
-                    file.write(old ^ 1 << random.nextInt(8));
+        BlockName block = blocks.get(random.nextInt(blocks.size()));
+        Census census = new Census(cluster, id -> id == block.container());
+        List<Copy> copies = new ArrayList<>(census.copies(block));
+        if (copies.stream().allMatch(copy -> copy.replica().isClosed())) {
+            copies.removeIf(copy -> !canFlip(copy));
+            Collections.shuffle(copies, random);
+            List<Copy> victims = copies.stream().limit(Plan.oneOf(random, 2, 3)).toList();
+            journal.note("block %s rots on %s", block, victims);
+            if (census.reserve(block, copy -> copy.intact() && copy.replica().served && !victims.contains(copy)) < 0) {
+                ledger.giveUp(block);
+            }
+            wasSevere = true;
+            victims.forEach(copy -> record(copy.replica().datanode, List.of(block.container())));
+            victims.forEach(this::flipBit);
+        }
+    }
+
+    /** What a repair of RocksDB leaves. Only the next scan of the replica shows it. */
+    void loseRow(Daemon datanode) {
+        Census census = new Census(cluster);
+        List<BlockName> blocks = new ArrayList<>(ledger.liveBlocks());
+        Collections.shuffle(blocks, random);
+        for (BlockName block : blocks) {
+            for (Copy copy : census.copies(block)) {
+                Replica replica = copy.replica();
+                if (replica.datanode == datanode
+                        && replica.served
+                        && replica.isClosed()
+                        && permit(datanode, census, List.of(replica), copy::equals)) {
+                    journal.note("%s loses the row of block %s", datanode, block);
+                    // The census takes the replica for sound, so it can't tell any more how much is spare.
+                    wasSevere = true;
+                    datanode.noteLoss(block.container(), Duration.ofHours(1));
+                    datanode.deleteRow(block);
+                    return;
                 }
-            });
+            }
         }
     }
 
-    /** Returns whether the disk is lost. The datanode is stopped then. */
-    boolean loseDisk(Daemon datanode, SimulatedDisk disk, boolean onlyStore) {
-        if (!permit(datanode, new Census(cluster), copy -> copy.disk() == disk)) {
-            return false;
+    /** What a file system check or a wrong command leaves of a replica. */
+    void damageFile(Daemon datanode) {
+        Census census = new Census(cluster);
+        List<Replica> replicas = below(census, datanode.home);
+        if (replicas.isEmpty()) {
+            return;
         }
-        journal.note(
-                "%s loses %s%s",
-                datanode, onlyStore ? "the store of " : "", disk.root().getFileName());
+        Replica replica = replicas.get(random.nextInt(replicas.size()));
+        if (permit(datanode, census, List.of(replica), any -> true)) {
+            Path file = Plan.oneOf(random, replica.dataFile(), replica.descriptorFile(), replica.directory);
+            boolean cut = Files.isRegularFile(file) && random.nextBoolean();
+            journal.note("%s: %s is %s", datanode, file.getFileName(), cut ? "cut short" : "deleted");
+            datanode.shutDownMachine();
+            if (cut) {
+                byte[] bytes = Directories.read(file);
+                Directories.run(() -> Files.write(file, Arrays.copyOf(bytes, bytes.length / 2)));
+            } else {
+                Directories.delete(file);
+            }
+            datanode.start();
+        }
+    }
+
+    /** After the span, the operator follows the manual: an empty disk takes the place of the lost one. */
+    void loseDisk(Daemon datanode, boolean onlyStore, Duration span) {
+        Path root = datanode.dataDisks
+                .get(random.nextInt(datanode.dataDisks.size()))
+                .root();
+        Census census = new Census(cluster);
+        if (!permit(datanode, census, below(census, root), any -> true)) {
+            return;
+        }
+        journal.note("%s loses %s%s", datanode, onlyStore ? "the store of " : "", root.getFileName());
         datanode.shutDownMachine();
-        Directories.walk(disk.root()).stream()
-                .filter(path -> onlyStore ? path.endsWith("container.db") : path.equals(disk.root()))
+        Directories.walk(root).stream()
+                .filter(path -> onlyStore ? path.endsWith("container.db") : path.equals(root))
                 .forEach(Directories::delete);
-        return true;
-    }
+        datanode.start();
+        tolerance.whileCalm(datanode, span);
 
-    /** Follows the manual: an empty disk takes the place of the lost one. */
-    void replaceDisk(Daemon datanode, SimulatedDisk disk) {
-        journal.note("%s gets a new %s", datanode, disk.root().getFileName());
+        // A datanode may have gone on with a disk that has no store.
+        Census later = new Census(cluster);
+        if (later.blocks().stream()
+                .flatMap(block -> later.copies(block).stream())
+                .anyMatch(copy -> copy.replica().directory.startsWith(root))) {
+            return;
+        }
+        journal.note("%s gets a new %s", datanode, root.getFileName());
         datanode.shutDownMachine();
-        Directories.delete(disk.root());
+        Directories.delete(root);
         for (Path file : Directories.walk(datanode.systemDisk.root())) {
             Directories.run(() -> {
                 if (file.getParent().endsWith("disks")
-                        && Files.readString(file).strip().equals(disk.root().toString())) {
+                        && Files.readString(file).strip().equals(root.toString())) {
                     Files.delete(file);
                 }
             });
@@ -146,11 +273,20 @@ final class Destruction {
     }
 
     void restore(Daemon datanode, Path backup) {
-        if (permit(datanode, new Census(cluster), copy -> copy.datanode() == datanode)) {
+        Census census = new Census(cluster);
+        // Its logs are lost too, and they may have blocks of any container that is not closed.
+        List<Replica> hit = below(census, datanode.home);
+        boolean logsNeeded = ledger.hasCallSince(latestOfOpen)
+                || ledger.liveBlocks().stream()
+                        .anyMatch(block ->
+                                census.reserve(block, copy -> isSound(copy) && copy.replica().datanode != datanode)
+                                        < (cluster.plan.severe() ? 0 : 1));
+        if (!logsNeeded && permit(datanode, census, hit, any -> true)) {
             journal.note("%s is restored from its backup", datanode);
-            hasRestoredDatanode = true;
+
             datanode.shutDownMachine();
             Directories.move(backup, datanode.home);
+            cluster.mayBringBack(datanode, ledger.usedContainers());
             datanode.start();
         }
     }

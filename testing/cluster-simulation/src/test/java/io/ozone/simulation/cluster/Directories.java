@@ -1,5 +1,6 @@
 package io.ozone.simulation.cluster;
 
+import io.ozone.wire.scm.ReplicationManagerRequest.Action;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -28,6 +29,23 @@ final class Directories {
         }
     }
 
+    /** Empty when the directory is missing. */
+    static List<Path> list(Path directory) {
+        String[] names = directory.toFile().list();
+        return names == null
+                ? List.of()
+                : Stream.of(names).sorted().map(directory::resolve).toList();
+    }
+
+    /** Empty when the file is missing. */
+    static byte[] read(Path file) {
+        try {
+            return Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     static void delete(Path directory) {
         walk(directory).stream().sorted(Comparator.reverseOrder()).forEach(path -> run(() -> Files.delete(path)));
     }
@@ -43,6 +61,7 @@ final class Directories {
     static void move(Path from, Path to) {
         delete(to);
         if (Files.exists(from)) {
+            run(() -> Files.createDirectories(to.getParent()));
             run(() -> Files.move(from, to));
         }
     }

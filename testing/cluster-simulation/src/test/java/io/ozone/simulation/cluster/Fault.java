@@ -2,45 +2,66 @@ package io.ozone.simulation.cluster;
 
 /** What can go wrong. Each seed enables a random subset. */
 enum Fault {
-    KILL,
-    RESTART,
-    PAUSE,
-    POWER_CUT,
-    POWER_CUT_IN_SYNC,
-    POWER_CUT_OF_ALL,
-    CLOCK_JUMP,
-
-    ISOLATION,
-    ONE_WAY_CUT,
-    PARTITION,
+    KILL(Target.ANY),
+    RESTART(Target.ANY),
+    PAUSE(Target.ANY),
+    STALLED_THREADS(Target.ANY),
+    POWER_CUT(Target.ANY),
+    POWER_CUT_IN_SYNC(Target.ANY),
+    POWER_CUT_OF_ALL(Target.CLUSTER),
+    CLOCK_JUMP(Target.ANY),
+    ISOLATION(Target.ANY),
+    ONE_WAY_CUT(Target.ANY),
+    PARTITION(Target.CLUSTER),
     /** The leader of a pipeline keeps its clients, and loses the other members and SCM. */
-    STRANDED_LEADER,
-    LATE_MESSAGES,
-    LOST_MESSAGES,
-    DUPLICATED_MESSAGES,
-
-    SLOW_DISK,
-    DISK_ERRORS,
-    FULL_DISK,
-    NO_FILE_HANDLES,
-    ABSENT_DISKS,
-
+    STRANDED_LEADER(Target.LEADER),
+    LATE_MESSAGES(Target.CLUSTER),
+    LOST_MESSAGES(Target.CLUSTER),
+    DUPLICATED_MESSAGES(Target.CLUSTER),
+    NOISY_NETWORK(Target.CLUSTER),
+    SLOW_DISK(Target.ANY),
+    DISK_ERRORS(Target.ANY),
+    FULL_DISK(Target.ANY),
+    NO_FILE_HANDLES(Target.ANY),
+    ABSENT_DISKS(Target.DATANODE),
     // These destroy data. Destruction says how much.
-    FLIPPED_BITS,
-    LOST_STORE,
-    LOST_DISK,
-    RESTORED_DATANODE,
+    FLIPPED_BITS(Target.DATANODE),
+    ROTTEN_BLOCK(Target.NONE),
+    DAMAGED_FILE(Target.DATANODE),
+    LOST_ROW(Target.DATANODE),
+    LOST_STORE(Target.DATANODE),
+    LOST_DISK(Target.DATANODE),
+    RESTORED_DATANODE(Target.DATANODE),
+    DECOMMISSION(Target.DATANODE),
+    MAINTENANCE(Target.DATANODE),
+    /** The operator asks a datanode to leave that another fault has hit. */
+    DEPARTURE_OF_FAILED(Target.NONE),
+    BALANCING(Target.NONE),
+    CLOSED_PIPELINE(Target.NONE),
+    CLOSED_CONTAINER(Target.NONE),
+    RECONCILIATION(Target.NONE),
+    STOPPED_REPAIR(Target.NONE),
+    SUPPRESSED_CONTAINERS(Target.NONE),
+    NEW_DISK(Target.DATANODE),
+    NEW_DATANODE(Target.NONE),
+    CLONED_DATANODE(Target.DATANODE),
+    CLONED_OM(Target.OM),
+    REINITIALIZED_OM(Target.CLUSTER),
+    RESTORED_SCM(Target.CLUSTER);
 
-    DECOMMISSION,
-    MAINTENANCE,
-    BALANCING,
-    CLOSED_PIPELINE,
-    CLOSED_CONTAINER,
-    RECONCILIATION,
-    NEW_DISK,
-    NEW_DATANODE,
-    CLONED_DATANODE,
-    CLONED_OM,
-    REINITIALIZED_OM,
-    RESTORED_SCM
+    /** What a fault disturbs. */
+    enum Target {
+        NONE,
+        CLUSTER,
+        ANY,
+        OM,
+        DATANODE,
+        LEADER
+    }
+
+    final Target target;
+
+    Fault(Target target) {
+        this.target = target;
+    }
 }

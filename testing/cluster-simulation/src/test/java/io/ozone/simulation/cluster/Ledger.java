@@ -1,11 +1,11 @@
 package io.ozone.simulation.cluster;
 
 import io.ozone.client.KeyInfo;
-import io.ozone.common.erasure.Schemes;
 import io.ozone.simulation.runtime.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** What the clients were told. Each key has one client, so its calls don't overlap. */
+/** What the clients were told. The calls for one key don't overlap. */
 final class Ledger {
     /** The value of a key that does not exist. */
     static final Value ABSENT = new Value(0);
@@ -31,8 +31,6 @@ final class Ledger {
         final int number;
         /** Null until a lookup has shown them. */
         List<BlockName> blocks;
-
-        boolean striped;
 
         private Value(int number) {
             this.number = number;
@@ -59,6 +57,10 @@ final class Ledger {
         Value pending;
         /** Null when no call runs. */
         Duration calledAt;
+        /** Whether a client works on it. */
+        boolean busy;
+        /** Whether it must stay as it is, so that no later write hides its loss. */
+        boolean kept;
 
         private Key(String name) {
             this.name = name;
@@ -66,7 +68,12 @@ final class Ledger {
     }
 
     private final Map<String, Key> keys = new TreeMap<>();
-    private final Map<BlockName, Value> owners = new HashMap<>();
+    /** By local id, which is unique in the cluster. */
+    private final Map<Long, Value> owners = new HashMap<>();
+
+    /** Blocks of which faults have destroyed more than their replication tolerates. */
+    private final Set<BlockName> givenUp = new HashSet<>();
+
     private final Journal journal;
     private int writes;
     int acknowledged;
@@ -87,10 +94,36 @@ final class Ledger {
 
     /** The containers with known blocks of keys. */
     Set<Long> usedContainers() {
+        return liveBlocks().stream().map(BlockName::container).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The known blocks that must exist. Those of a key that may have been changed are left out. */
+    List<BlockName> liveBlocks() {
         return keys.values().stream()
-                .filter(key -> key.value.blocks != null)
-                .flatMap(key -> key.value.blocks.stream().map(BlockName::container))
-                .collect(Collectors.toCollection(TreeSet::new));
+                .filter(key -> (key.pending == null || key.pending == key.value) && key.value.blocks != null)
+                .flatMap(key -> key.value.blocks.stream())
+                .filter(block -> !givenUp.contains(block))
+                .toList();
+    }
+
+    /** False only for a block that is known to be garbage, or to be lost. */
+    boolean mayNeed(BlockName block) {
+        Value owner = owners.get(block.local());
+        return owner == null
+                || (!givenUp.contains(block) && keys.values().stream().anyMatch(key -> key.value == owner));
+    }
+
+    void giveUp(BlockName block) {
+        givenUp.add(block);
+    }
+
+    boolean isGivenUp(Key key) {
+        return key.value.blocks != null && key.value.blocks.stream().anyMatch(givenUp::contains);
+    }
+
+    /** Whether a call is running that began at that time or before. */
+    boolean hasCallSince(Duration time) {
+        return keys.values().stream().anyMatch(key -> key.calledAt != null && key.calledAt.compareTo(time) <= 0);
     }
 
     Value newValue() {
@@ -109,6 +142,8 @@ final class Ledger {
             acknowledged++;
             key.value = key.pending;
             key.pending = null;
+        } else {
+            key.kept = true;
         }
     }
 
@@ -134,16 +169,16 @@ final class Ledger {
         return value;
     }
 
-    void learn(Value value, KeyInfo info) {
-        value.striped = Schemes.isStriped(info.replication());
+    private void learn(Value value, KeyInfo info) {
+
         value.blocks = info.locations().stream()
                 .map(location -> location.getBlock().getId())
                 .map(id -> new BlockName(id.getContainerId(), id.getLocalId()))
                 .toList();
         for (BlockName block : value.blocks) {
-            Value other = owners.put(block, value);
+            Value other = owners.put(block.local(), value);
             if (other != null && other != value) {
-                journal.violation("block %s belongs to %s and to %s", block, other, value);
+                journal.violation("the local id of block %s belongs to %s and to %s", block, other, value);
             }
         }
     }

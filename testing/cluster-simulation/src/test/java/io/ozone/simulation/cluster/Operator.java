@@ -4,66 +4,75 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.simulation.cluster.Daemon.Role;
 import io.ozone.simulation.runtime.Scheduler;
 import io.ozone.wire.ContainerState;
+import io.ozone.wire.Replication;
 import io.ozone.wire.scm.AdoptContainersRequest;
 import io.ozone.wire.scm.BalancerOptions;
 import io.ozone.wire.scm.BalancerRequest;
 import io.ozone.wire.scm.ChangePipelinesRequest;
 import io.ozone.wire.scm.CloseContainerRequest;
+import io.ozone.wire.scm.ContainerHealth;
+import io.ozone.wire.scm.ContainerReportRequest;
 import io.ozone.wire.scm.DatanodeInfo;
+import io.ozone.wire.scm.DepartureRequest;
 import io.ozone.wire.scm.ExitSafeModeRequest;
-import io.ozone.wire.scm.ListPipelinesRequest;
 import io.ozone.wire.scm.OperationalState;
+import io.ozone.wire.scm.OverviewRequest;
 import io.ozone.wire.scm.ReconcileContainersRequest;
+import io.ozone.wire.scm.ReplicationManagerRequest;
 import io.ozone.wire.scm.ReplicationManagerRequest.Action;
 import io.ozone.wire.scm.SetOperationalStateRequest;
-import java.nio.file.Path;
+import io.ozone.wire.scm.SuppressContainersRequest;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
-/** What administrators do to a cluster, by the manual and by mistake. */
+/** The commands of an administrator. */
 final class Operator {
     private static final int MOST_DATANODES = 9;
     private static final int MOST_DISKS = 3;
 
     private final Cluster cluster;
+    private final Ledger ledger;
     private final Auditor auditor;
     private final Random random;
     private final Journal journal;
-    /** Every daemon that is not part of the cluster. */
-    final List<Daemon> clones = new ArrayList<>();
-    /** SCM has forgotten deletions and containers then. */
-    boolean hasRestoredScm;
-    /** SCM deletes containers without waiting for such a datanode, which brings them back. */
-    boolean hasStoppedDecommissioned;
 
-    Operator(Cluster cluster, Auditor auditor, Random random, Journal journal) {
+    private final Set<Long> suppressed = new TreeSet<>();
+
+    Operator(Cluster cluster, Ledger ledger, Auditor auditor) {
+        this.ledger = ledger;
         this.cluster = cluster;
         this.auditor = auditor;
-        this.random = random;
-        this.journal = journal;
+        this.random = cluster.random;
+        this.journal = cluster.journal;
     }
 
     /** Takes a datanode out of service, and stops it as soon as SCM allows that. */
-    void release(Daemon datanode, OperationalState goal) {
-        Duration requested = Scheduler.elapsed();
+    void release(Daemon datanode, OperationalState goal, Duration span) {
+        boolean forGood = goal == OperationalState.DECOMMISSIONED;
         try {
-            setState(
-                    datanode,
-                    goal == OperationalState.DECOMMISSIONED
-                            ? OperationalState.DECOMMISSIONING
-                            : OperationalState.ENTERING_MAINTENANCE);
-            for (int tries = random.nextInt(60); tries > 0 && stateOf(datanode) != goal; tries--) {
-                Scheduler.delay(Duration.ofSeconds(2));
+            requestLeave(datanode, forGood);
+            for (int tries = random.nextInt(30); tries > 0 && stateOf(datanode) != goal; tries--) {
+                Scheduler.delay(Duration.ofSeconds(6));
+                if (random.nextInt(15) == 0) {
+                    requestLeave(datanode, forGood ^ (random.nextInt(4) == 0));
+                }
+                DepartureRequest.Builder request = DepartureRequest.newBuilder();
+                if (random.nextBoolean()) {
+                    request.addDatanodes(nameOf(datanode));
+                }
+                cluster.ask(scm -> scm.getDepartures(request.build()));
             }
             if (stateOf(datanode) == goal) {
                 journal.note("%s is %s", datanode, goal);
-                auditor.checkReleased(datanode, goal, requested);
-                hasStoppedDecommissioned |= goal == OperationalState.DECOMMISSIONED;
+                auditor.checkReleased(datanode);
+
                 datanode.stop();
-                Nemesis.last(random);
+                Scheduler.delay(span);
                 datanode.start();
             }
             setState(datanode, OperationalState.IN_SERVICE);
@@ -72,11 +81,102 @@ final class Operator {
         }
     }
 
+    void releaseFailed(Duration span) {
+        anyOf(cluster.all(Role.DATANODE).stream()
+                        .filter(datanode -> datanode.busy)
+                        .toList())
+                .ifPresent(datanode -> {
+                    boolean forGood = random.nextInt(4) > 0;
+                    journal.note("%s must leave%s", datanode, forGood ? " for good" : "");
+                    requestLeave(datanode, forGood);
+
+                    Scheduler.delay(span);
+                    auditor.checkReleased(datanode);
+                    setState(datanode, OperationalState.IN_SERVICE);
+                });
+    }
+
+    private void requestLeave(Daemon datanode, boolean forGood) {
+        SetOperationalStateRequest request = SetOperationalStateRequest.newBuilder()
+                .addDatanodes(nameOf(datanode))
+                .setState(forGood ? OperationalState.DECOMMISSIONING : OperationalState.ENTERING_MAINTENANCE)
+                .setMaintenanceEndMillis(
+                        random.nextBoolean() ? 0 : System.currentTimeMillis() + random.nextInt(200_000))
+                .setForce(cluster.plan.severe() && random.nextInt(3) == 0)
+                .build();
+        cluster.mayReleaseUnchecked |= request.getForce();
+
+        cluster.ask(scm -> scm.setOperationalState(request));
+    }
+
+    private String nameOf(Daemon datanode) {
+        return Plan.oneOf(random, datanode.uuid, datanode.machine.address(), datanode.machine.address() + ":9859");
+    }
+
+    void force(Daemon leaving) {
+        cluster.mayReleaseUnchecked = true;
+        cluster.ask(scm -> scm.setOperationalState(SetOperationalStateRequest.newBuilder()
+                .addDatanodes(leaving.uuid)
+                .setState(OperationalState.DECOMMISSIONING)
+                .setForce(true)
+                .build()));
+    }
+
+    void setRepairing(boolean on) {
+        journal.note("the replication manager is %s", on ? "started" : "stopped");
+        cluster.ask(scm -> scm.controlReplicationManager(ReplicationManagerRequest.newBuilder()
+                .setAction(on ? Action.START : Action.STOP)
+                .build()));
+    }
+
+    /** Hides all containers that are not healthy from SCM's report, or shows them again. */
+    void suppressFindings(boolean on) {
+        if (on) {
+            cluster.findings().forEach(finding -> suppressed.add(finding.getContainerId()));
+            journal.note("containers %s are suppressed", suppressed);
+        }
+        Set<Long> known =
+                cluster.containers().stream().map(info -> info.getRow().getId()).collect(Collectors.toSet());
+        suppress(suppressed.stream().filter(known::contains).toList(), on);
+    }
+
+    void suppress(List<Long> ids, boolean on) {
+        cluster.mayBeBack.addAll(ids);
+        if (!ids.isEmpty()) {
+            cluster.ask(scm -> scm.suppressContainers(SuppressContainersRequest.newBuilder()
+                    .addAllIds(ids)
+                    .setSuppressed(on)
+                    .build()));
+        }
+    }
+
+    /** Asks what Recon asks, and pages through one class of the report. */
+    void lookAround() {
+        cluster.ask(scm -> scm.getOverview(OverviewRequest.getDefaultInstance()));
+        ContainerReportRequest page = ContainerReportRequest.newBuilder()
+                .setHealthValue(random.nextInt(ContainerHealth.values().length - 1))
+                .setStartAfter(random.nextInt(3))
+                .setSample(1)
+                .build();
+        cluster.ask(scm -> scm.getContainerReport(page));
+        String mistyped = Plan.oneOf(random, "127.30.0.1", "127.30.0.1:9859", "::1");
+        try {
+            cluster.ask(scm -> scm.getDepartures(
+                    DepartureRequest.newBuilder().addDatanodes(mistyped).build()));
+            journal.violation("SCM knows a datanode %s", mistyped);
+        } catch (OzoneException e) {
+            journal.detail("%s", e.getMessage());
+        }
+    }
+
     OperationalState stateOf(Daemon datanode) {
         return cluster.describe(datanode).map(DatanodeInfo::getOperationalState).orElse(OperationalState.IN_SERVICE);
     }
 
     void setState(Daemon datanode, OperationalState state) {
+        if (state == OperationalState.IN_SERVICE && stateOf(datanode) == OperationalState.DECOMMISSIONED) {
+            cluster.mayBringBack(datanode, ledger.usedContainers());
+        }
         cluster.ask(scm -> scm.setOperationalState(SetOperationalStateRequest.newBuilder()
                 .addDatanodes(datanode.uuid)
                 .setState(state)
@@ -97,14 +197,11 @@ final class Operator {
     }
 
     void closePipeline() {
-        anyOf(cluster.ask(scm -> scm.listPipelines(ListPipelinesRequest.getDefaultInstance()))
-                        .getPipelinesList())
-                .ifPresent(pipeline -> {
-                    journal.note("pipeline %s is closed", pipeline.getId());
-                    cluster.ask(scm -> scm.changePipelines(ChangePipelinesRequest.newBuilder()
-                            .addIds(pipeline.getId())
-                            .build()));
-                });
+        anyOf(cluster.pipelines()).ifPresent(pipeline -> {
+            journal.note("pipeline %s is closed", pipeline.getId());
+            cluster.ask(scm -> scm.changePipelines(
+                    ChangePipelinesRequest.newBuilder().addIds(pipeline.getId()).build()));
+        });
     }
 
     void closeAllPipelines() {
@@ -121,11 +218,18 @@ final class Operator {
     }
 
     void reconcile() {
-        anyContainer(ContainerState.CONTAINER_CLOSED).ifPresent(id -> {
-            journal.note("container %d is reconciled", id);
-            cluster.ask(scm -> scm.reconcileContainers(
-                    ReconcileContainersRequest.newBuilder().addIds(id).build()));
-        });
+        anyContainer(Plan.oneOf(
+                        random,
+                        ContainerState.CONTAINER_CLOSED,
+                        ContainerState.CONTAINER_CLOSED,
+                        ContainerState.CONTAINER_QUASI_CLOSED))
+                .ifPresent(this::reconcile);
+    }
+
+    void reconcile(long container) {
+        journal.note("container %d is reconciled", container);
+        cluster.ask(scm -> scm.reconcileContainers(
+                ReconcileContainersRequest.newBuilder().addIds(container).build()));
     }
 
     private Optional<Long> anyContainer(ContainerState state) {
@@ -155,100 +259,10 @@ final class Operator {
         }
     }
 
-    /** Copies all directories of the daemon, as a snapshot of its machine does. */
-    Path backUp(Daemon daemon) {
-        Path backup = Path.of(daemon.home + "-backup");
-        daemon.shutDownMachine();
-        Directories.copy(daemon.home, backup);
-        daemon.start();
-        return backup;
-    }
-
-    /** Starts an old copy of the daemon on another machine, beside the original. */
-    void runClone(Daemon original) {
-        if (original.role == Role.OM && cluster.plan.oms() > 1) {
-            return; // one member of three can't lead
-        }
-        Path backup = backUp(original);
-        Scheduler.delay(Duration.ofSeconds(random.nextInt(30, 60)));
-        if (!original.isUp()) {
-            return;
-        }
-        Daemon clone = cluster.newMachine(original.role, original + "-clone" + clones.size());
-        clones.add(clone);
-        clone.settings.putAll(original.settings);
-        if (original.role == Role.OM) {
-            clone.settings.put("ozone.om.address.service." + original, clone.machine.address());
-        }
-        original.dataDisks.forEach(any -> clone.addDisk());
-        Directories.move(backup, clone.home);
-        journal.note("%s starts", clone);
-        clone.start();
-        Nemesis.last(random);
-        clone.shutDownMachine();
-    }
-
-    /** A majority of the OMs starts with {@code --init} on the wrong, empty directories, while the others are down. */
-    void initializeEmptyOms() {
-        List<Daemon> oms = cluster.all(Role.OM);
-        whileFree(oms, () -> {
-            List<Daemon> majority = oms.subList(0, oms.size() / 2 + 1);
-            oms.forEach(Daemon::shutDownMachine);
-            for (Daemon om : majority) {
-                Directories.move(om.home, Path.of(om.home + "-right"));
-                om.start();
-            }
-            Nemesis.last(random);
-            for (Daemon om : majority) {
-                om.shutDownMachine();
-                Directories.move(Path.of(om.home + "-right"), om.home);
-            }
-            oms.forEach(Daemon::start);
-        });
-    }
-
-    /** Follows the manual, but does not wait for one step to take effect before the next. */
-    void restoreScm() {
-        if (cluster.plan.scms() > 1) {
-            return;
-        }
-        Daemon scm = cluster.all(Role.SCM).get(0);
-        whileFree(List.of(scm), () -> {
-            Path backup = backUp(scm);
-            Nemesis.last(random);
-            journal.note("%s is restored from its backup", scm);
-            hasRestoredScm = true;
-            scm.shutDownMachine();
-            Directories.move(backup, scm.home);
-            scm.start();
-            cluster.daemons.stream()
-                    .filter(daemon -> !daemon.busy)
-                    .toList()
-                    .forEach(daemon -> whileFree(List.of(daemon), () -> {
-                        daemon.stop();
-                        daemon.start();
-                    }));
-            Scheduler.delay(Duration.ofSeconds(20));
-            closeAllPipelines();
-            adoptContainers();
-        });
-    }
-
-    void adoptContainers() {
+    void adoptContainers(Replication code) {
         cluster.ask(scm -> scm.adoptContainers(
-                AdoptContainersRequest.newBuilder().setReplication(Plan.STRIPED).build()));
+                AdoptContainersRequest.newBuilder().setReplication(code).build()));
         cluster.ask(scm -> scm.adoptContainers(AdoptContainersRequest.getDefaultInstance()));
         cluster.ask(scm -> scm.exitSafeMode(ExitSafeModeRequest.getDefaultInstance()));
-    }
-
-    private static void whileFree(List<Daemon> daemons, Runnable action) {
-        if (daemons.stream().noneMatch(daemon -> daemon.busy)) {
-            daemons.forEach(daemon -> daemon.busy = true);
-            try {
-                action.run();
-            } finally {
-                daemons.forEach(daemon -> daemon.busy = false);
-            }
-        }
     }
 }

@@ -13,15 +13,24 @@ import java.util.TreeMap;
 /**
  * What a seed decides before the run: the shape of the cluster, its sizes and timers, and the kinds of faults.
  *
- * @param severe whether faults may destroy all but one copy of a block
+ * @param longestCalm between two faults of one thread
+ * @param wideShare the share of faults that hit several daemons
+ * @param burstShare the share of faults that begin together with many writes
+ * @param changeShare the share of reads after which the key is replaced or deleted
+ * @param severe whether faults may destroy all but one copy of a block, and operators may force SCM
  */
 record Plan(
         int oms,
         int scms,
         int datanodes,
+        int racks,
         List<Replication> replications,
         List<Fault> faults,
         int concurrentFaults,
+        Duration longestCalm,
+        double wideShare,
+        double burstShare,
+        double changeShare,
         boolean severe,
         Duration duration,
         Map<String, String> settings) {
@@ -32,31 +41,47 @@ record Plan(
             .build();
 
     static Plan draw(Random random) {
-        int datanodes = oneOf(random, 3, 4, 4, 5, 5, 6, 6, 7, 9);
+        int datanodes = oneOf(random, 3, 3, 4, 4, 5, 5, 6, 6, 6, 7, 9);
         List<Replication> replications = new ArrayList<>();
-        if (datanodes >= 6 && random.nextInt(4) > 0) {
+        if (datanodes >= 5 && random.nextInt(4) > 0) {
             replications.add(STRIPED);
         }
         if (replications.isEmpty() || random.nextBoolean()) {
             replications.add(Schemes.THREE_COPIES);
         }
-        double share = oneOf(random, 0.1, 0.25, 0.5);
-        List<Fault> faults = new ArrayList<>(Arrays.stream(Fault.values())
-                .filter(fault -> random.nextDouble() < share)
-                .toList());
-        faults.add(oneOf(random, Fault.values()));
+        int oms = oneOf(random, 1, 1, 1, 3);
+        int scms = oneOf(random, 1, 1, 1, 3);
+        boolean severe = random.nextInt(3) == 0;
+        List<Fault> possible = Arrays.stream(Fault.values())
+                .filter(fault -> switch (fault) {
+                    case ROTTEN_BLOCK, LOST_ROW -> severe;
+                    case CLONED_OM -> oms == 1; // one member of three can't lead
+                    case RESTORED_SCM -> scms == 1;
+                    default -> true;
+                })
+                .toList();
+        double share = oneOf(random, 0.05, 0.1, 0.25, 0.5);
+        List<Fault> faults = new ArrayList<>(
+                possible.stream().filter(fault -> random.nextDouble() < share).toList());
+        faults.add(possible.get(random.nextInt(possible.size())));
+        int concurrentFaults = oneOf(random, 1, 2, 3, 4);
         String wanted = System.getProperty("cluster.simulation.faults", "");
         return new Plan(
-                oneOf(random, 1, 1, 3),
-                oneOf(random, 1, 1, 3),
+                oms,
+                scms,
                 datanodes,
+                oneOf(random, 1, 1, 2, 3),
                 replications,
                 wanted.isEmpty()
                         ? faults
                         : Arrays.stream(wanted.split(",")).map(Fault::valueOf).toList(),
-                oneOf(random, 2, 3, 4),
-                random.nextInt(4) == 0,
-                Duration.ofSeconds(Long.getLong("cluster.simulation.seconds", 300)),
+                concurrentFaults,
+                Duration.ofSeconds(concurrentFaults == 1 ? oneOf(random, 40, 200) : 40),
+                oneOf(random, 0.0, 0.2, 0.6),
+                oneOf(random, 0.0, 0.0, 0.1, 0.6),
+                oneOf(random, 0.0, 0.5, 0.9, 0.9),
+                severe,
+                Duration.ofSeconds(Long.getLong("cluster.simulation.seconds", 900)),
                 settings(random));
     }
 
@@ -80,42 +105,53 @@ record Plan(
             values.put(log + ".segment.size", oneOf(random, "32KB", "256KB"));
             values.put(log + ".segment.preallocated.size", "16KB");
         }
-        values.put("ozone.datanode.snapshot.interval", oneOf(random, "20s", "5m"));
+        values.put("ozone.datanode.snapshot.interval", oneOf(random, "45s", "5m"));
         values.put("ozone.om.ratis.snapshot.auto.trigger.threshold", oneOf(random, "200", "100000"));
         values.put("ozone.om.ratis.log.purge.preservation.log.num", "20");
 
-        String election = oneOf(random, "3s", "5s");
+        String election = oneOf(random, "4s", "8s");
         values.put("ozone.om.ratis.minimum.timeout", election);
         values.put("ozone.scm.ha.ratis.leader.election.timeout", election);
         values.put("hdds.ratis.leader.election.minimum.timeout.duration", election);
-        values.put("hdds.heartbeat.interval", "3s");
-        values.put("ozone.scm.stale.node.interval", "15s");
-        values.put("ozone.scm.dead.node.interval", oneOf(random, "30s", "60s"));
-        values.put("hdds.container.report.interval", oneOf(random, "20s", "2m"));
-        values.put("hdds.node.report.interval", "20s");
-        values.put("hdds.scm.pipeline.missing.timeout", "15s");
-        values.put("ozone.scm.pipeline.allocated.timeout", "30s");
+        values.put("hdds.heartbeat.interval", oneOf(random, "6s", "12s", "12s"));
+        values.put("ozone.scm.heartbeat.thread.interval", "10s");
+        values.put("ozone.scm.stale.node.interval", "40s");
+        values.put("ozone.scm.dead.node.interval", oneOf(random, "80s", "120s"));
+        values.put("hdds.container.report.interval", oneOf(random, "1m", "5m"));
+        values.put("hdds.node.report.interval", "30s");
+        values.put("hdds.scm.pipeline.missing.timeout", "30s");
+        values.put("ozone.scm.pipeline.allocated.timeout", "60s");
         values.put("ozone.scm.pipeline.destroy.timeout", "15s");
-        values.put("hdds.scm.replication.thread.interval", "20s");
-        values.put("hdds.scm.replication.under.replicated.interval", "5s");
+        values.put("hdds.scm.replication.thread.interval", "60s");
+        values.put("hdds.scm.replication.under.replicated.interval", "10s");
         values.put("hdds.scm.replication.event.timeout", "60s");
+        values.put("hdds.scm.replication.datanode.replication.limit", oneOf(random, "1", "20"));
+        values.put("hdds.scm.replication.datanode.delete.container.limit", oneOf(random, "1", "40"));
+        values.put("hdds.datanode.replication.queue.limit", oneOf(random, "3", "4096", "4096"));
+        // A copy counts as at least one megabyte.
+        values.put("ozone.datanode.replication.bandwidth", oneOf(random, "200KB", "1MB", "100MB"));
+        values.put("ozone.datanode.disk.check.interval", "45s");
         values.put("hdds.scm.wait.time.after.safemode.exit", "10s");
 
-        values.put("ozone.block.deleting.service.interval", "5s");
-        values.put("hdds.scm.block.deleting.service.interval", "5s");
-        values.put("hdds.datanode.block.deleting.service.interval", "10s");
+        values.put("ozone.block.deleting.service.interval", "20s");
+        values.put("hdds.scm.block.deleting.service.interval", "20s");
+        values.put("hdds.datanode.block.deleting.service.interval", "30s");
         values.put("ozone.block.deleting.unused.delay", oneOf(random, "20s", "2m"));
-        values.put("ozone.om.open.key.expire.threshold", "3m");
-        values.put("ozone.om.open.key.cleanup.service.interval", "20s");
-        values.put("hdds.container.scrub.data.scan.interval", oneOf(random, "1m", "3m"));
-        values.put("hdds.container.scrub.metadata.scan.interval", "2m");
+        values.put("ozone.om.open.key.expire.threshold", oneOf(random, "1m", "3m"));
+        values.put("ozone.om.open.key.cleanup.service.interval", "30s");
+        values.put("hdds.container.scrub.data.scan.interval", oneOf(random, "3m", "8m"));
+        values.put("hdds.container.scrub.metadata.scan.interval", "6m");
         values.put("hdds.container.scrub.min.gap", "20s");
         values.put("hdds.datanode.disk.balancer.enabled", oneOf(random, "true", "false"));
-        values.put("hdds.datanode.disk.balancer.service.interval", "30s");
+        values.put("hdds.datanode.disk.balancer.service.interval", "60s");
         values.put("hdds.datanode.disk.balancer.volume.density.threshold.percent", "2");
         values.put("ozone.om.client.rpc.timeout", "40s");
         values.put("ozone.network.topology.aware.read", "false");
         return values;
+    }
+
+    boolean logsAllChunks() {
+        return settings.get("ozone.datanode.small.chunk.limit").equals("64KB");
     }
 
     @SafeVarargs
@@ -125,11 +161,12 @@ record Plan(
 
     @Override
     public String toString() {
-        return "%d OMs, %d SCMs, %d datanodes; %s; %d at a time of %s%s"
+        return "%d OMs, %d SCMs, %d datanodes in %d racks; %s; %d at a time of %s%s"
                 .formatted(
                         oms,
                         scms,
                         datanodes,
+                        racks,
                         replications.stream()
                                 .map(one -> Schemes.isStriped(one) ? "rs-3-2" : "3 copies")
                                 .toList(),

@@ -1,25 +1,38 @@
 package io.ozone.simulation.cluster;
 
+import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.OzoneException;
 import io.ozone.simulation.cluster.Daemon.Role;
 import io.ozone.simulation.runtime.Scheduler;
+import io.ozone.wire.ContainerState;
+import io.ozone.wire.Replication;
+import io.ozone.wire.scm.ContainerFinding;
+import io.ozone.wire.scm.ContainerHealth;
+import io.ozone.wire.scm.ContainerInfo;
+import io.ozone.wire.scm.Departure;
+import io.ozone.wire.scm.DepartureRequest;
+import io.ozone.wire.scm.NodeHealth;
 import io.ozone.wire.scm.OperationalState;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** What must become true after the last fault. */
 final class Recovery {
-    private static final Duration LONGEST = Duration.ofMinutes(12);
-    private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(15);
+    private static final Duration LONGEST = Duration.ofMinutes(20);
+    private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(30);
 
     private final Cluster cluster;
     private final Ledger ledger;
     private final Client reader;
     private final Auditor auditor;
     private final Operator operator;
+    private final Mistakes mistakes;
     private final Destruction destruction;
     private final Journal journal;
 
@@ -29,40 +42,88 @@ final class Recovery {
             Client reader,
             Auditor auditor,
             Operator operator,
-            Destruction destruction,
-            Journal journal) {
+            Mistakes mistakes,
+            Destruction destruction) {
+        this.mistakes = mistakes;
         this.destruction = destruction;
         this.cluster = cluster;
         this.ledger = ledger;
         this.reader = reader;
         this.auditor = auditor;
         this.operator = operator;
-        this.journal = journal;
+        this.journal = cluster.journal;
     }
 
     void check() {
+        await("all daemons run", this::findMissingDaemon);
         await("the operator has finished", this::finishOperations);
         await("all keys can be read", this::findUnreadableKey);
+        for (Replication replication : cluster.plan.replications()) {
+            await("the cluster takes writes", () -> write(replication));
+        }
+        if (destruction.isUnrepaired()) {
+            // Only closed containers are scanned for damage.
+            await("all pipelines are closed", this::closePipelines);
+        }
         // Beyond that, a container may lack the proof that it is complete, and SCM may lack what it once knew.
-        if (!cluster.plan.severe() && !operator.hasRestoredScm) {
-            if (destruction.isUnrepaired()) {
-                // Only closed containers are scanned for damage.
-                await("all pipelines are closed", this::closePipelines);
-            }
+        if (!destruction.wasSevere && !mistakes.hasRestoredScm) {
             await("all containers are healthy", this::findUnhealthyContainer);
-            await("all blocks have their full reserve", this::findWeakBlock);
+            await("all blocks have their full reserve", () -> auditor.findWeakBlock(any -> true));
             decommissionOne();
-            if (!mayHaveDeletedContainers()) {
+            if (!cluster.hasPostponedDeletions) {
                 await("the disks have only blocks of keys", this::findLeak);
             }
         } else {
             Scheduler.delay(Duration.ofMinutes(2));
+            if (!mistakes.hasMistypedCode) {
+                checkClosedContainers();
+            }
         }
         await("all keys can still be read", this::findUnreadableKey);
     }
 
-    private boolean mayHaveDeletedContainers() {
-        return destruction.hasRestoredDatanode || operator.hasStoppedDecommissioned;
+    /** While a block of three copies is lost, the other blocks of its container get no new copies. */
+    private void checkClosedContainers() {
+        await("erasure codes have their full reserve", () -> findWeakClosedBlock(true));
+        await("SCM reports the lost blocks", this::findUnreportedLoss);
+        await("the lost keys are deleted", this::deleteLostKeys);
+        await("closed containers have their full reserve", () -> findWeakClosedBlock(false));
+    }
+
+    private Optional<String> findUnreportedLoss() {
+        Set<Long> reported = cluster.findings().stream()
+                .map(ContainerFinding::getContainerId)
+                .collect(Collectors.toSet());
+        Census census = new Census(cluster);
+        return ledger.keys().stream()
+                .filter(key -> key.pending == null && ledger.isGivenUp(key))
+                .flatMap(key -> key.value.blocks.stream())
+                .filter(block ->
+                        census.reserve(block, Census.Copy::intact) < 0 && !reported.contains(block.container()))
+                .findFirst()
+                .map(block -> "block %s is on %s".formatted(block, census.copies(block)));
+    }
+
+    private Optional<String> deleteLostKeys() {
+        ledger.keys().stream().filter(ledger::isGivenUp).forEach(key -> reader.change(key, Ledger.ABSENT));
+        return ledger.keys().stream().filter(ledger::isGivenUp).findFirst().map(key -> key.name + " is still there");
+    }
+
+    private Optional<String> findMissingDaemon() {
+        return cluster.daemons.stream()
+                .filter(daemon -> !daemon.isUp()
+                        || (daemon.role == Role.DATANODE
+                                && cluster.describe(daemon)
+                                        .filter(info -> info.getHealth() == NodeHealth.HEALTHY)
+                                        .isEmpty()))
+                .findFirst()
+                .map(daemon -> daemon + (daemon.isUp() ? " sends no heartbeats" : " does not start"));
+    }
+
+    private Optional<String> write(Replication replication) {
+        Ledger.Key key = ledger.newKey();
+        reader.change(key, ledger.newValue(), replication, Duration.ZERO);
+        return key.pending == null ? Optional.empty() : Optional.of("a write has failed");
     }
 
     private void await(String goal, Supplier<Optional<String>> findObstacle) {
@@ -80,16 +141,46 @@ final class Recovery {
             }
             if (Scheduler.elapsed().compareTo(deadline) > 0) {
                 journal.violation("it is never true that %s: %s", goal, obstacle.get());
+                noteReplicas(obstacle.get());
             }
             Scheduler.delay(BETWEEN_CHECKS);
         }
     }
 
-    private Optional<String> finishOperations() {
-        for (Daemon datanode : cluster.all(Role.DATANODE)) {
-            if (cluster.describe(datanode).isEmpty()) {
-                return Optional.of(datanode + " has not registered");
+    private void noteReplicas(String obstacle) {
+        Journal.containerIn(obstacle).ifPresent(id -> {
+            Census census = new Census(cluster, other -> other.equals(id));
+            census.blocks().forEach(block -> journal.note("block %s is on %s", block, census.copies(block)));
+            try {
+                cluster.containers().stream()
+                        .filter(info -> info.getRow().getId() == id)
+                        .forEach(this::noteReplicas);
+                cluster.findings().stream()
+                        .filter(one -> one.getContainerId() == id)
+                        .forEach(one -> journal.note("SCM says %s", oneLine(one)));
+            } catch (OzoneException e) {
+                journal.note("SCM does not answer: %s", e.getMessage());
             }
+        });
+    }
+
+    private void noteReplicas(ContainerInfo info) {
+        journal.note("SCM has %s", oneLine(info.getRow()));
+        info.getReplicasList()
+                .forEach(replica -> journal.note(
+                        "%s reports %s",
+                        cluster.datanode(replica.getDatanode().getUuid()), oneLine(replica.getReport())));
+    }
+
+    private static String oneLine(Object message) {
+        return message.toString().replaceAll("\\s+", " ");
+    }
+
+    private Optional<String> finishOperations() {
+        operator.setRepairing(true);
+        operator.suppressFindings(false);
+        for (Daemon datanode : cluster.all(Role.DATANODE)) {
+
             if (operator.stateOf(datanode) != OperationalState.IN_SERVICE) {
                 operator.setState(datanode, OperationalState.IN_SERVICE);
             }
@@ -103,12 +194,12 @@ final class Recovery {
     }
 
     private Optional<String> findUnreadableKey() {
-        if (operator.hasRestoredScm) {
-            operator.adoptContainers();
+        if (mistakes.hasRestoredScm) {
+            operator.adoptContainers(Plan.STRIPED);
         }
         for (Ledger.Key key : ledger.keys()) {
-            Optional<String> failure = reader.read(key);
-            if (failure.isPresent()) {
+            Optional<String> failure = reader.read(key, false);
+            if (failure.isPresent() && !ledger.isGivenUp(key)) {
                 return failure;
             }
         }
@@ -117,37 +208,83 @@ final class Recovery {
 
     private Optional<String> findUnhealthyContainer() {
         Set<Long> used = ledger.usedContainers();
-        return cluster.findings().stream()
-                .filter(one -> !mayHaveDeletedContainers() || used.contains(one.getContainerId()))
+        // Only the operator can tell that a container was never written while its datanodes lacked disks or logs.
+        boolean lackedDisks =
+                !Collections.disjoint(cluster.plan.faults(), EnumSet.range(Fault.DISK_ERRORS, Fault.RESTORED_DATANODE));
+        List<ContainerFinding> findings = cluster.findings();
+        operator.suppress(
+                findings.stream()
+                        .filter(one -> cluster.mayBeBack.contains(one.getContainerId())
+                                || (lackedDisks && one.getHealth() == ContainerHealth.CONTAINER_MISSING))
+                        .map(ContainerFinding::getContainerId)
+                        .filter(id -> !used.contains(id))
+                        .toList(),
+                true);
+        return findings.stream()
+                .filter(one -> !cluster.mayBeBack.contains(one.getContainerId()) || used.contains(one.getContainerId()))
                 .findFirst()
                 .map(one -> "container %d is %s: %s".formatted(one.getContainerId(), one.getHealth(), one.getReason()));
     }
 
-    private Optional<String> findWeakBlock() {
-        return auditor.findWeakBlock(new Census(cluster), any -> true, any -> true, Census.FULL_RESERVE);
+    /** SCM has a container repaired in place only once a day, so the operator asks for it. */
+    private Optional<String> findWeakClosedBlock(boolean onlyStriped) {
+        Set<Long> closed = cluster.containers().stream()
+                .filter(info -> info.getRow().getState() == ContainerState.CONTAINER_CLOSED)
+                .filter(info -> !onlyStriped || Schemes.isStriped(info.getRow().getReplication()))
+                .map(info -> info.getRow().getId())
+                .collect(Collectors.toSet());
+        Optional<String> weak = auditor.findWeakBlock(closed::contains);
+        if (weak.isPresent() && cluster.random.nextInt(3) == 0) {
+            cluster.findings().stream()
+                    .map(ContainerFinding::getContainerId)
+                    .filter(closed::contains)
+                    .forEach(operator::reconcile);
+        }
+        return weak;
     }
 
     private void decommissionOne() {
         List<Daemon> datanodes = cluster.all(Role.DATANODE);
-        if (cluster.plan.faults().contains(Fault.DECOMMISSION) && datanodes.size() > 3) {
+        if (cluster.plan.faults().contains(Fault.DECOMMISSION)
+                && datanodes.size() > (cluster.plan.replications().contains(Plan.STRIPED) ? 5 : 3)) {
             Daemon leaving = datanodes.get(0);
-            Duration requested = Scheduler.elapsed();
             await(leaving + " is decommissioned", () -> {
                 if (operator.stateOf(leaving) == OperationalState.IN_SERVICE) {
                     operator.setState(leaving, OperationalState.DECOMMISSIONING);
                 }
                 return Optional.of(operator.stateOf(leaving))
                         .filter(state -> state != OperationalState.DECOMMISSIONED)
-                        .map(state -> "it is " + state);
+                        .map(state -> "it is " + state + ": " + findBlockers(leaving));
             });
             if (journal.isClean()) {
-                auditor.checkReleased(leaving, OperationalState.DECOMMISSIONED, requested);
+                auditor.checkReleased(leaving);
             }
         }
     }
 
+    /** Only the operator can tell that an unused second replica or a container without keys is not needed. */
+    private String findBlockers(Daemon leaving) {
+        Departure departure = cluster.ask(scm -> scm.getDepartures(
+                        DepartureRequest.newBuilder().addDatanodes(leaving.uuid).build()))
+                .getDepartures(0);
+        if (departure.getRemaining() > 0
+                && departure.getBlockersList().stream()
+                        .allMatch(one -> one.getReason().contains("unused replica")
+                                || (one.getNextStep().contains("--suppress")
+                                        && !ledger.usedContainers().contains(one.getContainerId())))) {
+            operator.force(leaving);
+        }
+        return departure.getPipelines() + " pipelines; "
+                + departure.getBlockersList().stream()
+                        .map(one ->
+                                "container " + one.getContainerId() + ": " + one.getReason() + "; " + one.getNextStep())
+                        .toList();
+    }
+
     private Optional<String> findLeak() {
-        List<String> leaks = auditor.findLeaks(new Census(cluster));
+        // A write that has failed may have taken effect.
+        ledger.keys().stream().filter(key -> key.pending != null).forEach(key -> reader.read(key, false));
+        List<String> leaks = auditor.findLeaks();
         return leaks.isEmpty()
                 ? Optional.empty()
                 : Optional.of(leaks.size() + " more, such as " + leaks.subList(0, Math.min(4, leaks.size())));

@@ -7,14 +7,23 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.simulation.runtime.Scheduler;
 import io.ozone.simulation.runtime.SimulatedMachine;
 import io.ozone.simulation.runtime.SimulatedProcess;
+import io.ozone.simulation.runtime.SmallLimits;
+import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** One seed: a cluster starts, clients work while faults happen, and then the cluster must recover. */
 public final class Run {
@@ -31,36 +40,62 @@ public final class Run {
     private final Destruction destruction;
     private final Auditor auditor;
     private final Operator operator;
+    private final Mistakes mistakes;
+    private final Moments moments;
     private final Nemesis nemesis;
     private final List<SimulatedProcess> programs = new ArrayList<>();
     private boolean stopping;
     private int loops;
+
+    /** @param checks how often each check was made */
+    public record Result(Scheduler.Summary summary, Map<String, Integer> checks) {}
 
     private Run(long seed, Path root) {
         random = new Random(new SplittableRandom(seed).nextLong());
         plan = Plan.draw(random);
         cluster = new Cluster(plan, root, random, journal);
         tolerance = new Tolerance(plan);
-        destruction = new Destruction(cluster, ledger, tolerance, random, journal);
-        auditor = new Auditor(cluster, ledger, tolerance, destruction, journal);
-        operator = new Operator(cluster, auditor, random, journal);
-        nemesis = new Nemesis(cluster, tolerance, destruction, operator, random, journal);
+        destruction = new Destruction(cluster, ledger, tolerance);
+        auditor = new Auditor(cluster, ledger, tolerance, destruction);
+        operator = new Operator(cluster, ledger, auditor);
+        mistakes = new Mistakes(cluster, ledger, operator);
+        moments = new Moments(random);
+        nemesis = new Nemesis(
+                cluster,
+                tolerance,
+                new Disruptions(cluster, destruction, operator, mistakes),
+                moments,
+                this::startBurst);
     }
 
     /** @throws AssertionError with the seed and the end of its history, when a promise was broken */
-    public static Scheduler.Summary of(long seed) throws InterruptedException {
+    public static Result of(long seed) throws InterruptedException, IOException {
         // In memory if possible, because RocksDB really syncs. The name is fixed, because paths are keys of hash maps.
         Path memory = Path.of("/dev/shm");
         Path root = (Files.isWritable(memory) ? memory : Path.of(System.getProperty("java.io.tmpdir")))
                 .resolve("ozone-simulation-" + seed);
+        // Another JVM may run the same seed.
+        Path locks = root.resolveSibling("ozone-simulation-" + System.getProperty("user.name") + ".lock");
+        try (RandomAccessFile file = new RandomAccessFile(locks.toFile(), "rw")) {
+            file.getChannel().lock(seed & Integer.MAX_VALUE, 1, false);
+            return of(seed, root);
+        }
+    }
+
+    private static Result of(long seed, Path root) throws InterruptedException {
         Directories.delete(root);
+        Map<String, Integer> checks = new TreeMap<>();
         try {
-            return Scheduler.run(seed, () -> new Run(seed, root).run());
+            return new Result(Scheduler.run(seed, () -> checks.putAll(new Run(seed, root).run())), checks);
         } catch (AssertionError e) {
             throw new AssertionError(
                     "Seed %d: %s%nReplay: testing/run ClusterSimulation -Dcluster.simulation.first=%1$d"
                                     .formatted(seed, e.getMessage())
-                            + " -Dcluster.simulation.seeds=1 -Dcluster.simulation.log=INFO",
+                            + " -Dcluster.simulation.seeds=1 -Dcluster.simulation.log=INFO"
+                            + Stream.of("cluster.simulation.faults", "cluster.simulation.seconds")
+                                    .filter(name -> System.getProperty(name) != null)
+                                    .map(name -> " -D" + name + "=" + System.getProperty(name))
+                                    .collect(Collectors.joining()),
                     e.getCause() == null ? e : e.getCause());
         } finally {
             if (!Boolean.getBoolean("cluster.simulation.keep")) {
@@ -69,27 +104,33 @@ public final class Run {
         }
     }
 
-    private void run() {
+    private Map<String, Integer> run() {
         journal.note("%s", plan);
         SimulatedProcess script = SimulatedProcess.current();
         script.onUncaught(this::crashed);
+        SmallLimits.choose(random);
+        journal.setFilter(moments);
+        Consumer<Path> replicas = new RemovalWatch(cluster, ledger, destruction)::beforeRemoval;
+        cluster.beforeRemoval(replicas.andThen(new LogWatch(cluster, ledger)::beforeRemoval));
         try {
             startCluster();
             for (int i = 1; i <= CLIENTS; i++) {
-                startClient("client" + i);
+                startClient("client" + i, Client::step);
             }
+            startClient("uploader", Client::upload);
             await(() -> ledger.acknowledged >= FIRST_CHANGES, "the cluster takes no writes");
             causeFaults();
-            Client reader = new Client(cluster, ledger, tolerance, random, journal);
-            new Recovery(cluster, ledger, reader, auditor, operator, destruction, journal).check();
+            Client reader = new Client(cluster, ledger, tolerance);
+            new Recovery(cluster, ledger, reader, auditor, operator, mistakes, destruction).check();
         } finally {
             programs.forEach(SimulatedProcess::kill);
             cluster.daemons.forEach(Daemon::shutDownMachine);
-            operator.clones.forEach(Daemon::shutDownMachine);
+            mistakes.clones.forEach(Daemon::shutDownMachine);
         }
         if (!journal.isClean()) {
             throw new AssertionError(plan + "\n" + journal.report());
         }
+        return journal.counts();
     }
 
     private void crashed(Throwable failure) {
@@ -107,7 +148,7 @@ public final class Run {
         cluster.daemons.forEach(Daemon::start);
         startProgram("supervisor").execute(() -> {
             while (true) {
-                Scheduler.delay(Duration.ofSeconds(5));
+                Scheduler.delay(Duration.ofSeconds(10));
                 List.copyOf(cluster.daemons).forEach(Daemon::supervise);
             }
         });
@@ -118,11 +159,37 @@ public final class Run {
         }
     }
 
-    private void startClient(String name) {
+    private void startClient(String name, Consumer<Client> step) {
         SimulatedProcess process = startProgram(name);
         process.execute(() -> {
-            Client client = new Client(cluster, ledger, tolerance, random, journal);
-            repeat(process, Duration.ofSeconds(3), client::step);
+            Client client = new Client(cluster, ledger, tolerance);
+            repeat(process, Duration.ofSeconds(20), () -> step.accept(client));
+        });
+    }
+
+    /** A new client writes many keys at once. Half of these clients crash within seconds. */
+    private void startBurst() {
+        SimulatedProcess process = startProgram("burst" + programs.size());
+        List<Ledger.Key> keys =
+                Stream.generate(ledger::newKey).limit(random.nextInt(4, 16)).toList();
+        keys.forEach(key -> key.busy = true);
+        journal.note("a client writes %d keys at once", keys.size());
+        loops++;
+        CompletableFuture<Void> written = CompletableFuture.supplyAsync(
+                        () -> new Client(cluster, ledger, tolerance), process)
+                .thenCompose(client -> CompletableFuture.allOf(keys.stream()
+                        .map(key -> CompletableFuture.runAsync(() -> client.change(key, ledger.newValue()), process))
+                        .toArray(CompletableFuture[]::new)));
+        SimulatedProcess.current().execute(() -> {
+            if (random.nextBoolean()) {
+                Scheduler.delay(Duration.ofMillis(random.nextInt(5_000)));
+            } else {
+                written.join();
+            }
+            process.kill();
+            keys.stream().filter(key -> key.calledAt != null).forEach(key -> ledger.end(key, false));
+            keys.forEach(key -> key.busy = false);
+            loops--;
         });
     }
 
@@ -131,11 +198,12 @@ public final class Run {
         for (int i = 0; i < plan.concurrentFaults(); i++) {
             repeat(
                     operations,
-                    Duration.ofSeconds(20),
+                    plan.longestCalm(),
                     () -> nemesis.cause(
                             plan.faults().get(random.nextInt(plan.faults().size()))));
         }
-        repeat(operations, Duration.ofSeconds(40), auditor::checkHealthy);
+        repeat(operations, Duration.ofSeconds(70), auditor::checkHealthy);
+        repeat(operations, Duration.ofMinutes(4), operator::lookAround);
         Duration end = Scheduler.elapsed().plus(plan.duration());
         await(() -> Scheduler.elapsed().compareTo(end) > 0, "");
         stopping = true;
@@ -163,12 +231,12 @@ public final class Run {
     }
 
     private void await(BooleanSupplier condition, String otherwise) {
-        Duration deadline = Scheduler.elapsed().plus(plan.duration()).plusMinutes(10);
+        Duration deadline = Scheduler.elapsed().plus(plan.duration()).plusMinutes(15);
         while (!condition.getAsBoolean() && journal.isClean()) {
             if (Scheduler.elapsed().compareTo(deadline) > 0) {
                 journal.violation("%s", otherwise);
             }
-            Scheduler.delay(Duration.ofSeconds(1));
+            Scheduler.delay(Duration.ofSeconds(3));
         }
     }
 }

@@ -1,6 +1,9 @@
 package io.ozone.simulation.runtime;
 
+import java.util.HashMap;
+import java.util.Map;
 import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.FieldVisitor;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
@@ -18,6 +21,9 @@ final class DaemonRewriter extends ClassVisitor implements Opcodes {
     private static final String OF_OBJECT = "(Ljava/lang/Object;)V";
 
     private final Replacements replacements;
+    /** The names of this class's {@link SmallLimits}, by their real values. */
+    private final Map<Object, String> limits = new HashMap<>();
+
     private String type;
     private String parent;
 
@@ -31,6 +37,26 @@ final class DaemonRewriter extends ClassVisitor implements Opcodes {
         type = name;
         parent = superName;
         super.visit(version, access, name, generic, superName, interfaces);
+    }
+
+    @Override
+    public FieldVisitor visitField(int access, String name, String types, String generic, Object value) {
+        if (value instanceof Number && SmallLimits.constants().contains(type + "." + name)) {
+            limits.put(value, type + "." + name);
+            // The compiler has widened it where a long is needed.
+            limits.put(((Number) value).longValue(), type + "." + name);
+        }
+        return super.visitField(access, name, types, generic, value);
+    }
+
+    @Override
+    public void visitEnd() {
+        for (String constant : SmallLimits.constants()) {
+            if (constant.startsWith(type + ".") && !limits.containsValue(constant)) {
+                throw new IllegalStateException("There is no constant " + constant);
+            }
+        }
+        super.visitEnd();
     }
 
     @Override
@@ -102,6 +128,27 @@ final class DaemonRewriter extends ClassVisitor implements Opcodes {
             if (owner.equals("io/ozone/kv/RocksOpening") && name.equals("open") && opcode == INVOKESTATIC) {
                 super.visitInsn(DUP);
                 call("StoreCalls", "opened", OF_OBJECT);
+            }
+        }
+
+        @Override
+        public void visitIntInsn(int opcode, int operand) {
+            super.visitIntInsn(opcode, operand);
+            if (opcode == SIPUSH) {
+                shrink(operand);
+            }
+        }
+
+        @Override
+        public void visitLdcInsn(Object value) {
+            super.visitLdcInsn(value);
+            shrink(value);
+        }
+
+        private void shrink(Object value) {
+            if (limits.containsKey(value)) {
+                super.visitLdcInsn(limits.get(value));
+                call("SmallLimits", "of", value instanceof Long ? "(JLjava/lang/String;)J" : "(ILjava/lang/String;)I");
             }
         }
 

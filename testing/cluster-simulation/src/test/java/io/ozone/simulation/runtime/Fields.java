@@ -3,11 +3,11 @@ package io.ozone.simulation.runtime;
 import java.lang.reflect.Field;
 
 /** Reads the private fields of libraries. */
-final class Fields {
+public final class Fields {
     private Fields() {}
 
     /** Follows a path of fields. */
-    static Object read(Object start, String... names) {
+    public static Object read(Object start, String... names) {
         Object value = start;
         for (String name : names) {
             try {

@@ -10,6 +10,7 @@ import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.CompletionHandler;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.file.CopyOption;
 import java.nio.file.FileStore;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 
 /** Leads the daemons' file operations to the {@link SimulatedDisk} that has the file. */
 public final class FileCalls {
@@ -31,6 +33,7 @@ public final class FileCalls {
     public static void requireAlive() {
         SimulatedThread self = Scheduler.current();
         if (self != null) {
+            self.mayStall();
             self.failIfDead();
         }
     }
@@ -68,6 +71,42 @@ public final class FileCalls {
     public static String readString(Path path) throws IOException {
         beforeOpen(path);
         return Files.readString(path);
+    }
+
+    /** Sorted, because the order differs between file systems. */
+    @Replaces(Files.class)
+    public static Stream<Path> list(Path directory) throws IOException {
+        beforeOpen(directory);
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.sorted().toList().stream();
+        }
+    }
+
+    @Replaces(Files.class)
+    public static Path move(Path from, Path to, CopyOption... options) throws IOException {
+        beforeRemoval(from);
+        return Files.move(from, to, options);
+    }
+
+    @Replaces(Files.class)
+    public static void delete(Path path) throws IOException {
+        beforeRemoval(path);
+        Files.delete(path);
+    }
+
+    @Replaces(Files.class)
+    public static boolean deleteIfExists(Path path) throws IOException {
+        beforeRemoval(path);
+        return Files.deleteIfExists(path);
+    }
+
+    private static void beforeRemoval(Path path) throws IOException {
+        SimulatedThread self = Scheduler.current();
+        if (self != null) {
+            mayFail(self.process.machine.diskOf(path));
+            self.process.machine.beforeRemoval.accept(path);
+            self.failIfDead();
+        }
     }
 
     @Replaces
@@ -108,10 +147,18 @@ public final class FileCalls {
             return null;
         }
         self.failIfDead();
-        if (self.process.machine.outOfFileHandles) {
+        double share = self.process.machine.failedOpenShare;
+        if (share > 0 && Scheduler.get().random.nextDouble() < share) {
             throw new FileSystemException(path.toString(), null, "Too many open files");
         }
-        return self.process.machine.diskOf(path);
+        return mayFail(self.process.machine.diskOf(path));
+    }
+
+    private static SimulatedDisk mayFail(SimulatedDisk disk) throws IOException {
+        if (disk != null) {
+            disk.mayFail();
+        }
+        return disk;
     }
 
     /** The datanode uses this kind of channel only for syncs, because an interrupt does not close it. */

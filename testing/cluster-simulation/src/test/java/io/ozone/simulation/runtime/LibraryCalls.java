@@ -13,12 +13,10 @@ import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.ratis.server.metrics.RaftServerMetricsImpl;
 import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
-import org.apache.ratis.util.AwaitForSignal;
 import org.apache.ratis.util.BatchLogger;
 import org.apache.ratis.util.JmxRegister;
 import org.apache.ratis.util.NettyUtils;
@@ -41,20 +39,6 @@ public final class LibraryCalls {
     @Replaces
     public static Server build(InProcessServerBuilder builder) {
         return GrpcEndpoint.build(NettyServerBuilder.forPort(0));
-    }
-
-    /**
-     * After a failed call, Ratis' appender loops without a wait until its next heartbeat is due. Its updater polls ten
-     * times a second for signals that it has missed, which would be most of the work of an idle cluster.
-     */
-    @Replaces
-    public static boolean await(AwaitForSignal signal, long time, TimeUnit unit) throws InterruptedException {
-        if (time <= 0 && Scheduler.current().mayBeSpinning()) {
-            return signal.await(50, TimeUnit.MILLISECONDS);
-        }
-        boolean polls =
-                unit.toMillis(time) == 100 && Thread.currentThread().getName().endsWith("StateMachineUpdater");
-        return signal.await(polls ? 20 * time : time, unit);
     }
 
     /** Ratis reads their counters twice a second. */

@@ -35,6 +35,10 @@ public final class Monitors {
     public static void enter(Object object) {
         SimulatedThread self = Scheduler.current();
         if (self != null) {
+            // The libraries also lock for what they do once in a JVM, which would change a replay.
+            if (object.getClass().getName().startsWith("io.ozone.")) {
+                self.mayStall();
+            }
             Scheduler.get().monitors.lock(object, self, 1);
         }
     }

@@ -17,6 +17,7 @@ public final class Network {
     private long longestDelayNanos;
     private double resetShare;
     private double duplicateShare;
+    private double flipShare;
 
     Network(Scheduler scheduler) {
         this.scheduler = scheduler;
@@ -49,6 +50,11 @@ public final class Network {
     /** The share of unary calls that arrive a second time. */
     public void duplicate(double share) {
         duplicateShare = share;
+    }
+
+    /** The share of pieces of data on the lane in which a bit flips. */
+    public void flip(double share) {
+        flipShare = share;
     }
 
     void add(SimulatedMachine machine) {
@@ -100,6 +106,10 @@ public final class Network {
 
     boolean duplicates() {
         return happens(duplicateShare);
+    }
+
+    boolean flips() {
+        return happens(flipShare);
     }
 
     private boolean happens(double share) {

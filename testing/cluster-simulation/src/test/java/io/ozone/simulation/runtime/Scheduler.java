@@ -137,6 +137,22 @@ public final class Scheduler {
         current().delay(duration.toNanos());
     }
 
+    /** Runs an action that must not change the run. */
+    public static void unnoticed(Runnable action) {
+        SimulatedThread self = current();
+        self.outside++;
+        try {
+            action.run();
+        } finally {
+            self.outside--;
+        }
+    }
+
+    /** As {@link #delay}, but at any point of the daemons' code. */
+    public static void stall(Duration duration) {
+        current().stall(duration.toNanos());
+    }
+
     long now() {
         return now;
     }

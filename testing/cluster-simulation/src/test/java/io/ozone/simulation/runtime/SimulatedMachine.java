@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** A host with an address, a wall clock and disks. It runs one process at a time. */
 public final class SimulatedMachine {
@@ -13,7 +14,9 @@ public final class SimulatedMachine {
     private SimulatedProcess process;
 
     long clockOffsetMillis;
-    boolean outOfFileHandles;
+    double failedOpenShare;
+    double stallShare;
+    Consumer<Path> beforeRemoval = path -> {};
     boolean off;
     private int syncsUntilPowerCut;
 
@@ -61,8 +64,19 @@ public final class SimulatedMachine {
         clockOffsetMillis = offset.toMillis();
     }
 
-    public void setOutOfFileHandles(boolean value) {
-        outOfFileHandles = value;
+    /** The share of attempts to open a file that find no free handle. */
+    public void setFailedOpenShare(double share) {
+        failedOpenShare = share;
+    }
+
+    /** The share of locks and file operations before which a thread stalls for up to two seconds. */
+    public void setStallShare(double share) {
+        stallShare = share;
+    }
+
+    /** The listener runs in the thread that is about to move or delete a file or a directory. */
+    public void beforeRemoval(Consumer<Path> listener) {
+        beforeRemoval = listener;
     }
 
     /** Writes the page cache to the disks, as the kernel does after a while, and before an operator moves files. */

@@ -2,6 +2,7 @@ package io.ozone.simulation.runtime;
 
 import io.ozone.kv.Store;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -28,6 +29,9 @@ public final class SimulatedProcess implements Executor {
     private boolean alive = true;
     private boolean gone;
     private boolean paused;
+    private long pausedAt;
+    private long pausedNanos;
+    private long pollsUntil;
 
     SimulatedProcess(SimulatedMachine machine) {
         this.machine = machine;
@@ -52,11 +56,32 @@ public final class SimulatedProcess implements Executor {
 
     /** As SIGSTOP and SIGCONT. */
     public void setPaused(boolean value) {
+        if (paused && !value) {
+            pausedNanos += scheduler.now() - pausedAt;
+            threads.forEach(SimulatedThread::wake);
+        }
+        pausedAt = scheduler.now();
         paused = value && alive;
         if (!paused) {
             held.forEach(scheduler::makeReady);
             held.clear();
         }
+    }
+
+    /** Returns the length of the next pause, after its end. */
+    long awaitPause() throws InterruptedException {
+        long before = pausedNanos;
+        Scheduler.current().awaitInterruptibly(() -> pausedNanos > before, SimulatedThread.FOREVER);
+        return pausedNanos - before;
+    }
+
+    void allowPolls(Duration duration) {
+        pollsUntil = scheduler.later(duration.toNanos());
+        threads.stream().filter(thread -> thread.pollsForClose).forEach(SimulatedThread::wake);
+    }
+
+    boolean allowsPolls() {
+        return scheduler.now() < pollsUntil;
     }
 
     /** As SIGKILL. Returns when the process has released its files and ports. */

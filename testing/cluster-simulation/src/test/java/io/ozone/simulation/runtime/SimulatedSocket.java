@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 final class SimulatedSocket extends SocketChannel {
     private final SimulatedProcess process;
     private final Deque<ByteBuffer> received = new ArrayDeque<>();
+    private final LaneNoise noise = new LaneNoise();
     private final Runnable forget;
     private SimulatedSocket peer;
     private Pipe out;
@@ -112,6 +113,7 @@ final class SimulatedSocket extends SocketChannel {
             throw new IOException("Broken pipe");
         }
         ByteBuffer copy = ByteBuffer.allocate(from.remaining()).put(from).flip();
+        noise.pass(copy.array());
         out.send(() -> {
             peer.received.add(copy);
             peer.onReadable.run();

@@ -13,11 +13,20 @@ final class SimulatedThread {
     /** A thread that reads the clock this often in one turn waits for time to pass. */
     private static final int MOST_CLOCK_READS = 5_000;
 
+    private static final List<String> WITH_MONITORS = List.of(
+            "java.util.concurrent.ConcurrentHashMap",
+            "java.util.Collections$Synchronized",
+            "java.nio.channels.spi.",
+            "java.lang.Class");
+
     final Thread thread;
     final SimulatedProcess process;
     final long number;
     /** Above 0 the hooks ignore this thread, as in class initializers, which only the first run in a JVM has. */
     int outside;
+
+    /** Its waits have no timeout while nothing in its process is being closed. */
+    boolean pollsForClose;
 
     private final Scheduler scheduler = Scheduler.get();
     private final List<SimulatedThread> joiners = new ArrayList<>(0);
@@ -32,6 +41,7 @@ final class SimulatedThread {
 
     private int kills;
     private int clockReads;
+    private int polls;
 
     SimulatedThread(Thread thread, SimulatedProcess process) {
         this.thread = thread;
@@ -60,6 +70,11 @@ final class SimulatedThread {
         return clockReads > MOST_CLOCK_READS / 20;
     }
 
+    /** Says whether the thread has polled so often in this turn that it is in a loop. */
+    boolean countPoll() {
+        return ++polls > MOST_CLOCK_READS;
+    }
+
     long nanoTime() {
         if (++clockReads > MOST_CLOCK_READS) {
             scheduler.advance(100);
@@ -71,7 +86,7 @@ final class SimulatedThread {
     void park(long nanos) {
         if (!permit && !thread.isInterrupted()) {
             parked = true;
-            await(nanos == 0 ? FOREVER : nanos);
+            await(nanos == 0 || (pollsForClose && !process.allowsPolls()) ? FOREVER : nanos);
             parked = false;
         }
         permit = false;
@@ -95,6 +110,24 @@ final class SimulatedThread {
         if (waiting) {
             waiting = false;
             scheduler.makeReady(this);
+        }
+    }
+
+    /** A thread can lose its processor at any point. */
+    void mayStall() {
+        double share = process.machine.stallShare;
+        if (share > 0 && scheduler.random.nextDouble() < share) {
+            stall(scheduler.random.nextLong(1L << scheduler.random.nextInt(20, 32)));
+        }
+    }
+
+    /** Does nothing in a callback of the JDK that holds a real monitor, which would block the next thread for good. */
+    void stall(long nanos) {
+        boolean locked = StackWalker.getInstance()
+                .walk(frames ->
+                        frames.anyMatch(frame -> WITH_MONITORS.stream().anyMatch(frame.getClassName()::startsWith)));
+        if (!locked && process.isAlive()) {
+            delay(nanos);
         }
     }
 
@@ -147,6 +180,7 @@ final class SimulatedThread {
         }
         outside--;
         clockReads = 0;
+        polls = 0;
         if (interrupted) {
             interrupted = false;
             thread.interrupt();

@@ -7,9 +7,14 @@ import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.List;
+import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.Checkpoint;
+import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.CompressionType;
+import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.InfoLogLevel;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
@@ -26,6 +31,25 @@ public final class StoreCalls {
         Store store = Store.open(directory, schema, options);
         SimulatedProcess.current().stores.put(directory, store);
         return store;
+    }
+
+    /** The daemons tune RocksDB for billions of rows. With a few rows, these options would only cost time. */
+    @Replaces(RocksDB.class)
+    public static RocksDB open(
+            DBOptions options, String path, List<ColumnFamilyDescriptor> tables, List<ColumnFamilyHandle> handles)
+            throws RocksDBException {
+        options.setAllowFAllocate(false)
+                .setMaxFileOpeningThreads(1)
+                .setSkipStatsUpdateOnDbOpen(true)
+                .setInfoLogLevel(InfoLogLevel.HEADER_LEVEL);
+        tables.get(0)
+                .getOptions()
+                .setMemtablePrefixBloomSizeRatio(0)
+                .setArenaBlockSize(8 << 10)
+                .setCompressionType(CompressionType.NO_COMPRESSION)
+                .setLevel0FileNumCompactionTrigger(8)
+                .setTableFormatConfig(new BlockBasedTableConfig().setNoBlockCache(true));
+        return RocksDB.open(options, path, tables, handles);
     }
 
     /** Gets each result of {@code RocksOpening.open}. */

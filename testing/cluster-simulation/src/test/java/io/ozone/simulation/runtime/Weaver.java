@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.security.ProtectionDomain;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
@@ -50,6 +51,7 @@ public final class Weaver implements ClassFileTransformer {
             "SocketCalls$OfListeners",
             "SocketCalls$OfSelectors",
             "LibraryCalls",
+            "PollCalls",
             "GrpcChannel",
             "GrpcEndpoint");
     /** With their nested classes. */
@@ -103,6 +105,9 @@ public final class Weaver implements ClassFileTransformer {
             if (calls.startsWith("Grpc")) {
                 replacements.addAll(forRatis(RUNTIME + calls, new ArrayList<>()));
             }
+        }
+        for (String constant : SmallLimits.constants()) {
+            Objects.requireNonNull(Weaver.class.getResource("/" + constant.replaceFirst("\\..*", ".class")), constant);
         }
         jvm.addTransformer(this, true);
         jvm.appendToSystemClassLoaderSearch(jarOf(copiesForRatis()));

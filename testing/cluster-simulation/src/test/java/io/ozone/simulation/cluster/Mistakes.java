@@ -1,0 +1,128 @@
+package io.ozone.simulation.cluster;
+
+import io.ozone.common.erasure.Schemes;
+import io.ozone.simulation.cluster.Daemon.Role;
+import io.ozone.simulation.runtime.Scheduler;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+
+/** What administrators do with backups and empty directories. */
+final class Mistakes {
+    private final Cluster cluster;
+    private final Ledger ledger;
+    private final Operator operator;
+    private final Random random;
+    private final Journal journal;
+
+    /** Every daemon that is not part of the cluster. */
+    final List<Daemon> clones = new ArrayList<>();
+    /** SCM has forgotten deletions and containers then. */
+    boolean hasRestoredScm;
+    /** Whether containers were adopted with the wrong erasure code. They can be read then, but not repaired. */
+    boolean hasMistypedCode;
+
+    Mistakes(Cluster cluster, Ledger ledger, Operator operator) {
+        this.ledger = ledger;
+        this.cluster = cluster;
+        this.operator = operator;
+        this.random = cluster.random;
+        this.journal = cluster.journal;
+    }
+
+    /** Starts an old copy of the daemon on another machine, beside the original. */
+    void runClone(Daemon original, Duration span) {
+        if (original.role == Role.OM && cluster.plan.oms() > 1) {
+            return; // one member of three can't lead
+        }
+        Path backup = original.backUp();
+        int acknowledged = ledger.acknowledged;
+        Scheduler.delay(Duration.ofSeconds(random.nextInt(30, 60)));
+        // Until SCM has heard of the original's restart, it takes whichever OM comes first for the current one.
+        if (!original.isUp() || (original.role == Role.OM && (ledger.acknowledged == acknowledged || hasRestoredScm))) {
+            return;
+        }
+        Daemon clone = cluster.newMachine(original.role, original + "-clone" + clones.size());
+        clones.add(clone);
+        clone.settings.putAll(original.settings);
+        if (original.role == Role.OM) {
+            clone.settings.put("ozone.om.address.service." + original, clone.machine.address());
+        }
+        original.dataDisks.forEach(any -> clone.addDisk());
+        Directories.move(backup, clone.home);
+        journal.note("%s starts", clone);
+        clone.start();
+        Scheduler.delay(span);
+        clone.shutDownMachine();
+    }
+
+    /** A majority of the OMs starts with {@code --init} on the wrong, empty directories, while the others are down. */
+    void initializeEmptyOms(Duration span) {
+        List<Daemon> oms = cluster.all(Role.OM);
+        whileFree(oms, () -> {
+            List<Daemon> majority = oms.subList(0, oms.size() / 2 + 1);
+            oms.forEach(Daemon::shutDownMachine);
+            for (Daemon om : majority) {
+                Directories.move(om.home, Path.of(om.home + "-right"));
+                om.start();
+            }
+            Scheduler.delay(span);
+            for (Daemon om : majority) {
+                om.shutDownMachine();
+                Directories.move(Path.of(om.home + "-right"), om.home);
+            }
+            oms.forEach(Daemon::start);
+        });
+    }
+
+    /** Follows the manual, but late, and without waiting for one step to take effect before the next. */
+    void restoreScm(Duration span) {
+        if (cluster.plan.scms() > 1) {
+            return;
+        }
+        Daemon scm = cluster.all(Role.SCM).get(0);
+        whileFree(List.of(scm), () -> {
+            Path backup = scm.backUp();
+            Scheduler.delay(span);
+            if (clones.stream()
+                    .anyMatch(clone -> clone.role == Role.OM && clone.process().isAlive())) {
+                return;
+            }
+            journal.note("%s is restored from its backup", scm);
+            hasRestoredScm = true;
+            cluster.mayReleaseUnchecked = true;
+            scm.shutDownMachine();
+            Directories.move(backup, scm.home);
+            scm.start();
+            Scheduler.delay(Duration.ofSeconds(Plan.oneOf(random, 0, 60)));
+            cluster.daemons.stream()
+                    .filter(daemon -> !daemon.busy)
+                    .toList()
+                    .forEach(daemon -> whileFree(List.of(daemon), () -> {
+                        daemon.stop();
+                        daemon.start();
+                    }));
+            Scheduler.delay(Duration.ofSeconds(20));
+            operator.closeAllPipelines();
+            hasMistypedCode |= random.nextInt(3) == 0;
+            operator.adoptContainers(
+                    hasMistypedCode
+                            ? Plan.oneOf(
+                                    random, Schemes.parse("rs-3-2"), Schemes.parse("xor-2-1"), Schemes.parse("rs-6-3"))
+                            : Plan.STRIPED);
+        });
+    }
+
+    private static void whileFree(List<Daemon> daemons, Runnable action) {
+        if (daemons.stream().noneMatch(daemon -> daemon.busy)) {
+            daemons.forEach(daemon -> daemon.busy = true);
+            try {
+                action.run();
+            } finally {
+                daemons.forEach(daemon -> daemon.busy = false);
+            }
+        }
+    }
+}

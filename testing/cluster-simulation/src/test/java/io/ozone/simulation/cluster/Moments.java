@@ -1,0 +1,60 @@
+package io.ozone.simulation.cluster;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.turbo.TurboFilter;
+import ch.qos.logback.core.spi.FilterReply;
+import io.ozone.simulation.runtime.Scheduler;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Marker;
+
+/**
+ * Lets a fault hit in the middle of something: when a datanode or an SCM is about to log a line. The rarer a line has
+ * been in the run, the likelier it is chosen. So faults find closes, copies and deletions without a list of them.
+ */
+final class Moments extends TurboFilter {
+    static final List<String> LOGGERS = List.of("io.ozone.datanode", "io.ozone.scm");
+
+    private final Random random;
+    private final Map<String, Integer> counts = new HashMap<>();
+    private final List<CompletableFuture<Moment>> waiting = new ArrayList<>();
+
+    record Moment(String machine, String line) {}
+
+    Moments(Random random) {
+        this.random = random;
+    }
+
+    /** Empty when nothing happens for a while. */
+    Optional<Moment> await() {
+        CompletableFuture<Moment> next = new CompletableFuture<>();
+        waiting.add(next);
+        Moment moment = next.completeOnTimeout(null, 45, TimeUnit.SECONDS).join();
+        waiting.remove(next);
+        return Optional.ofNullable(moment);
+    }
+
+    @Override
+    public FilterReply decide(
+            Marker marker, Logger logger, Level level, String line, Object[] values, Throwable cause) {
+        if (line != null
+                && level.isGreaterOrEqual(Level.INFO)
+                && LOGGERS.stream().anyMatch(logger.getName()::startsWith)
+                && !Scheduler.caller().isEmpty()) {
+            int count = counts.merge(line, 1, Integer::sum);
+            if (!waiting.isEmpty() && random.nextInt(count) == 0) {
+                waiting.remove(0).complete(new Moment(Scheduler.caller(), line));
+                Scheduler.stall(Duration.ofMillis(Plan.oneOf(random, 1, 1, 2_000)));
+            }
+        }
+        return FilterReply.NEUTRAL;
+    }
+}

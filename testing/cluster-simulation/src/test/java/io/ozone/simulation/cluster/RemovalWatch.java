@@ -1,0 +1,70 @@
+package io.ozone.simulation.cluster;
+
+import io.ozone.simulation.cluster.Census.Copy;
+import io.ozone.simulation.cluster.Census.Replica;
+import io.ozone.simulation.cluster.Ledger.BlockName;
+import io.ozone.simulation.runtime.SimulatedProcess;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+
+/** Checks each replica at the instant at which a datanode erases it: the cluster must not need what it destroys. */
+final class RemovalWatch {
+    private final Cluster cluster;
+    private final Ledger ledger;
+    private final Destruction destruction;
+    private final Executor observer = SimulatedProcess.current();
+
+    RemovalWatch(Cluster cluster, Ledger ledger, Destruction destruction) {
+        this.cluster = cluster;
+        this.ledger = ledger;
+        this.destruction = destruction;
+    }
+
+    /** Runs in a thread of a datanode. The check runs elsewhere, where files can be opened, and takes no time. */
+    void beforeRemoval(Path path) {
+        Path directory = path.toString().endsWith(".data") ? path.getParent() : path;
+        if (directory.getParent().getFileName().toString().startsWith("containerDir")) {
+            CompletableFuture.runAsync(() -> check(directory), observer).join();
+        }
+    }
+
+    private void check(Path directory) {
+        long container = Long.parseLong(directory.getFileName().toString());
+        List<BlockName> blocks = ledger.liveBlocks().stream()
+                .filter(block -> block.container() == container)
+                .toList();
+        cluster.daemons.stream()
+                .filter(daemon -> directory.startsWith(daemon.home))
+                .forEach(daemon -> daemon.noteLoss(container));
+        if (blocks.isEmpty()) {
+            return;
+        }
+        cluster.journal.count("erasures");
+        Census census = new Census(cluster, id -> id == container);
+        census.replicas().stream()
+                .filter(replica -> replica.directory.equals(directory))
+                .forEach(erased -> blocks.forEach(block -> check(census, erased, block)));
+    }
+
+    private void check(Census census, Replica erased, BlockName block) {
+        Predicate<Copy> stays = copy -> copy.replica() != erased;
+        if (census.reserve(block, Copy::intact) >= 0 && census.reserve(block, stays.and(Copy::intact)) < 0) {
+            cluster.journal.violation(
+                    "%s erases a replica without which block %s is lost; it is on %s",
+                    erased, block, census.copies(block));
+        }
+        // Only rows count here, because nobody knows of flipped bits before a scan.
+        int promised = Math.min(Census.FULL_RESERVE, census.reserve(block, any -> true));
+        if (erased.isSound()
+                && !erased.datanode.seesErrors
+                && census.reserve(block, stays) < promised
+                && !destruction.hasHitProof(erased)) {
+            cluster.journal.violation(
+                    "%s erases an intact replica that is not surplus: block %s is on %s",
+                    erased, block, census.copies(block));
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package io.ozone.simulation.runtime;
+
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Constants of the daemons that the few small blocks of a run would never reach, such as the sizes of pages and
+ * batches. Each seed makes about half of them small. {@link DaemonRewriter} replaces each use of the constant's value
+ * in its class, so only rare values can be listed here.
+ */
+public final class SmallLimits {
+    private static final Map<String, Integer> SMALL = new TreeMap<>(Map.ofEntries(
+            Map.entry("io/ozone/datanode/container/CommittedBlocks.ROWS_AT_A_TIME", 2),
+            Map.entry("io/ozone/datanode/container/Containers.OPEN_FILES", 3),
+            Map.entry("io/ozone/datanode/container/IncomingReplica.SYNC_BYTES", 16_000),
+            Map.entry("io/ozone/datanode/copy/ExportService.BLOCKS_IN_REPLY", 3),
+            Map.entry("io/ozone/datanode/copy/ReplicaPages.PAGE_BYTES", 7_000),
+            Map.entry("io/ozone/datanode/copy/ReplicaPages.PAGE_IDS", 3),
+            Map.entry("io/ozone/datanode/reconcile/Merge.BATCH", 2),
+            Map.entry("io/ozone/datanode/reconcile/Reconciliation.LIMIT", 2),
+            Map.entry("io/ozone/datanode/service/ReadCall.LEAST_FILE_BYTES", 1_000),
+            Map.entry("io/ozone/scm/background/BlockDeletion.MAX_IDS_IN_TRANSACTION", 2),
+            Map.entry("io/ozone/scm/repair/ContainerRepair.CHECKS_IN_RUN", 10)));
+
+    private static final Set<String> CHOSEN = new HashSet<>();
+
+    private SmallLimits() {}
+
+    public static void choose(Random random) {
+        CHOSEN.clear();
+        SMALL.keySet().stream().filter(any -> random.nextBoolean()).forEach(CHOSEN::add);
+    }
+
+    static Set<String> constants() {
+        return SMALL.keySet();
+    }
+
+    public static int of(int real, String constant) {
+        return CHOSEN.contains(constant) ? SMALL.get(constant) : real;
+    }
+
+    public static long of(long real, String constant) {
+        return CHOSEN.contains(constant) ? SMALL.get(constant) : real;
+    }
+}
