@@ -25,8 +25,15 @@ public final class Detachment {
     /** @return false when this or another member may still need entries of the replica: try again later */
     public boolean detach(Container container) {
         String pipeline = container.pipelineId();
-        if (container.isOffline() && container.isAway() && pipelines.contains(pipeline)) {
-            // The log may have acknowledged entries that the replica could not take. It is set aside with them.
+        if (container.isDamaged()
+                && pipelines.unsavedWriters(container).findAny().isPresent()) {
+            // A log may have acknowledged entries that the replica could not take, and is set aside with them.
+            // A snapshot that fails ends its pipeline.
+            pipelines
+                    .unsavedWriters(container)
+                    .filter(id -> !pipelines.unfinished().contains(id))
+                    .toList()
+                    .forEach(this::snapshot);
             return false;
         }
         long last = lastEntries.computeIfAbsent(container.id(), any -> pipelines.appliedIndex(pipeline));

@@ -32,6 +32,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
@@ -408,6 +409,23 @@ public final class Pipelines implements AutoCloseable {
         return Math.min(
                 stateMachine.progress().reclaimableIndex(),
                 stateMachine.snapshot().index());
+    }
+
+    /**
+     * The pipelines whose logs may have entries that a damaged replica has not taken. They are found by its id, because
+     * a replica without a readable descriptor names no pipeline.
+     */
+    Stream<String> unsavedWriters(Container replica) {
+        return stateMachines.values().stream()
+                .filter(one -> one.pipelineId().equals(replica.pipelineId())
+                        || one.snapshot().containers().contains(replica.id()))
+                .filter(one -> division(one.pipelineId())
+                        .filter(division -> division.getInfo().isAlive())
+                        .map(division -> replica.isAway()
+                                && division.getRaftLog().getNextIndex() - 1
+                                        > one.snapshot().index())
+                        .orElse(true))
+                .map(PipelineStateMachine::pipelineId);
     }
 
     /** Last entry that is applied here; 0 for an unknown pipeline. */

@@ -26,13 +26,20 @@ final class RemovalProof {
             throw ErrorCode.INVALID_STATE.failure("it is open");
         }
         requireStillDamaged(container, command);
-        for (ShardSource survivor : command.getSurvivorsList()) {
-            if (command.getReadSurvivors()) {
-                new Peer(lanes, survivor, container.id()).verify();
-            }
-            requireAllIn(container, new BlockList(lanes, survivor, container.id()));
+        // First, because a refusal is repeated every few seconds, and reading a replica takes minutes.
+        requireAllInSurvivors(container, command, lanes);
+        if (command.getReadSurvivors()) {
+            command.getSurvivorsList().forEach(survivor -> new Peer(lanes, survivor, container.id()).verify());
+            requireAllInSurvivors(container, command, lanes);
         }
         container.requirePresent();
+    }
+
+    private static void requireAllInSurvivors(Container container, DeleteReplicaCommand command, Lanes lanes) {
+        long deletedTransaction = container.stats().getDeletedTransaction();
+        for (ShardSource survivor : command.getSurvivorsList()) {
+            requireAllIn(container, deletedTransaction, new BlockList(lanes, survivor, container.id()));
+        }
     }
 
     /** A command for a damaged replica may arrive again after its new copy, and a repair may end during the proof. */
@@ -42,9 +49,9 @@ final class RemovalProof {
         }
     }
 
-    private static void requireAllIn(Container container, BlockList survivor) {
+    private static void requireAllIn(Container container, long deletedTransaction, BlockList survivor) {
         String address = BlockList.address(survivor.source());
-        if (survivor.deletedTransaction() < container.stats().getDeletedTransaction()) {
+        if (survivor.deletedTransaction() < deletedTransaction) {
             // SCM may have forgotten these deletions, and then only a merge with this replica frees their blocks.
             throw ErrorCode.INVALID_STATE.failure("the replica at %s has yet to learn of its deletions", address);
         }

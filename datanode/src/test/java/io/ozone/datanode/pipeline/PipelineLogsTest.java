@@ -441,17 +441,27 @@ class PipelineLogsTest implements PipelineEvents {
     }
 
     @Test
-    void anOfflineReplicaKeepsItsEntriesUntilItsLogIsSetAside() throws IOException {
+    void anOfflineReplicaKeepsItsEntriesWhileItsLogIsNotFinished() throws IOException {
         pipelines.snapshot(id);
         await().until(() -> pipelines.reclaimableIndex(id) >= pipelines.appliedIndex(id));
         container().markAwaitingLog();
+        pipelines.close();
+        assertThat(new Detachment(pipelines).detach(container())).isFalse();
+    }
+
+    @Test
+    void aReplicaWithoutItsDescriptorKeepsItsEntriesUntilItsLogIsSetAside() throws IOException {
+        Path descriptor = dataFile.resolveSibling("1.container");
+        hide(descriptor);
+        start("a");
+        await().until(() -> pipelines.leads(id));
         Detachment detachment = new Detachment(pipelines);
         assertThat(detachment.detach(container())).isFalse();
 
         pipelines.remove(id);
         assertThat(detachment.detach(container())).isTrue();
-        kill();
-        start("a");
+        failed.clear();
+        restartWith(descriptor);
         assertFinishedWithAllBlocks();
     }
 
