@@ -186,16 +186,28 @@ public final class Scheduler {
 
     /** Ends the caller's turn. */
     void handOver() {
+        SimulatedThread self = current();
         running = null;
         SimulatedThread next = next();
         if (next != null) {
             turns++;
             trace = (trace * 31 + now) * 31 + next.number;
-            running = next;
-            if (next.thread != Thread.currentThread()) {
-                LockSupport.unpark(next.thread);
+            if (next.thread == Thread.currentThread()) {
+                running = next;
+            } else if (self == null) {
+                pass(next);
+            } else {
+                // The turn may be back before the unpark, which the hooks would then take for one of the daemons.
+                self.outside++;
+                pass(next);
+                self.outside--;
             }
         }
+    }
+
+    private static void pass(SimulatedThread next) {
+        running = next;
+        LockSupport.unpark(next.thread);
     }
 
     private SimulatedThread next() {

@@ -2,6 +2,9 @@ package io.ozone.simulation.runtime;
 
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -93,6 +96,12 @@ public final class ThreadCalls {
     @Replaces
     public static void notifyAll(Object monitor) {
         Scheduler.get().monitors.wakeAll(monitor);
+    }
+
+    /** The real one shuts down when it is finalized, at a time that the seed does not decide. */
+    @Replaces(Executors.class)
+    public static ExecutorService newSingleThreadExecutor(ThreadFactory threads) {
+        return Executors.newFixedThreadPool(1, threads);
     }
 
     /** The common pool's threads belong to no process. */
