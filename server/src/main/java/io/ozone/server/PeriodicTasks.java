@@ -35,11 +35,16 @@ public final class PeriodicTasks implements AutoCloseable {
     private final Clock clock;
     private final Metrics metrics;
     private final ReentrantLock lock = new ReentrantLock();
+    /** One idle thread waits here for the next due task, so that a task does not wake all threads. */
     private final Condition changed = lock.newCondition();
+    /** The other idle threads wait here. */
+    private final Condition unwatched = lock.newCondition();
+
     private final Map<String, Entry> entries = new LinkedHashMap<>();
     private final List<Thread> threads = new ArrayList<>();
     private long runs;
     private boolean closed;
+    private boolean watched;
 
     /** @param threads most tasks that run at a time; 0 = tasks run only in {@link #runDue} and {@link #runNow} */
     public PeriodicTasks(String daemon, int threads, Clock clock, Metrics metrics) {
@@ -125,6 +130,8 @@ public final class PeriodicTasks implements AutoCloseable {
         try {
             closed = true;
             changed.signalAll();
+            unwatched.signalAll();
+
         } finally {
             lock.unlock();
         }
@@ -191,14 +198,30 @@ public final class PeriodicTasks implements AutoCloseable {
                 if (due != null) {
                     return due;
                 }
-                changed.awaitNanos(Math.min(LONGEST_WAIT_NANOS, nanosUntilDue()));
+                awaitChange();
             }
             return null;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return null;
         } finally {
+            if (!watched) {
+                unwatched.signal();
+            }
             lock.unlock();
+        }
+    }
+
+    private void awaitChange() throws InterruptedException {
+        if (watched) {
+            unwatched.await();
+            return;
+        }
+        watched = true;
+        try {
+            changed.awaitNanos(Math.min(LONGEST_WAIT_NANOS, nanosUntilDue()));
+        } finally {
+            watched = false;
         }
     }
 
