@@ -3,6 +3,7 @@ package io.ozone.datanode.pipeline;
 import io.ozone.datanode.container.Container;
 import java.io.IOException;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,7 +16,7 @@ public final class Detachment {
     private static final Logger LOG = LoggerFactory.getLogger(Detachment.class);
 
     private final Pipelines pipelines;
-    /** Last entry of its pipeline that may concern a replica, by container. */
+    /** The end of the log at the first attempt, by container. The container was closed by then. */
     private final Map<Long, Long> lastEntries = new ConcurrentHashMap<>();
 
     public Detachment(Pipelines pipelines) {
@@ -24,28 +25,30 @@ public final class Detachment {
 
     /** @return false when this or another member may still need entries of the replica: try again later */
     public boolean detach(Container container) {
-        String pipeline = container.pipelineId();
-        if (container.isDamaged()
-                && pipelines.unsavedWriters(container).findAny().isPresent()) {
-            // A log may have acknowledged entries that the replica could not take, and is set aside with them.
-            // A snapshot that fails ends its pipeline.
-            pipelines
-                    .unsavedWriters(container)
-                    .filter(id -> !pipelines.unfinished().contains(id))
-                    .toList()
-                    .forEach(this::snapshot);
-            return false;
-        }
-        long last = lastEntries.computeIfAbsent(container.id(), any -> pipelines.appliedIndex(pipeline));
-        if (pipelines.reclaimableIndex(pipeline) < last) {
-            snapshot(pipeline);
-        }
-        if (pipelines.reclaimableIndex(pipeline) < last) {
+        if (!pipelines.writersOf(container).stream().allMatch(pipeline -> isDoneWith(pipeline, container))) {
             return false;
         }
         pipelines.drop(container.id());
-        lastEntries.remove(container.id());
+        forget(container.id());
         return true;
+    }
+
+    private boolean isDoneWith(String pipeline, Container container) {
+        OptionalLong end = pipelines.lastIndex(pipeline);
+        // A new leader may have shortened the log.
+        if (end.isPresent() && !hasSaved(pipeline, lastEntries.merge(container.id(), end.getAsLong(), Math::min))) {
+            return false;
+        }
+        // Raft may also have stopped just now. The log is then set aside with the entries that a damaged replica lacks.
+        return !container.isDamaged() || pipelines.lastIndex(pipeline).isPresent();
+    }
+
+    private boolean hasSaved(String pipeline, long index) {
+        if (pipelines.reclaimableIndex(pipeline) < index) {
+            // It fails if a replica lacks entries, and that ends the pipeline.
+            snapshot(pipeline);
+        }
+        return pipelines.reclaimableIndex(pipeline) >= index;
     }
 
     /** Forgets a replica that is gone. */

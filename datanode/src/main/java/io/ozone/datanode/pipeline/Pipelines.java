@@ -27,12 +27,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
@@ -412,20 +412,23 @@ public final class Pipelines implements AutoCloseable {
     }
 
     /**
-     * The pipelines whose logs may have entries that a damaged replica has not taken. They are found by its id, because
-     * a replica without a readable descriptor names no pipeline.
+     * The pipelines whose logs may have entries for a replica. They are also found by its id, because a replica without
+     * a readable descriptor names no pipeline.
      */
-    Stream<String> unsavedWriters(Container replica) {
+    List<String> writersOf(Container replica) {
         return stateMachines.values().stream()
-                .filter(one -> one.pipelineId().equals(replica.pipelineId())
+                .filter(PipelineStateMachine::hasLog)
+                .filter(one -> replica.isWrittenBy(one.pipelineId())
                         || one.snapshot().containers().contains(replica.id()))
-                .filter(one -> division(one.pipelineId())
-                        .filter(division -> division.getInfo().isAlive())
-                        .map(division -> replica.isAway()
-                                && division.getRaftLog().getNextIndex() - 1
-                                        > one.snapshot().index())
-                        .orElse(true))
-                .map(PipelineStateMachine::pipelineId);
+                .map(PipelineStateMachine::pipelineId)
+                .toList();
+    }
+
+    /** Last entry of the log, applied or not; empty when Raft has stopped for the pipeline. */
+    OptionalLong lastIndex(String pipelineId) {
+        return division(pipelineId).filter(found -> found.getInfo().isAlive()).stream()
+                .mapToLong(division -> division.getRaftLog().getNextIndex() - 1)
+                .findAny();
     }
 
     /** Last entry that is applied here; 0 for an unknown pipeline. */

@@ -46,6 +46,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.apache.ratis.util.FileUtils;
@@ -446,6 +447,17 @@ class PipelineLogsTest implements PipelineEvents {
         await().until(() -> pipelines.reclaimableIndex(id) >= pipelines.appliedIndex(id));
         container().markAwaitingLog();
         pipelines.close();
+        assertThat(new Detachment(pipelines).detach(container())).isFalse();
+    }
+
+    @Test
+    void aDamagedReplicaKeepsTheEntriesThatItsRunningPipelineHasNotApplied() throws IOException {
+        pipelines.snapshot(id);
+        await().until(() -> pipelines.reclaimableIndex(id) >= pipelines.appliedIndex(id));
+        containers.close();
+        assertThatThrownBy(() -> write(SMALL + 1)).isInstanceOf(CompletionException.class);
+        container().damage("its file can't be written");
+
         assertThat(new Detachment(pipelines).detach(container())).isFalse();
     }
 
