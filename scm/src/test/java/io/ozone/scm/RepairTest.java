@@ -81,6 +81,32 @@ class RepairTest {
         assertThat(health(container)).isEqualTo(ContainerHealth.CONTAINER_HEALTHY);
     }
 
+        @Test
+    void aDeletionThatIsNoLongerNeededDoesNotCountTowardsItsDatanodesLimit() {
+        long container = closedContainer();
+        SimulatedDatanode fourth = scm.cluster.datanodes.stream()
+                .filter(node -> !holders(container).contains(node))
+                .findFirst()
+                .orElseThrow();
+        SimulatedDatanode.Replica whole = holders(container).get(0).replicas.get(container);
+        fourth.replicas.put(container, new SimulatedDatanode.Replica(whole.pipelineId));
+        scm.loseReplies(() -> true);
+        scm.live(SHORT);
+        assertThat(scm.repairs().getDeleting()).isOne();
+
+        holders(container).stream()
+                .filter(node -> node != fourth)
+                .findFirst()
+                .orElseThrow()
+                .replicas
+                .remove(container);
+        fourth.replicas.put(container, whole.copy(""));
+        scm.live(SHORT);
+
+        assertThat(health(container)).isEqualTo(ContainerHealth.CONTAINER_HEALTHY);
+        assertThat(scm.repairs().getDeleting()).isZero();
+    }
+
     /** The dead datanode was told to delete its useless replica, and never did. */
     @Test
     void aSurplusCopyGoesAlsoWhenADeadDatanodeHasAUselessReplica() {

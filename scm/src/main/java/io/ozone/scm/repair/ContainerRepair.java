@@ -218,7 +218,7 @@ public final class ContainerRepair {
     }
 
     private void check(long id) {
-        space.container(id).ifPresentOrElse(this::check, () -> findings.remove(id));
+        space.container(id).ifPresentOrElse(this::check, () -> settle(id));
     }
 
     private Verdict check(ContainerRow row) {
@@ -227,8 +227,8 @@ public final class ContainerRepair {
         boolean idle = verdict.health() == ContainerHealth.CONTAINER_EMPTY
                 ? empty.isHeld(row, health.replicas(row.getId()))
                 : row.getSuppressed() && (verdict.sources().isEmpty() || verdict.isAtRisk() && verdict.missing() == 0);
-        if (idle) {
-            findings.remove(row.getId());
+                if (idle || verdict.isHealthy()) {
+            settle(row.getId());
         } else {
             findings.put(row.getId(), verdict);
         }
@@ -238,10 +238,16 @@ public final class ContainerRepair {
         return verdict;
     }
 
+        /** No repair looks at the container again, so its deletions would keep their datanodes from getting others. */
+    private void settle(long id) {
+        findings.remove(id);
+        removals.forget(id);
+    }
+
     private void repair(long id) {
         Optional<ContainerRow> found = space.container(id);
         if (found.isEmpty()) {
-            findings.remove(id);
+                        settle(id);
             return;
         }
         ContainerRow row = found.get();
