@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * pool holds softly, return to the system by themselves.
  */
 public final class BufferPool {
-    static final int SHORTEST = 128 << 10;
+    private static final int LONGEST_ON_HEAP = 64 << 10;
     static final int LONGEST = 4 << 20;
 
     private static final int ALIGNMENT = 4096;
@@ -35,7 +35,7 @@ public final class BufferPool {
 
     /** A buffer with any content; null when the limit is reached, or the length is none for this pool. */
     ByteBuffer take(int length) {
-        if (length <= SHORTEST / 2 || length > LONGEST) {
+        if (length <= LONGEST_ON_HEAP || length > LONGEST) {
             return null;
         }
         int capacity = Integer.highestOneBit(length - 1) << 1;

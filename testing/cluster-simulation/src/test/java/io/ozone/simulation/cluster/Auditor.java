@@ -177,6 +177,8 @@ final class Auditor {
         blocks.removeIf(block -> unused.contains(block.container())
                 && census.copies(block).stream().noneMatch(copy -> copy.replica().served));
         ledger.keys().forEach(key -> blocks.removeAll(key.value.blocks));
+        blocks.removeAll(cluster.contested);
+
         List<String> leaks = new ArrayList<>();
         blocks.forEach(block -> leaks.add(block + " on " + census.copies(block)));
         List<String> pipelines =

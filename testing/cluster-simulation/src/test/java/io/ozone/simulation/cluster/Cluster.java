@@ -54,6 +54,9 @@ final class Cluster {
      */
     final Set<Long> mayBeBack = new HashSet<>();
 
+    /** Blocks whose id two writers have used. Datanodes never delete them. */
+    final Set<Ledger.BlockName> contested = new HashSet<>();
+
     private final Map<String, String> site;
     private final Channels channels = new Channels();
     private final LeaderCalls scm;

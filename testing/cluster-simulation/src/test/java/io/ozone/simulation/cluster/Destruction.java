@@ -223,14 +223,19 @@ final class Destruction {
             Path file = Plan.oneOf(random, replica.dataFile(), replica.descriptorFile(), replica.directory);
             boolean cut = Files.isRegularFile(file) && random.nextBoolean();
             journal.note("%s: %s is %s", datanode, file.getFileName(), cut ? "cut short" : "deleted");
-            datanode.shutDownMachine();
+            boolean running = cut && file.equals(replica.dataFile()) && replica.isClosed();
+            if (!running) {
+                datanode.shutDownMachine();
+            }
             if (cut) {
                 byte[] bytes = Directories.read(file);
                 Directories.run(() -> Files.write(file, Arrays.copyOf(bytes, bytes.length / 2)));
             } else {
                 Directories.delete(file);
             }
-            datanode.start();
+            if (!running) {
+                datanode.start();
+            }
         }
     }
 

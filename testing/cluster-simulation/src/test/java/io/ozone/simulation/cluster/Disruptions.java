@@ -21,15 +21,27 @@ final class Disruptions {
     private final Destruction destruction;
     private final Operator operator;
     private final Mistakes mistakes;
+    private final SecondWriter secondWriter;
+    private final Moments moments;
+
     private final Random random;
     private final Journal journal;
     private final Network network = Network.get();
 
-    Disruptions(Cluster cluster, Destruction destruction, Operator operator, Mistakes mistakes) {
+    Disruptions(
+            Cluster cluster,
+            Destruction destruction,
+            Operator operator,
+            Mistakes mistakes,
+            SecondWriter secondWriter,
+            Moments moments) {
         this.cluster = cluster;
         this.destruction = destruction;
         this.operator = operator;
         this.mistakes = mistakes;
+        this.secondWriter = secondWriter;
+        this.moments = moments;
+
         this.random = cluster.random;
         this.journal = cluster.journal;
     }
@@ -37,6 +49,7 @@ final class Disruptions {
     void apply(Fault fault, Duration span) {
         switch (fault) {
             case POWER_CUT_OF_ALL -> cutAllPower();
+            case STUCK_THREADS -> during(span, moments::setSticking);
             case PARTITION -> partition(span);
             case LATE_MESSAGES -> during(span, 0.03, share -> network.delay(share, Duration.ofSeconds(8)));
             case LOST_MESSAGES -> during(span, Plan.oneOf(random, 0.01, 0.05), network::reset);
@@ -51,6 +64,7 @@ final class Disruptions {
             case STOPPED_REPAIR -> during(span, on -> operator.setRepairing(!on));
             case SUPPRESSED_CONTAINERS -> during(span, operator::suppressFindings);
             case NEW_DATANODE -> operator.addDatanode();
+            case SECOND_WRITER -> secondWriter.write();
             case REINITIALIZED_OM -> mistakes.initializeEmptyOms(span);
             case RESTORED_SCM -> mistakes.restoreScm(span);
             default -> throw new IllegalArgumentException(fault + " needs a victim");
@@ -76,6 +90,7 @@ final class Disruptions {
             case DISK_ERRORS -> untilRestart(span, victim, anyDisk(victim)::setErrorShare);
             case FULL_DISK -> fill(victim, anyDisk(victim), span);
             case NO_FILE_HANDLES -> untilRestart(span, victim, machine::setFailedOpenShare);
+            case CLOSED_FILES -> closeFiles(victim, span);
             case ABSENT_DISKS -> unmountDisks(victim, span);
             case FLIPPED_BITS -> destruction.flipBits(victim);
             case LOST_ROW -> destruction.loseRow(victim);
@@ -119,6 +134,12 @@ final class Disruptions {
         daemon.kill();
         daemon.seesErrors = false;
         daemon.start();
+    }
+
+    private static void closeFiles(Daemon datanode, Duration span) {
+        datanode.seesErrors = true;
+        during(span, 0.1, datanode.machine::setClosedFileShare);
+        datanode.seesErrors = false;
     }
 
     private void jumpClock(Daemon daemon, Duration span) {

@@ -6,6 +6,8 @@ enum Fault {
     RESTART(Target.ANY),
     PAUSE(Target.ANY),
     STALLED_THREADS(Target.ANY),
+    /** Threads of the datanodes and SCMs stand still in the middle of their work, while their other threads go on. */
+    STUCK_THREADS(Target.CLUSTER),
     POWER_CUT(Target.ANY),
     POWER_CUT_IN_SYNC(Target.ANY),
     POWER_CUT_OF_ALL(Target.CLUSTER),
@@ -23,6 +25,8 @@ enum Fault {
     DISK_ERRORS(Target.ANY),
     FULL_DISK(Target.ANY),
     NO_FILE_HANDLES(Target.ANY),
+    /** An interrupt of one thread closes a file for all that use it. */
+    CLOSED_FILES(Target.DATANODE),
     ABSENT_DISKS(Target.DATANODE),
     // These destroy data. Destruction says how much.
     FLIPPED_BITS(Target.DATANODE),
@@ -44,6 +48,7 @@ enum Fault {
     SUPPRESSED_CONTAINERS(Target.NONE),
     NEW_DISK(Target.DATANODE),
     NEW_DATANODE(Target.NONE),
+    SECOND_WRITER(Target.NONE),
     CLONED_DATANODE(Target.DATANODE),
     CLONED_OM(Target.OM),
     REINITIALIZED_OM(Target.CLUSTER),

@@ -27,10 +27,17 @@ final class Moments extends TurboFilter {
     private final Map<String, Integer> counts = new HashMap<>();
     private final List<CompletableFuture<Moment>> waiting = new ArrayList<>();
 
+    private boolean sticking;
+
     record Moment(String machine, String line) {}
 
     Moments(Random random) {
         this.random = random;
+    }
+
+    /** While this is on, a third of the threads that log a line stand still there for up to 40 seconds. */
+    void setSticking(boolean on) {
+        sticking = on;
     }
 
     /** Empty when nothing happens for a while. */
@@ -53,6 +60,8 @@ final class Moments extends TurboFilter {
             if (!waiting.isEmpty() && random.nextInt(count) == 0) {
                 waiting.remove(0).complete(new Moment(Scheduler.caller(), line));
                 Scheduler.stall(Duration.ofMillis(Plan.oneOf(random, 1, 1, 2_000)));
+            } else if (sticking && random.nextInt(3) == 0) {
+                Scheduler.stall(Duration.ofMillis(random.nextInt(40_000)));
             }
         }
         return FilterReply.NEUTRAL;

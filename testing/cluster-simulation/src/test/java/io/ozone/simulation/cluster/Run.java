@@ -63,7 +63,7 @@ public final class Run {
         nemesis = new Nemesis(
                 cluster,
                 tolerance,
-                new Disruptions(cluster, destruction, operator, mistakes),
+                new Disruptions(cluster, destruction, operator, mistakes, new SecondWriter(cluster, ledger), moments),
                 moments,
                 this::startBurst);
     }

@@ -9,6 +9,7 @@ import io.ozone.common.rpc.Channels;
 import io.ozone.wire.Replication;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
+import java.lang.ref.Cleaner;
 import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -51,6 +52,13 @@ public final class LibraryCalls {
     @Replaces(ByteBuffer.class)
     public static ByteBuffer allocateDirect(int capacity) {
         return ByteBuffer.allocateDirect(capacity > 4 << 20 ? 256 << 10 : capacity);
+    }
+
+    /** The pool of buffers never reaches its limit, because the garbage collector would decide when. */
+    @Replaces
+    public static Cleaner.Cleanable register(Cleaner replaced, Object buffer, Runnable uncount) {
+        uncount.run();
+        return () -> {};
     }
 
     /** Ratis keeps the servers of killed processes reachable through their metrics. */

@@ -3,6 +3,7 @@ package io.ozone.simulation.runtime;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
+import java.nio.channels.AsynchronousCloseException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
@@ -40,6 +41,14 @@ final class SimulatedFile extends FileChannel {
             close();
             throw new ClosedByInterruptException();
         }
+        double share = process.machine.closedFileShare;
+        if (share > 0
+                && path.toString().endsWith(".data")
+                && Scheduler.get().random.nextDouble() < share) {
+            close();
+            throw new AsynchronousCloseException();
+        }
+
         disk.mayFail();
     }
 

@@ -16,6 +16,8 @@ public final class SimulatedMachine {
     long clockOffsetMillis;
     double failedOpenShare;
     double stallShare;
+    double closedFileShare;
+
     Consumer<Path> beforeRemoval = path -> {};
     boolean off;
     private int syncsUntilPowerCut;
@@ -67,6 +69,11 @@ public final class SimulatedMachine {
     /** The share of attempts to open a file that find no free handle. */
     public void setFailedOpenShare(double share) {
         failedOpenShare = share;
+    }
+
+    /** The share of reads and writes of containers' data during which the file is closed. */
+    public void setClosedFileShare(double share) {
+        closedFileShare = share;
     }
 
     /** The share of locks and file operations before which a thread stalls for up to two seconds. */

@@ -1,11 +1,14 @@
 package io.ozone.simulation.runtime;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The operations on threads that don't go through {@code LockSupport}. */
@@ -102,6 +105,13 @@ public final class ThreadCalls {
     @Replaces(Executors.class)
     public static ExecutorService newSingleThreadExecutor(ThreadFactory threads) {
         return Executors.newFixedThreadPool(1, threads);
+    }
+
+    /** With one processor, the JDK would start a thread for each task. */
+    @Replaces
+    public static <T, U> CompletableFuture<U> thenComposeAsync(
+            CompletableFuture<T> future, Function<? super T, ? extends CompletionStage<U>> next) {
+        return future.thenComposeAsync(next, SimulatedProcess.current());
     }
 
     /** The common pool's threads belong to no process. */
