@@ -6,6 +6,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,6 +20,8 @@ final class LogMarker implements AutoCloseable {
     private final ShutdownState shutdown;
     private final ScheduledExecutorService timer;
     private volatile long lastWritten;
+    /** First entry that the latest truncation replaces. */
+    private volatile long truncatedFrom = -1;
 
     /** @param last last entry of the log when it was opened; -1 = none */
     LogMarker(SyncedMark mark, long last, RaftServer.Division division, ShutdownState shutdown) {
@@ -55,7 +58,18 @@ final class LogMarker implements AutoCloseable {
      * log.
      */
     private long synced() {
-        return Math.min(lastWritten, division.getRaftLog().getFlushIndex());
+        RaftLog raftLog = division.getRaftLog();
+        long synced = Math.min(lastWritten, raftLog.getFlushIndex());
+        // Until a truncation has reached the disk, Ratis counts the old entries. A new one is committed only after
+        // that.
+        long from = truncatedFrom;
+        return raftLog.getLastCommittedIndex() < from ? Math.min(synced, from - 1) : synced;
+    }
+
+    /** Called before the entries from {@code index} on are removed. A crash would otherwise leave the mark ahead. */
+    void beforeTruncation(long index) throws IOException {
+        truncatedFrom = index;
+        mark.lowerTo(index - 1);
     }
 
     /**
@@ -64,7 +78,7 @@ final class LogMarker implements AutoCloseable {
      * @param last last entry that the sync will cover
      */
     void beforeSync(long last) throws IOException {
-        mark.beforeSync(division.getRaftLog().getFlushIndex());
+        mark.lowerTo(division.getRaftLog().getFlushIndex());
         lastWritten = last;
     }
 

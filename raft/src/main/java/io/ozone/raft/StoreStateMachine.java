@@ -219,6 +219,17 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
         }
     }
 
+    /** Ratis calls this before it queues the removal of the entries from {@code index} on. */
+    @Override
+    public CompletableFuture<Void> truncate(long index) {
+        try {
+            marker.beforeTruncation(index);
+            return CompletableFuture.completedFuture(null);
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
     /** Returns nothing, because callers read the store themselves after the barrier. */
     @Override
     public CompletableFuture<Message> query(Message request) {

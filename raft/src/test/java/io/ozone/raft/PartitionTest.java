@@ -1,16 +1,25 @@
 package io.ozone.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.LONG;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import com.google.protobuf.StringValue;
 import io.ozone.common.error.OzoneException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -18,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.slf4j.LoggerFactory;
 
 /** Running peers that are cut off from each other: tests the leader's lease and the log. */
 @Timeout(120)
@@ -130,6 +140,70 @@ class PartitionTest {
             isolated = "";
             group.awaitSameRows();
             assertThat(old.store().reader().get(WordState.WORDS, "n")).contains("2");
+        }
+    }
+    /** A crash at that instant would leave a log that seems to have lost synced entries. */
+    @Test
+    void theMarkIsLoweredBeforeTheEntriesOfADeposedLeaderAreRemoved() throws IOException {
+        Logger writer =
+                (Logger) LoggerFactory.getLogger("org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogWorker");
+        Level level = writer.getLevel();
+        try (TestGroup group = TestGroup.started(root, 3)) {
+            RaftNode<StringValue, StringValue> old = deposeWithOwnEntry(group);
+            long own = lastIndex(old);
+            Path mark;
+            try (Stream<Path> files = Files.walk(group.raftDirectory(old.self().id()))) {
+                mark = files.filter(file -> file.endsWith("synced")).findAny().orElseThrow();
+            }
+            await().atMost(TestGroup.TIMEOUT).until(() -> indexIn(mark) == own);
+            group.ask("add n 1");
+
+            CompletableFuture<Long> atTruncation = new CompletableFuture<>();
+            AppenderBase<ILoggingEvent> watch = new AppenderBase<>() {
+                @Override
+                protected void append(ILoggingEvent line) {
+                    if (line.getMessage().contains("Truncated log file")) {
+                        atTruncation.complete(indexIn(mark));
+                    }
+                }
+            };
+            watch.start();
+            writer.addAppender(watch);
+            writer.setLevel(Level.INFO);
+            isolated = "";
+            assertThat(atTruncation).succeedsWithin(TestGroup.TIMEOUT, LONG).isLessThan(own);
+            await().atMost(TestGroup.TIMEOUT).until(() -> indexIn(mark) >= own);
+        } finally {
+            writer.detachAndStopAllAppenders();
+            writer.setLevel(level);
+        }
+    }
+
+    /** Returns an isolated peer whose last entry no other peer has. */
+    private RaftNode<StringValue, StringValue> deposeWithOwnEntry(TestGroup group) {
+        while (true) {
+            group.ask("add n 1");
+            RaftNode<StringValue, StringValue> old = group.leader();
+            isolate(old.self().id());
+            long before = lastIndex(old);
+            var unused = old.submit(TestGroup.client(7), before, StringValue.of("add n 1"));
+            await().atMost(TestGroup.TIMEOUT).until(() -> !old.isLeader());
+            if (lastIndex(old) > before) {
+                return old;
+            }
+            isolated = "";
+        }
+    }
+
+    private static long lastIndex(RaftNode<?, ?> node) {
+        return node.division().getRaftLog().getNextIndex() - 1;
+    }
+
+    private static long indexIn(Path mark) {
+        try {
+            return Long.parseLong(Files.readString(mark).replaceFirst("(?s) .*", ""));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

@@ -25,7 +25,7 @@ import java.util.zip.CRC32C;
  * at intervals, independently of the log's own syncs. Entries after it count as unsynced.
  *
  * <p>The mark must never be ahead of the log. A follower's log gets shorter when a new leader replaces its end, so
- * the log's writer calls {@link #beforeSync} before it syncs new entries.
+ * the log's writer calls {@link #lowerTo} before it removes entries.
  */
 public final class SyncedMark implements Closeable {
     private static final String NAME = "synced";
@@ -105,11 +105,11 @@ public final class SyncedMark implements Closeable {
     }
 
     /**
-     * The thread that writes the log calls this before each sync. It reads one field unless the log got shorter.
+     * Makes sure that the mark is not after an entry. It only reads one field if that is so already.
      *
-     * @param synced the last entry on stable storage
+     * @param synced the last entry that stays on stable storage
      */
-    public void beforeSync(long synced) throws IOException {
+    public void lowerTo(long synced) throws IOException {
         if (marked > synced) {
             lower(synced);
         }
