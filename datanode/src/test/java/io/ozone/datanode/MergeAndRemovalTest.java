@@ -1,6 +1,7 @@
 package io.ozone.datanode;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.Datanode;
@@ -261,6 +262,25 @@ class MergeAndRemovalTest {
             return report(1).orElseThrow().getKeyCount() == 30;
         });
         assertThat(report(1).orElseThrow().getBcsid()).isEqualTo(own);
+    }
+
+    @Test
+    void aBlockOfTwoWritersReturnsToAReplicaThatDidNotKnowAndHasDeletedIt() {
+        nodes.write(pipelines.get(0), container, 1, Datanodes.data(LENGTH, 1));
+        assertThatThrownBy(() -> nodes.write(pipelines.get(0), container, 1, Datanodes.data(LENGTH, 99)))
+                .hasMessageContaining("other bytes");
+        fill(0, 2);
+        fill(1, 1, 2);
+        deleteBlock(0, 1);
+        deleteBlock(1, 1);
+        assertThat(isRemoved(0, 1, false)).isFalse();
+
+        Datanodes.await().until(() -> {
+            merge(1, 0);
+            return report(1).orElseThrow().getKeyCount() == 2;
+        });
+        awaitRemoved(0, 1);
+        assertReads(1, 1, 2);
     }
 
     @Test

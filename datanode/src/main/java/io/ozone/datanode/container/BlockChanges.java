@@ -278,7 +278,7 @@ public final class BlockChanges {
             if (container.isOpen()
                     || container.isDeleted()
                     || container.isLeaving()
-                    || DeletedBlocks.contains(container, localId)
+                    || (DeletedBlocks.contains(container, localId) && !block.getContested())
                     || container.volume().store().get(VolumeTables.BLOCKS, key).isPresent()) {
                 return false;
             }
@@ -292,6 +292,8 @@ public final class BlockChanges {
 
             Batch batch = container.volume().store().batch();
             batch.put(VolumeTables.BLOCKS, key, block);
+            batch.delete(VolumeTables.DELETED, key);
+
             container.commit(batch, next.build());
             return true;
         }

@@ -52,7 +52,8 @@ public final class Duplicates {
                 .store()
                 .get(VolumeTables.BLOCKS, RowKey.of(used.id(), localId))
                 .map(block -> ContentChecksum.ofBlock(localId, block) == ContentChecksum.ofBlock(localId, row.block()))
-                .orElseGet(() -> DeletedBlocks.contains(used, localId));
+                .orElseGet(() ->
+                        DeletedBlocks.contains(used, localId) && !row.block().getContested());
     }
 
     synchronized void add(Container duplicate) {

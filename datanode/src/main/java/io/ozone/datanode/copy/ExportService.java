@@ -75,6 +75,7 @@ public final class ExportService extends DatanodeCopiesGrpc.DatanodeCopiesImplBa
                     ListedBlock.newBuilder()
                             .setLocalId(row.localId())
                             .setHash(ContentChecksum.ofBlock(row.localId(), row.block()))
+                            .setContested(row.block().getContested())
                             .build());
         }
         if (request.getAll()) {

@@ -120,8 +120,14 @@ final class Merge {
     }
 
     private void merge(long localId, Optional<BlockRow> own, List<BlockList> listing) throws IOException {
-        List<BlockList> having =
-                listing.stream().filter(list -> !list.entry().getLost()).toList();
+        // A replica that has missed the second writer's chunk has deleted a block that a key may still need.
+        boolean contested = own.filter(BlockRow::getContested).isPresent()
+                || listing.stream().anyMatch(list -> list.entry().getContested());
+        List<BlockList> having = listing.stream()
+                .filter(list ->
+                        !list.entry().getLost() && !(contested && list.entry().getDeleted()))
+                .toList();
+
         if (having.stream().anyMatch(list -> list.entry().getDeleted())) {
             if (own.isPresent() || !DeletedBlocks.contains(container, localId)) {
                 detach();
@@ -135,13 +141,17 @@ final class Merge {
                         container.id(),
                         localId);
             }
-        } else if (!DeletedBlocks.contains(container, localId)) {
+        } else if (contested || !DeletedBlocks.contains(container, localId)) {
             List<ShardSource> holders = having.stream().map(BlockList::source).toList();
             // With fewer shards the block is the rest of a failed write.
             if (peers.suffice(holders)) {
                 detach();
                 Optional<BlockRow> row = peers.fetch(localId, holders::contains, this::append);
-                row.ifPresent(block -> fetched.put(localId, block));
+                row.ifPresent(block -> fetched.put(
+                        localId,
+                        block.toBuilder()
+                                .setContested(contested || block.getContested())
+                                .build()));
                 complete &= row.isPresent();
             }
         }

@@ -61,7 +61,7 @@ final class RemovalProof {
                 survivor.advance();
             }
             boolean kept = survivor.peek() == row.localId()
-                    && (survivor.entry().getDeleted()
+                    && ((survivor.entry().getDeleted() && !row.block().getContested())
                             || survivor.entry().getHash() == ContentChecksum.ofBlock(row.localId(), row.block()));
             if (!kept) {
                 throw ErrorCode.INVALID_STATE.failure("the replica at %s lacks its block %d", address, row.localId());
