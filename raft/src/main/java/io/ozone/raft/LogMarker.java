@@ -2,11 +2,14 @@ package io.ozone.raft;
 
 import io.ozone.common.raftlog.SyncedMark;
 import java.io.IOException;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.raftlog.RaftLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,8 +23,8 @@ final class LogMarker implements AutoCloseable {
     private final ShutdownState shutdown;
     private final ScheduledExecutorService timer;
     private volatile long lastWritten;
-    /** First entry that the latest truncation replaces. */
-    private volatile long truncatedFrom = -1;
+    /** The first entries of truncations that have not reached the disk. Ratis counts the old entries until then. */
+    private final Queue<Long> truncations = new ConcurrentLinkedQueue<>();
 
     /** @param last last entry of the log when it was opened; -1 = none */
     LogMarker(SyncedMark mark, long last, RaftServer.Division division, ShutdownState shutdown) {
@@ -58,18 +61,27 @@ final class LogMarker implements AutoCloseable {
      * log.
      */
     private long synced() {
-        RaftLog raftLog = division.getRaftLog();
-        long synced = Math.min(lastWritten, raftLog.getFlushIndex());
-        // Until a truncation has reached the disk, Ratis counts the old entries. A new one is committed only after
-        // that.
-        long from = truncatedFrom;
-        return raftLog.getLastCommittedIndex() < from ? Math.min(synced, from - 1) : synced;
+        long kept = truncations.stream().mapToLong(from -> from - 1).min().orElse(Long.MAX_VALUE);
+        return Math.min(kept, Math.min(lastWritten, division.getRaftLog().getFlushIndex()));
     }
 
-    /** Called before the entries from {@code index} on are removed. A crash would otherwise leave the mark ahead. */
-    void beforeTruncation(long index) throws IOException {
-        truncatedFrom = index;
+    /**
+     * Called before the entries from {@code index} on are removed. A crash would otherwise leave the mark ahead.
+     *
+     * @return for the thread that writes the log, which gets its result when it has cut the files
+     */
+    CompletableFuture<Void> beforeTruncation(long index) throws IOException {
+        truncations.add(index);
         mark.lowerTo(index - 1);
+        return new CompletableFuture<>() {
+            @Override
+            public Void get() throws InterruptedException, ExecutionException {
+                lastWritten = Math.min(lastWritten, index - 1);
+                truncations.remove(index);
+                complete(null);
+                return super.get();
+            }
+        };
     }
 
     /**

@@ -223,10 +223,11 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
     @Override
     public CompletableFuture<Void> truncate(long index) {
         try {
-            marker.beforeTruncation(index);
-            return CompletableFuture.completedFuture(null);
+            return marker.beforeTruncation(index);
         } catch (IOException e) {
-            return CompletableFuture.failedFuture(e);
+            // Ratis would look at a failed future only after the removal.
+            shutdown.fail("marking how far the Raft log is on stable storage failed", e);
+            throw new UncheckedIOException(e);
         }
     }
 

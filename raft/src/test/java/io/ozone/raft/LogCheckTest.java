@@ -140,6 +140,20 @@ class LogCheckTest {
         assertThat(Files.readAllBytes(file)).startsWith(Arrays.copyOf(whole, writtenBytes(whole)));
     }
 
+    @Test
+    void aClosedFileThatATruncationHasCutAndNotYetRenamedIsAcceptedAfterTheMark() throws IOException {
+        kill();
+        long last = LogCheck.run(options, Applied.NONE).orElseThrow();
+        String first = file.getFileName().toString().replace("log_inprogress_", "log_");
+        Files.move(file, file.resolveSibling(first + "-" + (last + 2)));
+        syncedUpTo(last + 1);
+        assertThatThrownBy(() -> LogCheck.run(options, Applied.NONE)).hasMessageContaining("entry " + (last + 1));
+
+        syncedUpTo(last);
+        assertThat(LogCheck.run(options, Applied.NONE)).hasValue(last);
+        assertThat(file.resolveSibling(first + "-" + last)).exists();
+    }
+
     /** The disk had reported a sync as complete that was not. */
     @Test
     void aPeerWhoseLogLacksWhatWasSyncedDoesNotStartUnlessItsStoreHasIt() throws IOException {

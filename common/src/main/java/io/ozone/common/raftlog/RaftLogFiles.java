@@ -103,6 +103,13 @@ public final class RaftLogFiles {
                     ? !content.isDamaged() || newest && content.isTorn(mostBehind)
                     : !content.isDamaged() && content.nextEntry() == Long.parseLong(name.group(3)) + 1;
             last = OptionalLong.of(content.nextEntry() - 1);
+            if (!whole && !open && newest && isTruncated(content, name, synced)) {
+                String shorter = "log_" + first(name) + "-" + last.getAsLong();
+                Files.move(file, file.resolveSibling(shorter), StandardCopyOption.ATOMIC_MOVE);
+                sync(file.getParent());
+                break;
+            }
+
             boolean lost = whole && newest && content.nextEntry() <= needed;
             if (!whole || lost) {
                 return new Found(last, Optional.of(new Damage(file, content.end(), content.nextEntry(), lost)));
@@ -112,6 +119,14 @@ public final class RaftLogFiles {
             }
         }
         return new Found(last, Optional.empty());
+    }
+
+    /** When a new leader replaces the end of a log, the mark is lowered, a file is cut, and only then it is renamed. */
+    private static boolean isTruncated(LogFile closed, Matcher name, OptionalLong synced) {
+        return !closed.isDamaged()
+                && synced.isPresent()
+                && closed.nextEntry() > Math.max(synced.getAsLong(), first(name))
+                && closed.nextEntry() <= Long.parseLong(name.group(3));
     }
 
     /** All files with entries, in order. */
