@@ -81,7 +81,7 @@ class RepairTest {
         assertThat(health(container)).isEqualTo(ContainerHealth.CONTAINER_HEALTHY);
     }
 
-        @Test
+    @Test
     void aDeletionThatIsNoLongerNeededDoesNotCountTowardsItsDatanodesLimit() {
         long container = closedContainer();
         SimulatedDatanode fourth = scm.cluster.datanodes.stream()

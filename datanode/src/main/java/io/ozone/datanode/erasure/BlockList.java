@@ -85,6 +85,14 @@ public final class BlockList {
         return lists.stream().mapToLong(BlockList::peek).min().orElse(Long.MAX_VALUE);
     }
 
+    /**
+     * Whether two writers were given the id of the block that these lists have next. Its deletion does not count then:
+     * a replica that has missed the second writer's chunk has deleted a block that a key may still need.
+     */
+    public static boolean isContested(List<BlockList> having) {
+        return having.stream().anyMatch(list -> list.entry().getContested());
+    }
+
     /** The entry that {@link #peek} names. */
     public ListedBlock entry() {
         return page.getBlocks(next);

@@ -77,10 +77,12 @@ public final class Reconstruction {
             long localId = BlockList.lowest(lists);
             List<BlockList> having =
                     lists.stream().filter(list -> list.peek() == localId).toList();
-            if (having.stream().anyMatch(list -> list.entry().getDeleted())) {
+            List<BlockList> keeping =
+                    having.stream().filter(list -> !list.entry().getDeleted()).toList();
+            if (keeping.size() < having.size() && !BlockList.isContested(having)) {
                 replica.addDeleted(localId);
             } else {
-                rebuild(localId, lists, having);
+                rebuild(localId, lists, keeping);
             }
             having.forEach(BlockList::advance);
         }

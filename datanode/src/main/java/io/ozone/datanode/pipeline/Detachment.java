@@ -16,7 +16,7 @@ public final class Detachment {
     private static final Logger LOG = LoggerFactory.getLogger(Detachment.class);
 
     private final Pipelines pipelines;
-    /** The end of the log at the first attempt, by container. The container was closed by then. */
+    /** Last entry that may concern a replica, by container. It is taken at the first attempt, after the close. */
     private final Map<Long, Long> lastEntries = new ConcurrentHashMap<>();
 
     public Detachment(Pipelines pipelines) {
@@ -34,16 +34,21 @@ public final class Detachment {
     }
 
     private boolean isDoneWith(String pipeline, Container container) {
-        OptionalLong end = pipelines.lastIndex(pipeline);
-        // A new leader may have shortened the log.
-        if (end.isPresent() && !hasSaved(pipeline, lastEntries.merge(container.id(), end.getAsLong(), Math::min))) {
-            return false;
+        if (!container.isDamaged()) {
+            return hasSaved(pipeline, container, pipelines.appliedIndex(pipeline));
         }
-        // Raft may also have stopped just now. The log is then set aside with the entries that a damaged replica lacks.
-        return !container.isDamaged() || pipelines.lastIndex(pipeline).isPresent();
+        // It may lack acknowledged entries that are not applied yet. When Raft stops, also during this check, the log
+        // is set aside with them.
+        OptionalLong end = pipelines.lastIndex(pipeline);
+        return end.isPresent()
+                && hasSaved(pipeline, container, end.getAsLong())
+                && pipelines.lastIndex(pipeline).isPresent();
     }
 
-    private boolean hasSaved(String pipeline, long index) {
+    private boolean hasSaved(String pipeline, Container container, long latest) {
+        // A new leader may have shortened the log.
+        long index = lastEntries.merge(container.id(), latest, Math::min);
+
         if (pipelines.reclaimableIndex(pipeline) < index) {
             // It fails if a replica lacks entries, and that ends the pipeline.
             snapshot(pipeline);

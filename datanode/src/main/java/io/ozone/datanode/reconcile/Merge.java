@@ -120,9 +120,8 @@ final class Merge {
     }
 
     private void merge(long localId, Optional<BlockRow> own, List<BlockList> listing) throws IOException {
-        // A replica that has missed the second writer's chunk has deleted a block that a key may still need.
-        boolean contested = own.filter(BlockRow::getContested).isPresent()
-                || listing.stream().anyMatch(list -> list.entry().getContested());
+
+        boolean contested = own.filter(BlockRow::getContested).isPresent() || BlockList.isContested(listing);
         List<BlockList> having = listing.stream()
                 .filter(list ->
                         !list.entry().getLost() && !(contested && list.entry().getDeleted()))
@@ -200,7 +199,7 @@ final class Merge {
                 if (BlockChanges.restore(container, localId, row)) {
                     restored++;
                 } else {
-                    complete &= DeletedBlocks.contains(container, localId);
+                    complete &= DeletedBlocks.contains(container, localId) && !row.getContested();
                 }
             });
         }

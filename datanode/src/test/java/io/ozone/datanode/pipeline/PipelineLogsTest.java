@@ -459,6 +459,7 @@ class PipelineLogsTest implements PipelineEvents {
         container().damage("its file can't be written");
 
         assertThat(new Detachment(pipelines).detach(container())).isFalse();
+        assertThat(pipelines.unfinished()).as("Raft still runs").isEmpty();
     }
 
     @Test

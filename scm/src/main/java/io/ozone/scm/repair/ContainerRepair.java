@@ -227,7 +227,7 @@ public final class ContainerRepair {
         boolean idle = verdict.health() == ContainerHealth.CONTAINER_EMPTY
                 ? empty.isHeld(row, health.replicas(row.getId()))
                 : row.getSuppressed() && (verdict.sources().isEmpty() || verdict.isAtRisk() && verdict.missing() == 0);
-                if (idle || verdict.isHealthy()) {
+        if (idle || verdict.isHealthy()) {
             settle(row.getId());
         } else {
             findings.put(row.getId(), verdict);
@@ -238,7 +238,7 @@ public final class ContainerRepair {
         return verdict;
     }
 
-        /** No repair looks at the container again, so its deletions would keep their datanodes from getting others. */
+    /** No repair looks at the container again, so its deletions would keep their datanodes from getting others. */
     private void settle(long id) {
         findings.remove(id);
         removals.forget(id);
@@ -247,7 +247,7 @@ public final class ContainerRepair {
     private void repair(long id) {
         Optional<ContainerRow> found = space.container(id);
         if (found.isEmpty()) {
-                        settle(id);
+            settle(id);
             return;
         }
         ContainerRow row = found.get();
