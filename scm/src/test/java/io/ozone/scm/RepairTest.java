@@ -127,6 +127,23 @@ class RepairTest {
     }
 
     @Test
+    void theLastReplicaIsCopiedAlthoughItLacksTheLatestBlocks() {
+        long container = closedContainer(1, 2);
+        List<SimulatedDatanode> holders = holders(container);
+        holders.subList(1, 3).forEach(node -> node.replicas.remove(container));
+        SimulatedDatanode.Replica last = holders.get(0).replicas.get(container);
+        last.state = ContainerState.CONTAINER_QUASI_CLOSED;
+        last.blocks.remove(2L);
+        last.bcsid--;
+        scm.live(LONG);
+
+        assertThat(living(container))
+                .hasSize(3)
+                .allMatch(node -> node.replicas.get(container).blocks.equals(Set.of(1L)));
+        assertThat(health(container)).isEqualTo(ContainerHealth.CONTAINER_UNHEALTHY);
+    }
+
+    @Test
     void aCopyThatCantBeMadeSaysWhatItWaitsFor() {
         long container = closedContainer();
         scm.cluster.datanodes.stream()

@@ -181,10 +181,34 @@ final class ClosedCheck {
         String backup = damaged.size() > 1 && row.getState() == ContainerState.CONTAINER_CLOSED
                 ? "SCM has datanodes mend them from each other. Restore what is damaged in all of them from a backup"
                 : "If its disk has failed, try to mount that again. Restore the keys that still can't be read from a backup";
-        return Verdict.of(
+        List<Replica> staying = damaged.stream()
+                .filter(replica -> replica.serves() || replica.rests())
+                .toList();
+        List<Replica> sources = staying.size() < factor && !row.getSuppressed() ? remains(row, damaged) : List.of();
+        return new Verdict(
                 health,
                 "no whole replica is left: " + useless(row, damaged),
-                dead.isEmpty() ? backup : "Start " + HealthCheck.names(dead) + ", which had a replica");
+                dead.isEmpty() ? backup : "Start " + HealthCheck.names(dead) + ", which had a replica",
+                sources.isEmpty() ? List.of() : staying,
+                sources.isEmpty() ? 0 : factor - staying.size(),
+                sources,
+                List.of(),
+                0);
+    }
+
+    /** The best replicas that only lack blocks. The blocks that they have need their copies too. */
+    private static List<Replica> remains(ContainerRow row, List<Replica> reachable) {
+        List<Replica> readable = reachable.stream()
+                .filter(replica -> row.getState() == ContainerState.CONTAINER_CLOSED && replica.index() == 0)
+                .filter(replica -> replica.hasBlocks() && !replica.isWritable() && !replica.isDamaged())
+                .toList();
+        long most = readable.stream()
+                .mapToLong(replica -> replica.report().getBcsid())
+                .max()
+                .orElse(0);
+        return readable.stream()
+                .filter(replica -> replica.report().getBcsid() == most)
+                .toList();
     }
 
     private static List<Replica> whole(ContainerRow row, List<Replica> replicas) {

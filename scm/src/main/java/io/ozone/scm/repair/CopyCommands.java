@@ -16,7 +16,11 @@ final class CopyCommands {
     static CopyContainerCommand copy(ContainerRow row, List<Replica> sources, boolean urgent) {
         int index = sources.get(0).index();
         return of(row, index, urgent)
-                .setBcsid(index == 0 ? row.getBcsid() : 0)
+                .setBcsid(
+                        index == 0
+                                ? Math.min(
+                                        row.getBcsid(), sources.get(0).report().getBcsid())
+                                : 0)
                 .addAllSources(sources.stream().map(Replica::datanode).toList())
                 .build();
     }
