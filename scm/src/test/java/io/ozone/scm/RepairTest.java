@@ -130,7 +130,10 @@ class RepairTest {
     void theLastReplicaIsCopiedAlthoughItLacksTheLatestBlocks() {
         long container = closedContainer(1, 2);
         List<SimulatedDatanode> holders = holders(container);
-        holders.subList(1, 3).forEach(node -> node.replicas.remove(container));
+        holders.get(1).replicas.remove(container);
+        holders.get(2).replicas.get(container).state = ContainerState.CONTAINER_UNHEALTHY;
+        holders.get(2).replicas.get(container).diskFailed = true;
+
         SimulatedDatanode.Replica last = holders.get(0).replicas.get(container);
         last.state = ContainerState.CONTAINER_QUASI_CLOSED;
         last.blocks.remove(2L);
@@ -138,9 +141,10 @@ class RepairTest {
         scm.live(LONG);
 
         assertThat(living(container))
+                .filteredOn(node -> node != holders.get(2))
                 .hasSize(3)
                 .allMatch(node -> node.replicas.get(container).blocks.equals(Set.of(1L)));
-        assertThat(health(container)).isEqualTo(ContainerHealth.CONTAINER_UNHEALTHY);
+        assertThat(health(container)).isEqualTo(ContainerHealth.CONTAINER_UNHEALTHY_OVER_REPLICATED);
     }
 
     @Test

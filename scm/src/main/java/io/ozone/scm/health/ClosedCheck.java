@@ -182,6 +182,7 @@ final class ClosedCheck {
                 ? "SCM has datanodes mend them from each other. Restore what is damaged in all of them from a backup"
                 : "If its disk has failed, try to mount that again. Restore the keys that still can't be read from a backup";
         List<Replica> staying = damaged.stream()
+                .filter(replica -> replica.hasBlocks() && !replica.isDamaged())
                 .filter(replica -> replica.serves() || replica.rests())
                 .toList();
         List<Replica> sources = staying.size() < factor && !row.getSuppressed() ? remains(row, damaged) : List.of();

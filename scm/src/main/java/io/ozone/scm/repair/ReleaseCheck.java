@@ -157,7 +157,7 @@ final class ReleaseCheck {
                 .filter(replica -> replica.uuid().equals(leaver.uuid))
                 .findAny();
         boolean blocked;
-        if (verdict.isAtRisk() && verdict.missing() == 0) {
+        if (verdict.isAtRisk() && (verdict.missing() == 0 || !Schemes.isStriped(row.getReplication()))) {
             return findRemains(leaver, row, verdict, own);
         } else if (verdict.isAtRisk()) {
             blocked = true;
