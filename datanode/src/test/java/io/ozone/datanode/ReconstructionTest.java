@@ -225,20 +225,21 @@ class ReconstructionTest {
     void aBlockOfTwoWritersIsComputedAlthoughOneIndexHasDeletedIt() {
         List<WriteRequest> first = shards(8, 900_000, false);
         write(first);
-        assertThatThrownBy(() -> write(shards(8, 50_000, false).subList(0, 1))).hasMessageContaining("other bytes");
+        assertThatThrownBy(() -> write(shards(8, 50_000, false).subList(4, 5))).hasMessageContaining("other bytes");
         fillAndClose();
         DeletedBlocksTx.Builder deletion =
                 DeletedBlocksTx.newBuilder().setId(7).setContainerId(container).addLocalIds(8);
         nodes.scm.send(
-                nodes.server(4).uuid(),
+                nodes.server(0).uuid(),
                 DatanodeCommand.newBuilder()
                         .setDeleteBlocks(DeleteBlocksCommand.newBuilder().addTransactions(deletion))
                         .build());
-        Datanodes.await().until(() -> report(5).getDeletedTransaction() == 7);
+        Datanodes.await().until(() -> report(1).getDeletedTransaction() == 7);
 
         assertThat(compute()).isEmpty();
 
         assertThat(read(TARGET, 8)).isEqualTo(first.get(INDEX - 1).getData());
+        assertThat(row(TARGET, INDEX, 8).getContested()).isTrue();
     }
 
     @Test

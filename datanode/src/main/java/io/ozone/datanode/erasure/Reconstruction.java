@@ -7,6 +7,7 @@ import io.ozone.common.lane.Lanes;
 import io.ozone.datanode.container.IncomingReplica;
 import io.ozone.wire.Checksum;
 import io.ozone.wire.ContainerState;
+import io.ozone.wire.datanode.BlockRow;
 import io.ozone.wire.datanode.ChunkRow;
 import io.ozone.wire.datanode.ContainerStats;
 import io.ozone.wire.datanode.ExportedReplica;
@@ -126,7 +127,12 @@ public final class Reconstruction {
                 .toList();
         ShardComputer.Result result = computer.compute(localId, source -> !lacking.contains(source), sink);
         if (result.row().isPresent()) {
-            replica.addBlock(localId, result.row().get());
+            BlockRow row = result.row().get();
+            replica.addBlock(
+                    localId,
+                    row.toBuilder()
+                            .setContested(row.getContested() || BlockList.isContested(having))
+                            .build());
             return;
         }
         String reasons = result.failures().entrySet().stream()
