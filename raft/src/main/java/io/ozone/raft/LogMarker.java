@@ -94,6 +94,11 @@ final class LogMarker implements AutoCloseable {
         lastWritten = last;
     }
 
+    /** Ratis drops its queued truncations when it installs a snapshot. */
+    void snapshotInstalled() {
+        truncations.clear();
+    }
+
     /** Writes the final mark. Called after the log was closed. */
     @Override
     public void close() throws IOException {

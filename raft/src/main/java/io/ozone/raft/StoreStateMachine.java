@@ -190,6 +190,8 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
 
     @Override
     public void reinitialize() {
+        marker.snapshotInstalled();
+
         try {
             if (!shutdown.halted()) {
                 replica.use(snapshots.installReceived(replica.store()));

@@ -92,7 +92,8 @@ class SnapshotInstallTest {
                 random.nextBytes(noise);
                 group.ask("put k" + i + " " + Base64.getEncoder().encodeToString(noise));
             }
-            group.leader().snapshot();
+            // Either may lead by now.
+            group.nodes().forEach(RaftNode::snapshot);
             await().atMost(TestGroup.TIMEOUT).until(SnapshotInstallTest::aSnapshotIsBeingSent);
             group.start(follower);
             group.awaitSameRows();
