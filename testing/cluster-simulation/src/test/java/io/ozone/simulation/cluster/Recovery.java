@@ -230,7 +230,7 @@ final class Recovery {
     private Optional<String> findWeakClosedBlock(boolean onlyStriped) {
         Set<Long> closed = cluster.containers().stream()
                 .filter(info -> info.getRow().getState() == ContainerState.CONTAINER_CLOSED)
-                .filter(info -> !onlyStriped || Schemes.isStriped(info.getRow().getReplication()))
+                .filter(info -> !onlyStriped || (Schemes.isStriped(info.getRow().getReplication()) && hasRoom(info)))
                 .map(info -> info.getRow().getId())
                 .collect(Collectors.toSet());
         Optional<String> weak = auditor.findWeakBlock(closed::contains);
@@ -241,6 +241,15 @@ final class Recovery {
                     .forEach(operator::reconcile);
         }
         return weak;
+    }
+
+    /** SCM deletes a damaged index for a new one only while enough others are intact to compute it. */
+    private boolean hasRoom(ContainerInfo info) {
+        long intact = info.getReplicasList().stream()
+                .filter(replica -> replica.getReport().getState() == ContainerState.CONTAINER_CLOSED)
+                .count();
+        return info.getReplicasCount() < cluster.all(Role.DATANODE).size()
+                || intact >= Plan.STRIPED.getCode().getData();
     }
 
     private void decommissionOne() {
