@@ -222,6 +222,29 @@ class ContainerLifeTest {
         }
     }
 
+    /** SCM would forget the deletion, and the blocks would stay when the directory returns. */
+    @Test
+    void aReplicaWhoseDirectoryIsAbsentConfirmsNoDeletion() throws Exception {
+        try (Datanodes nodes = new Datanodes(directory, 1, Map.of())) {
+            Pipeline pipeline = nodes.pipeline();
+            nodes.write(pipeline, 5, 1, Datanodes.data(10, 1));
+            nodes.write(pipeline, 6, 1, Datanodes.data(10, 1));
+            String uuid = nodes.server(0).uuid();
+            nodes.scm.send(uuid, close(6, "", false));
+            awaitState(nodes, 0, 6, ContainerState.CONTAINER_CLOSED);
+            nodes.server(0).close();
+            Files.move(find(nodes.homes.get(0), "5.data").getParent(), directory.resolve("absent"));
+            nodes.restart(0);
+            awaitState(nodes, 0, 5, ContainerState.CONTAINER_UNHEALTHY);
+
+            nodes.scm.send(uuid, delete(3, 5, 1));
+            nodes.scm.send(uuid, delete(4, 6, 1));
+
+            Datanodes.await().until(() -> nodes.scm.deleted(uuid).contains(4L));
+            assertThat(nodes.scm.deleted(uuid)).doesNotContain(3L);
+        }
+    }
+
     @Test
     void aFlippedByteReachesTheReaderAsAMismatch() throws Exception {
         try (Datanodes nodes = new Datanodes(directory, 1, Map.of())) {

@@ -226,6 +226,10 @@ public final class Commands implements AutoCloseable {
                 continue;
             }
             Container container = found.get();
+            if (container.isAway()) {
+                // Its disk may return with the blocks, after SCM has forgotten the deletion.
+                continue;
+            }
             if (container.isOpen() && pipelines.contains(container.pipelineId())) {
                 propose(container, transaction);
                 continue;
