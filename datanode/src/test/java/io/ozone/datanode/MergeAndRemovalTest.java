@@ -34,6 +34,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replicas of one container with different blocks, on real datanodes. */
 @Tag("slow")
@@ -292,8 +294,9 @@ class MergeAndRemovalTest {
         assertReads(0, 1);
     }
 
-    @Test
-    void aSurvivorThatHasRottedIsFoundOutAndIsNoProofAfterwards() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSurvivorThatHasRottedIsFoundOutAndIsNoProofAfterwards(boolean makesRoom) throws IOException {
         fill(0, 1);
         fill(1, 1);
         Files.write(
@@ -301,7 +304,7 @@ class MergeAndRemovalTest {
                 new byte[LENGTH],
                 StandardOpenOption.WRITE);
         Datanodes.await().until(() -> {
-            assertThat(isRemoved(0, 1, true)).isFalse();
+            assertThat(isRemoved(0, 1, makesRoom)).isFalse();
             return report(1).orElseThrow().getState() == ContainerState.CONTAINER_UNHEALTHY;
         });
         assertThat(isRemoved(0, 1, false)).isFalse();

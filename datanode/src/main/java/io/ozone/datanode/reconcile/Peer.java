@@ -41,9 +41,9 @@ final class Peer {
     }
 
     /** Has the peer read and verify all its data. It marks its replica when that is damaged. */
-    void verify() {
+    void verify(boolean urgent) {
         try (DataCall<ExportRequest, ExportReply> call =
-                export(ExportRequest.newBuilder().setUrgent(true))) {
+                export(ExportRequest.newBuilder().setUrgent(urgent))) {
             DataCall.Reply<ExportReply> reply;
             do {
                 reply = call.take();

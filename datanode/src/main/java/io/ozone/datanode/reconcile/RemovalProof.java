@@ -28,10 +28,12 @@ final class RemovalProof {
         requireStillDamaged(container, command);
         // First, because a refusal is repeated every few seconds, and reading a replica takes minutes.
         requireAllInSurvivors(container, command, lanes);
-        if (command.getReadSurvivors()) {
-            command.getSurvivorsList().forEach(survivor -> new Peer(lanes, survivor, container.id()).verify());
-            requireAllInSurvivors(container, command, lanes);
-        }
+        // A block may have rotted on all survivors since their last scans. One intact copy shows that this is not so.
+        // A damaged replica needs all: it may not know its index, and then its survivors have different shards.
+        command.getSurvivorsList().stream()
+                .limit(command.getReadSurvivors() || container.isDamaged() ? Long.MAX_VALUE : 1)
+                .forEach(survivor -> new Peer(lanes, survivor, container.id()).verify(command.getReadSurvivors()));
+        requireAllInSurvivors(container, command, lanes);
         container.requirePresent();
     }
 
