@@ -124,7 +124,10 @@ class MergeAndRemovalTest {
         send(node, removal);
         Datanodes.await()
                 .until(() -> report(node).isEmpty()
-                        || nodes.scm.reports(nodes.server(node).uuid(), container) > before);
+                        || (nodes.scm.reports(nodes.server(node).uuid(), container) > before
+                                && report(node)
+                                        .filter(ContainerReport::getLeaving)
+                                        .isEmpty()));
         return report(node).isEmpty();
     }
 
@@ -195,6 +198,8 @@ class MergeAndRemovalTest {
             });
             try (Socket proof = accepted.get();
                     Socket real = new Socket(survivor.getHost(), survivor.getReplicationPort())) {
+                Datanodes.await().until(() -> report(0).orElseThrow().getLeaving());
+
                 repair.addPeers(survivor);
                 Datanodes.await().until(() -> {
                     send(0, DatanodeCommand.newBuilder().setReconcileContainer(repair));

@@ -263,6 +263,15 @@ class ServiceChangesTest {
         scm.live(Duration.ofSeconds(90));
         assertStates(leaving, DECOMMISSIONING);
 
+        List<SimulatedDatanode.Replica> proving = holders().stream()
+                .filter(node -> node.toldToDelete)
+                .flatMap(node -> node.replicas.values().stream())
+                .toList();
+        proving.forEach(replica -> replica.leaving = true);
+        scm.live(LONG);
+        assertStates(leaving, DECOMMISSIONING);
+
+        proving.forEach(replica -> replica.leaving = false);
         scm.live(LONG);
         assertStates(leaving, DECOMMISSIONED);
     }

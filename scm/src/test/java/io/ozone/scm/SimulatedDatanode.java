@@ -33,6 +33,8 @@ final class SimulatedDatanode {
         long applied;
         int index;
         boolean diskFailed;
+        boolean leaving;
+
         long usedBytes;
         /** Highest deletion transaction; all earlier ones of the container are applied, too. */
         long deletedTransaction;
@@ -185,6 +187,7 @@ final class SimulatedDatanode {
                 .setPipelineId(replica.pipelineId)
                 .setBcsid(replica.bcsid)
                 .setDiskFailed(replica.diskFailed)
+                .setLeaving(replica.leaving)
                 .setReplicaIndex(replica.index)
                 .setUsedBytes(replica.usedBytes)
                 .setKeyCount(replica.blocks.size())

@@ -520,6 +520,7 @@ public final class Container {
                 .setReplicaIndex(replicaIndex())
                 .setSlow(volume.isSlow())
                 .setDiskFailed(isOffline())
+                .setLeaving(leaving)
                 .setDataChecksum(isDamaged() || isOpen() ? 0 : ContentChecksum.of(now))
                 .addAllLostBlocks(
                         now.getLostBlocksList().subList(0, Math.min(REPORTED_LOST_BLOCKS, now.getLostBlocksCount())))

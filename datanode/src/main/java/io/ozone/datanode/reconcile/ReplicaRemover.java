@@ -18,12 +18,14 @@ import org.slf4j.LoggerFactory;
 /** Deletes replicas when Storage Container Manager asks for it and a {@link RemovalProof} holds. */
 public final class ReplicaRemover implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaRemover.class);
-    private static final int THREADS = 4;
+    private static final int THREADS = 2;
 
     private final Containers containers;
     private final Lanes lanes;
     private final Detachment detachment;
     private final ThreadPoolExecutor threads = DaemonThreads.pool("replica-removal", THREADS);
+    /** A repair waits for these, so they don't queue behind surplus replicas. */
+    private final ThreadPoolExecutor makingRoom = DaemonThreads.pool("replica-room", THREADS);
 
     public ReplicaRemover(Containers containers, Lanes lanes, Detachment detachment) {
         this.containers = containers;
@@ -58,17 +60,20 @@ public final class ReplicaRemover implements AutoCloseable {
             containers.deleteEmpty(id);
         } else {
             container.setLeaving(true);
+            containers.changed(id);
+
             CompletableFuture<?> unused = CompletableFuture.runAsync(
-                            () -> RemovalProof.require(container, command, lanes), threads)
+                            () -> RemovalProof.require(container, command, lanes),
+                            command.getReadSurvivors() ? makingRoom : threads)
                     .thenRunAsync(() -> delete(container, command, isCurrent), commands)
                     .whenComplete((done, failure) -> {
                         container.setLeaving(false);
+                        containers.changed(id);
                         if (failure != null) {
                             LOG.warn(
                                     "Container {} is not deleted: {}",
                                     id,
                                     Rpc.unwrap(failure).getMessage());
-                            containers.changed(id);
                         }
                     });
         }
@@ -89,5 +94,6 @@ public final class ReplicaRemover implements AutoCloseable {
     @Override
     public void close() {
         Reconciler.stop(threads);
+        Reconciler.stop(makingRoom);
     }
 }

@@ -114,7 +114,7 @@ public final class ContainerRepair {
     }
 
     boolean mayBeDeleted(long containerId, Replica replica) {
-        return removals.mayBeRunning(containerId, replica.uuid());
+        return replica.report().getLeaving() || removals.mayBeRunning(containerId, replica.uuid());
     }
 
     /** Whether all containers were checked since this SCM began to lead. */
