@@ -26,6 +26,8 @@ import java.util.stream.Collectors;
 final class Recovery {
     private static final Duration LONGEST = Duration.ofMinutes(20);
     private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(30);
+    private static final Set<ContainerHealth> WITHOUT_COPIES =
+            EnumSet.of(ContainerHealth.CONTAINER_MISSING, ContainerHealth.CONTAINER_UNHEALTHY_UNDER_REPLICATED);
 
     private final Cluster cluster;
     private final Ledger ledger;
@@ -215,7 +217,7 @@ final class Recovery {
         operator.suppress(
                 findings.stream()
                         .filter(one -> cluster.mayBeBack.contains(one.getContainerId())
-                                || (lackedDisks && one.getHealth() == ContainerHealth.CONTAINER_MISSING))
+                                || (lackedDisks && WITHOUT_COPIES.contains(one.getHealth())))
                         .map(ContainerFinding::getContainerId)
                         .filter(id -> !used.contains(id))
                         .toList(),
