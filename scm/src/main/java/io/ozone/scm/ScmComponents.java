@@ -111,6 +111,7 @@ public final class ScmComponents {
         HealthCheck health = new HealthCheck(
                 space,
                 nodes,
+                watch,
                 placement,
                 settings.get(ScmSettings.MAINTENANCE_MINIMUM),
                 new QuasiClosedCheck(

@@ -22,6 +22,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -86,6 +87,43 @@ class RepairTest {
         scm.live(Duration.ofSeconds(50));
 
         assertThat(living(container)).hasSize(3);
+    }
+
+    /** An operator who replaces datanodes in turn goes on when the report shows only healthy containers. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void noContainerIsReportedHealthyUntilTheWritesOfAWipedMemberAreCopied(boolean isWritten) {
+        BlockLocation block = scm.awaitBlock(Schemes.THREE_COPIES);
+        long container = block.getBlock().getId().getContainerId();
+        if (isWritten) {
+            assertThat(scm.cluster.write(block.getPipeline(), container, 1, 10)).isTrue();
+        }
+        List<SimulatedDatanode> others = scm.cluster.datanodes.stream()
+                .filter(node -> !node.isIn(block.getPipeline().getMembersList()))
+                .toList();
+        others.forEach(scm.cluster::die);
+        scm.live(LONG);
+        SimulatedDatanode wiped = scm.cluster.datanodes.stream()
+                .filter(node -> !others.contains(node))
+                .findFirst()
+                .orElseThrow();
+        wiped.wipe();
+        wiped.identity =
+                wiped.identity.toBuilder().setUuid(new UUID(1, 1).toString()).build();
+        BooleanSupplier isRepaired = () -> isWritten
+                ? living(container).size() == 3
+                : scm.container(container).getState().compareTo(ContainerState.CONTAINER_CLOSED) >= 0;
+
+        for (int i = 0; i < LONG.toSeconds() && !isRepaired.getAsBoolean(); i++) {
+            scm.live(Duration.ofSeconds(1));
+            assertThat(isRepaired.getAsBoolean() || reported().contains(container))
+                    .as("%s", scm.container(container))
+                    .isTrue();
+        }
+
+        scm.live(LONG);
+        assertThat(isRepaired.getAsBoolean()).isTrue();
+        assertThat(reported()).doesNotContain(container);
     }
 
     @Test

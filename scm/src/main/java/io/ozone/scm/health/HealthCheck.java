@@ -2,6 +2,7 @@ package io.ozone.scm.health;
 
 import io.ozone.common.erasure.Schemes;
 import io.ozone.scm.node.Nodes;
+import io.ozone.scm.node.PipelineWatch;
 import io.ozone.scm.state.BlockSpace;
 import io.ozone.scm.topology.Placement;
 import io.ozone.wire.ContainerState;
@@ -11,6 +12,7 @@ import io.ozone.wire.scm.ContainerHealth;
 import io.ozone.wire.scm.ContainerReport;
 import io.ozone.wire.scm.ContainerRow;
 import io.ozone.wire.scm.NodeHealth;
+import io.ozone.wire.scm.PipelineRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,15 +26,22 @@ public final class HealthCheck {
 
     private final BlockSpace space;
     private final Nodes nodes;
+    private final PipelineWatch watch;
     private final Placement placement;
     private final ClosedCheck closed;
     private final QuasiClosedCheck quasiClosed;
 
     /** @param maintenanceMinimum copies that must be in service while others are in maintenance */
     public HealthCheck(
-            BlockSpace space, Nodes nodes, Placement placement, int maintenanceMinimum, QuasiClosedCheck quasiClosed) {
+            BlockSpace space,
+            Nodes nodes,
+            PipelineWatch watch,
+            Placement placement,
+            int maintenanceMinimum,
+            QuasiClosedCheck quasiClosed) {
         this.space = space;
         this.nodes = nodes;
+        this.watch = watch;
         this.placement = placement;
         this.closed = new ClosedCheck(placement, maintenanceMinimum);
         this.quasiClosed = quasiClosed;
@@ -67,6 +76,12 @@ public final class HealthCheck {
                             nodes.operationalState(uuid))));
         }
         return replicas;
+    }
+
+    /** Whether the pipeline takes writes, or waits to do so again, without one of its members. */
+    public boolean lacksMember(PipelineRow pipeline) {
+        return pipeline.getState() != PipelineState.PIPELINE_CLOSED
+                && watch.health(pipeline).gone() > 0;
     }
 
     private Verdict writable(ContainerRow row, List<Replica> replicas) {
@@ -112,7 +127,21 @@ public final class HealthCheck {
                                     "the replica at " + names(lost) + " is lost",
                                     "SCM closes the container, and then has it computed");
         }
-        return !served && areAllDamaged(replicas) ? ClosedCheck.lost(row, replicas) : HEALTHY;
+        if (!served) {
+            return areAllDamaged(replicas)
+                    ? ClosedCheck.lost(row, replicas)
+                    : Verdict.of(
+                            ContainerHealth.CONTAINER_OPEN_WITHOUT_PIPELINE,
+                            "its pipeline is closed",
+                            "SCM closes the container, and then has lost replicas copied");
+        }
+        // Also without any replica: the next write gets too few, and a later loss would hide whether there was one.
+        return space.pipeline(row.getPipelineId()).filter(this::lacksMember).isPresent()
+                ? Verdict.of(
+                        ContainerHealth.CONTAINER_OPEN_UNHEALTHY,
+                        "its pipeline has lost a member, so its latest writes have too few replicas",
+                        "Start that datanode, or add one. SCM closes the container once there is another pipeline")
+                : HEALTHY;
     }
 
     /** Members of the container's pipeline that have reported no replica, and may have one. */

@@ -37,7 +37,15 @@ public final class QuasiClosedCheck {
     Verdict check(ContainerRow row, List<Replica> replicas) {
         if (proof.completeReplica(row, replicas).isPresent()) {
             // ContainerCloser closes it in its next run.
-            return HealthCheck.healthy();
+            long intact = replicas.stream()
+                    .filter(replica -> replica.isReachable() && !replica.isDamaged())
+                    .count();
+            return intact >= row.getReplication().getFactor()
+                    ? HealthCheck.healthy()
+                    : Verdict.of(
+                            ContainerHealth.CONTAINER_UNDER_REPLICATED,
+                            "its replicas are being closed, and only " + intact + " are intact",
+                            "SCM has more made once they are closed");
         }
         List<Replica> reachable = replicas.stream().filter(Replica::isReachable).toList();
         if (reachable.isEmpty()) {

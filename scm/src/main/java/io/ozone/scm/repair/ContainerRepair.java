@@ -18,6 +18,7 @@ import io.ozone.wire.scm.ContainerRow;
 import io.ozone.wire.scm.CopyFailure;
 import io.ozone.wire.scm.NodeHealth;
 import io.ozone.wire.scm.OperationalState;
+import io.ozone.wire.scm.PipelineRow;
 import io.ozone.wire.scm.ReplicationManagerReply;
 import java.time.Duration;
 import java.util.Collection;
@@ -28,7 +29,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds containers that are not healthy and repairs them.
@@ -61,6 +65,8 @@ public final class ContainerRepair {
     private final CheckQueue changed = new CheckQueue();
     private final Queue<Failure> failures = new ConcurrentLinkedQueue<>();
     private final Map<String, NodeState> lastStates = new HashMap<>();
+    /** Pipelines that lacked a member in the last run. */
+    private Set<String> degraded = Set.of();
     /** Container after which the full check goes on. */
     private long checkedUpTo;
 
@@ -157,6 +163,7 @@ public final class ContainerRepair {
             fullCheckStartNanos = clock.nanos();
         }
         noticeNodes();
+        noticePipelines();
         for (Failure failure = failures.poll(); failure != null; failure = failures.poll()) {
             copies.failed(failure.uuid, failure.copy);
         }
@@ -190,6 +197,17 @@ public final class ContainerRepair {
                 nodes.containersOf(uuid).forEach(changed::add);
             }
         }
+    }
+
+    /** Checks the containers of pipelines that lack a member or have just regained it, which no replica reports. */
+    private void noticePipelines() {
+        Set<String> before = degraded;
+        degraded = space.pipelines().stream()
+                .filter(health::lacksMember)
+                .map(PipelineRow::getId)
+                .collect(Collectors.toSet());
+        Stream.concat(before.stream(), degraded.stream())
+                .forEach(id -> space.containersOf(id).forEach(changed::add));
     }
 
     private void checkChanged() {

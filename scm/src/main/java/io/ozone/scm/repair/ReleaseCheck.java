@@ -107,7 +107,12 @@ final class ReleaseCheck {
                 .filter(this::onlyWaitsForContainers)
                 .forEach(pipeline -> containers.addAll(space.containersOf(pipeline.getId())));
         if (!reportsAll(leaver)) {
-            containers.addAll(repair.unhealthy());
+            // Only members write a container, and their pipelines are considered above.
+            repair.unhealthy().stream()
+                    .filter(id -> space.container(id)
+                            .filter(row -> isWritable(row) && !health.check(row).isAtRisk())
+                            .isEmpty())
+                    .forEach(containers::add);
             space.inTransition().stream()
                     .filter(id -> space.container(id)
                             .filter(row -> row.getState() == ContainerState.CONTAINER_QUASI_CLOSED)
