@@ -91,8 +91,8 @@ class RepairTest {
 
     /** An operator who replaces datanodes in turn goes on when the report shows only healthy containers. */
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void noContainerIsReportedHealthyUntilTheWritesOfAWipedMemberAreCopied(boolean isWritten) {
+    @CsvSource({"false, false", "true, false", "true, true"})
+    void noContainerIsReportedHealthyUntilTheWritesOfAWipedMemberAreCopied(boolean isWritten, boolean scmRestarts) {
         BlockLocation block = scm.awaitBlock(Schemes.THREE_COPIES);
         long container = block.getBlock().getId().getContainerId();
         if (isWritten) {
@@ -110,6 +110,9 @@ class RepairTest {
         wiped.wipe();
         wiped.identity =
                 wiped.identity.toBuilder().setUuid(new UUID(1, 1).toString()).build();
+        if (scmRestarts) {
+            scm.restart();
+        }
         BooleanSupplier isRepaired = () -> isWritten
                 ? living(container).size() == 3
                 : scm.container(container).getState().compareTo(ContainerState.CONTAINER_CLOSED) >= 0;
@@ -121,9 +124,24 @@ class RepairTest {
                     .isTrue();
         }
 
-        scm.live(LONG);
+        scm.live(LONG.multipliedBy(3));
         assertThat(isRepaired.getAsBoolean()).isTrue();
         assertThat(reported()).doesNotContain(container);
+    }
+
+    @Test
+    void aClosingContainerWithADamagedReplicaIsNotHealthy() {
+        BlockLocation block = scm.awaitBlock(Schemes.THREE_COPIES);
+        long container = block.getBlock().getId().getContainerId();
+        assertThat(scm.cluster.write(block.getPipeline(), container, 1, 10)).isTrue();
+        scm.live(SHORT);
+        SimulatedDatanode damaged = holders(container).get(0);
+        damaged.replicas.get(container).state = ContainerState.CONTAINER_UNHEALTHY;
+
+        scm.beat(damaged);
+
+        assertThat(scm.container(container).getState()).isEqualTo(ContainerState.CONTAINER_CLOSING);
+        assertThat(health(container)).isEqualTo(ContainerHealth.CONTAINER_OPEN_UNHEALTHY);
     }
 
     @Test

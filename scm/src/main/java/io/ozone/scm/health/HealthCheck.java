@@ -78,10 +78,9 @@ public final class HealthCheck {
         return replicas;
     }
 
-    /** Whether the pipeline takes writes, or waits to do so again, without one of its members. */
+    /** A member that is only awaited counts too: an SCM that has just begun to lead can't know that it is lost. */
     public boolean lacksMember(PipelineRow pipeline) {
-        return pipeline.getState() != PipelineState.PIPELINE_CLOSED
-                && watch.health(pipeline).gone() > 0;
+        return watch.health(pipeline).alive() < pipeline.getMembersCount();
     }
 
     private Verdict writable(ContainerRow row, List<Replica> replicas) {
@@ -121,27 +120,38 @@ public final class HealthCheck {
                             "more of its replicas than it has parity are damaged or on dead datanodes: " + names(lost),
                             "Start these datanodes with their disks")
                     : lost.isEmpty()
-                            ? HEALTHY
+                            ? judgeMembers(row, served)
                             : Verdict.of(
                                     ContainerHealth.CONTAINER_OPEN_UNHEALTHY,
                                     "the replica at " + names(lost) + " is lost",
                                     "SCM closes the container, and then has it computed");
         }
-        if (!served) {
-            return areAllDamaged(replicas)
-                    ? ClosedCheck.lost(row, replicas)
-                    : Verdict.of(
-                            ContainerHealth.CONTAINER_OPEN_WITHOUT_PIPELINE,
-                            "its pipeline is closed",
-                            "SCM closes the container, and then has lost replicas copied");
+        if (!served && areAllDamaged(replicas)) {
+            return ClosedCheck.lost(row, replicas);
         }
-        // Also without any replica: the next write gets too few, and a later loss would hide whether there was one.
-        return space.pipeline(row.getPipelineId()).filter(this::lacksMember).isPresent()
+        List<Replica> damaged = replicas.stream().filter(Replica::isDamaged).toList();
+        return damaged.isEmpty()
+                ? judgeMembers(row, served)
+                : Verdict.of(
+                        ContainerHealth.CONTAINER_OPEN_UNHEALTHY,
+                        "the replica at " + names(damaged) + " is damaged",
+                        "SCM closes the container, and then has it copied");
+    }
+
+    /** Also without any replica: the next write gets too few, and a later loss would hide whether there was one. */
+    private Verdict judgeMembers(ContainerRow row, boolean served) {
+        if (space.pipeline(row.getPipelineId()).filter(this::lacksMember).isEmpty()) {
+            return HEALTHY;
+        }
+        return served
                 ? Verdict.of(
                         ContainerHealth.CONTAINER_OPEN_UNHEALTHY,
-                        "its pipeline has lost a member, so its latest writes have too few replicas",
+                        "its pipeline lacks a member, so its latest writes may have too few replicas",
                         "Start that datanode, or add one. SCM closes the container once there is another pipeline")
-                : HEALTHY;
+                : Verdict.of(
+                        ContainerHealth.CONTAINER_OPEN_WITHOUT_PIPELINE,
+                        "its pipeline has ended",
+                        "SCM closes the container, and then replaces lost replicas");
     }
 
     /** Members of the container's pipeline that have reported no replica, and may have one. */

@@ -36,16 +36,11 @@ public final class QuasiClosedCheck {
 
     Verdict check(ContainerRow row, List<Replica> replicas) {
         if (proof.completeReplica(row, replicas).isPresent()) {
-            // ContainerCloser closes it in its next run.
-            long intact = replicas.stream()
-                    .filter(replica -> replica.isReachable() && !replica.isDamaged())
-                    .count();
-            return intact >= row.getReplication().getFactor()
-                    ? HealthCheck.healthy()
-                    : Verdict.of(
-                            ContainerHealth.CONTAINER_UNDER_REPLICATED,
-                            "its replicas are being closed, and only " + intact + " are intact",
-                            "SCM has more made once they are closed");
+            // ContainerCloser closes it in its next run. Only then is it known how many replicas have all writes.
+            return Verdict.of(
+                    ContainerHealth.CONTAINER_UNDER_REPLICATED,
+                    "its replicas are being closed",
+                    "SCM waits for them, and then replaces those that lack writes");
         }
         List<Replica> reachable = replicas.stream().filter(Replica::isReachable).toList();
         if (reachable.isEmpty()) {

@@ -143,7 +143,8 @@ final class ReleaseCheck {
                     row,
                     ContainerHealth.CONTAINER_HEALTHY,
                     "it is open for writing",
-                    "SCM closes it when another pipeline can take the writes");
+                    "SCM closes it when another pipeline can take the writes. If there are too few datanodes for one,"
+                            + " add a datanode, or stop writes with 'ozone admin pipeline close'");
         }
         if (leaver.needsProof() && nodes.unusedReplicas(leaver.uuid).contains(row.getId())) {
             return finding(
@@ -153,10 +154,7 @@ final class ReleaseCheck {
                     "See diskProblems in 'ozone admin datanode list', or repeat the command with --force and"
                             + " keep the disk");
         }
-        if (row.getState() == ContainerState.CONTAINER_QUASI_CLOSED && verdict.isHealthy()) {
-            // How many copies it lacks is known once it is closed.
-            return finding(row, verdict.health(), "its replicas are being closed", "SCM waits for them");
-        }
+
         List<Replica> replicas = health.replicas(row.getId());
         Optional<Replica> own = replicas.stream()
                 .filter(replica -> replica.uuid().equals(leaver.uuid))
