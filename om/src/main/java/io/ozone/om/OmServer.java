@@ -45,6 +45,7 @@ import io.ozone.server.DaemonThreads;
 import io.ozone.server.GrpcServer;
 import io.ozone.server.HttpConsole;
 import io.ozone.server.Metrics;
+import io.ozone.server.NotServed;
 import io.ozone.server.OpenParts;
 import io.ozone.server.PeriodicTasks;
 import io.ozone.server.ServerSettings;
@@ -56,7 +57,11 @@ import io.ozone.server.security.ServerSecurity;
 import io.ozone.server.trace.Tracing;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
+import io.ozone.wire.om.OzoneManagerGrpc;
+import io.ozone.wire.raft.LogFeedGrpc;
 import io.ozone.wire.scm.OmServiceRow;
+import io.ozone.wire.security.ConsolesGrpc;
+import io.ozone.wire.security.LoginGrpc;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +70,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -373,7 +379,15 @@ public final class OmServer implements AutoCloseable {
         int size = group.all().size();
         Founding founding = new Founding(identity.claim(group), size, scm);
         // The other OMs ask this one at the same time, so it has to answer before its replica starts.
-        try (GrpcServer early = size == 1 ? null : openServer(group, List.of(admin))) {
+        Stream<NotServed> later = Stream.of(
+                        OzoneManagerGrpc.getServiceDescriptor(),
+                        LoginGrpc.getServiceDescriptor(),
+                        ConsolesGrpc.getServiceDescriptor(),
+                        LogFeedGrpc.getServiceDescriptor())
+                .map(service -> new NotServed(service, "This OM waits for its group"));
+        List<BindableService> services =
+                Stream.<BindableService>concat(Stream.of(admin), later).toList();
+        try (GrpcServer early = size == 1 ? null : openServer(group, services)) {
             founded = calls.awaitGroupFormation(size, founding::obstacle, onWait);
             return founded;
         } catch (InterruptedException e) {

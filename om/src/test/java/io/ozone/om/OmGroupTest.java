@@ -183,6 +183,29 @@ class OmGroupTest {
     }
 
     @Test
+    void anOmThatWaitsForItsGroupSendsClientsOn() {
+        oms.forEach(OmServer::kill);
+        oms.clear();
+        Settings empty = settings.get(0)
+                .with("ozone.metadata.dirs", directory.resolve("empty").toString());
+        OmServer.init(empty);
+        CompletableFuture<ErrorCode> answer = new CompletableFuture<>();
+
+        assertThatThrownBy(() -> OmServer.start(empty, failure -> {}, reason -> {
+                    try (Channels channels = new Channels()) {
+                        OzoneManagerGrpc.newBlockingStub(channels.to("127.4.%d.1:9862".formatted(network)))
+                                .query(OmQuery.getDefaultInstance());
+                    } catch (RuntimeException e) {
+                        answer.complete(Rpc.fromStatus(e).code());
+                    }
+                    throw new IllegalStateException("the test ends this start");
+                }))
+                .hasMessageContaining("the test ends");
+
+        assertThat(answer).isCompletedWithValue(ErrorCode.NOT_LEADER);
+    }
+
+    @Test
     void aGracefulStopHandsTheLeadershipOver() {
         int leader = leader();
         try (OmCaller client = new OmCaller(oms.get((leader + 1) % 3).address())) {

@@ -107,7 +107,8 @@ public final class GroupCalls implements AutoCloseable {
                 LOG.info("Peer {} forms a new group with those at {}", self.id(), endpoints);
                 return true;
             }
-            if (System.nanoTime() - nextLineNanos >= 0) {
+            // The others may have founded the group since they answered, and the veto would then sound like a loss.
+            if (System.nanoTime() - nextLineNanos >= 0 && !groupExists()) {
                 nextLineNanos = System.nanoTime() + BETWEEN_LINES.toNanos();
                 LOG.info("Peer {} has no log and waits for {}", self.id(), reason.get());
                 waits.accept(reason.get());

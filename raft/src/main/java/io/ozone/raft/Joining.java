@@ -27,15 +27,21 @@ public final class Joining implements AutoCloseable {
     private final GroupCalls calls;
     private final boolean force;
     private final MemberMark mark;
+    /** Without the mark, the log may list this peer from the time before it lost its directories. */
+    private final boolean wasMember;
+
     private final Thread thread;
     private volatile String obstacle = "the leader has not been reached yet";
     private volatile boolean done;
+    /** Whether the leader has added this peer; its own log may show that only later. */
+    private boolean added;
 
     private Joining(RaftNode<?, ?> node, GroupCalls calls, boolean force, MemberMark mark) {
         this.node = node;
         this.calls = calls;
         this.force = force;
         this.mark = mark;
+        this.wasMember = mark.exists();
         thread = new Thread(this::run, "raft-joining");
         thread.setDaemon(true);
     }
@@ -54,13 +60,13 @@ public final class Joining implements AutoCloseable {
         boolean outside = !node.isMember()
                 || calls.wasRemoved(id ->
                         node.peers().stream().anyMatch(member -> member.id().equals(id)));
-        if (outside && joining.mark.exists()) {
+        if (outside && joining.wasMember) {
             throw ErrorCode.CONFIGURATION.failure(
                     "Peer %s was removed from its group. To let it join again, delete its directories (%s and its store)"
                             + " and bootstrap it",
                     node.self().id(), raftDirectory);
         }
-        if (joining.isListed() && !outside) {
+        if (joining.isListed() && !outside && joining.wasMember) {
             joining.finish();
         }
         joining.thread.start();
@@ -69,7 +75,7 @@ public final class Joining implements AutoCloseable {
 
     /** The reason why this peer is not a member yet; empty when it is. */
     public Optional<String> obstacle() {
-        return done || node.isMember()
+        return done || (wasMember && node.isMember())
                 ? Optional.empty()
                 : Optional.of("this peer waits to be added to its group: " + obstacle);
     }
@@ -111,7 +117,9 @@ public final class Joining implements AutoCloseable {
         if (node.isLeader()) {
             node.addPeer(node.self(), false);
         } else if (calls.reachOthers()) {
-            calls.add(!node.hasLog(), force);
+            // A part of the log may have come under the old membership, which must not vote with it.
+            calls.add(!added && !(wasMember && node.hasLog()), force);
+            added = true;
         }
         if (isListed()) {
             finish();

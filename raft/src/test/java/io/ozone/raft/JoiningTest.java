@@ -194,6 +194,32 @@ class JoiningTest {
         group.awaitSameRows();
     }
 
+    /** After a power cut of all peers, no leader can tell it that its log's list of members is outdated. */
+    @Test
+    void aPeerThatWasKilledWhileItCaughtUpIsNoMemberBeforeALeaderSaysSo() throws Exception {
+        define(3);
+        List.of(enterSoon("p1"), enterSoon("p2"), enterSoon("p3")).forEach(CompletableFuture::join);
+        joinings.forEach(this::awaitMember);
+        group.ask("put a 1");
+        group.awaitSameRows();
+        String late = group.follower();
+        group.kill(late);
+        group.leader().removePeer(late);
+        joinings.forEach(Joining::close);
+        group.killAll();
+        Path mark = group.raftDirectory(late).resolve("member");
+        Files.delete(mark);
+        for (String id : List.of("p1", "p2", "p3")) {
+            servers.get(id).shutdownNow().awaitTermination();
+        }
+
+        open(late);
+        Joining joining = enter(late);
+
+        assertThat(joining.obstacle()).isPresent();
+        assertThat(mark).doesNotExist();
+    }
+
     /** It then has a directory with neither an entry nor the group's list of members. */
     @Test
     void aPeerThatWasKilledBeforeItsFirstEntryIsStillNoMemberOfItsOwnAccord() throws Exception {

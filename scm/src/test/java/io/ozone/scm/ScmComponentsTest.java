@@ -91,6 +91,26 @@ class ScmComponentsTest {
     }
 
     @Test
+    void containersWithOneReplicaKeepNoReplicatedClusterInSafeMode() {
+        settings = settings.with(ScmSettings.SAFE_MODE_DATANODES, 2).with(ScmSettings.CREATE_FACTOR_ONE, true);
+        start(3);
+        scm.live(SHORT);
+        BlockLocation single = scm.allocate(1, 1).get(0);
+        fill(single);
+        scm.allocate(3, 1);
+        scm.live(SHORT);
+        assertThat(state(single)).isEqualTo(ContainerState.CONTAINER_CLOSED);
+        scm.cluster.datanodes.stream()
+                .filter(node -> node.isIn(single.getPipeline().getMembersList()))
+                .forEach(scm.cluster::die);
+
+        scm.restart();
+        scm.live(SHORT);
+
+        assertThat(scm.allocate(3, 1)).hasSize(1);
+    }
+
+    @Test
     void oneOfThreeDatanodesAwayStopsNothing() {
         start(3);
         scm.live(SHORT);

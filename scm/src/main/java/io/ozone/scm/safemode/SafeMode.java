@@ -219,6 +219,10 @@ public final class SafeMode {
     private SafeModeRule containers() {
         Roaring64Bitmap closed = space.containers().filled().copy();
         closed.andNot(space.containers().striped().copy());
+        if (space.containers().highestFactor() > 1) {
+            // Such a cluster must write without any one datanode, also the one from which it has grown.
+            closed.andNot(space.containers().single().copy());
+        }
         return share(
                 "RatisContainerSafeModeRule",
                 Roaring64Bitmap.andCardinality(closed, nodes.containers().copy()),

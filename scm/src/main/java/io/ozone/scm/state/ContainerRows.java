@@ -38,6 +38,9 @@ public final class ContainerRows {
     /** Those of them that are erasure-coded. */
     private final ContainerIds striped = new ContainerIds();
 
+    /** Those of them that have one replica. */
+    private final ContainerIds single = new ContainerIds();
+
     private final AtomicInteger highestFactor = new AtomicInteger(1);
 
     public Optional<ContainerRow> get(long id) {
@@ -62,6 +65,11 @@ public final class ContainerRows {
     /** Those of {@link #filled} that are erasure-coded. */
     public ContainerIds striped() {
         return striped;
+    }
+
+    /** Those of {@link #filled} that have one replica. */
+    public ContainerIds single() {
+        return single;
     }
 
     /** Copies that the container with the most of them has; 1 = there is none. */
@@ -149,6 +157,9 @@ public final class ContainerRows {
             striped.update(id, key -> isFilled);
         }
         int factor = row.getReplication().getFactor();
+        if (factor == 1) {
+            single.update(id, key -> isFilled);
+        }
         if (factor > highestFactor.get()) {
             highestFactor.accumulateAndGet(factor, Math::max);
         }

@@ -265,6 +265,13 @@ final class LauncherIT {
         assertThat(below).exists();
     }
 
+    /** The JVM takes a cgroup's limit for MaxRAM. */
+    @Test
+    void theHeapOfANodeFollowsItsMemory() throws Exception {
+        home.with("OZONE_NODE_OPTS", "-XX:MaxRAM=6g -XX:+PrintCommandLineFlags");
+        assertThat(home.run("ozone node --help").out()).contains("-XX:MaxHeapSize=" + (3L << 30));
+    }
+
     @Test
     void aJvmIsAskedForWhatItKnowsOnly() throws Exception {
         Path java = Files.createDirectories(home.resolve("java/bin")).resolve("java");

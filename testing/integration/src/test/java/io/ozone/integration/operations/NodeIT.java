@@ -9,10 +9,12 @@ import io.ozone.harness.cluster.NamedHosts.NamedHost;
 import io.ozone.harness.cluster.ProcessCluster;
 import io.ozone.harness.load.S3Load;
 import io.ozone.harness.network.NamespaceNetwork;
+import io.ozone.harness.process.Distribution;
 import io.ozone.harness.process.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,6 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Clusters of {@code ozone node}, on hosts that find each other by name. */
@@ -52,6 +56,7 @@ final class NodeIT {
     private NamedHost b;
     private NamedHost c;
     private String peers = "c,a,b";
+    private final Map<String, String> environment = new HashMap<>(ENVIRONMENT);
 
     @BeforeEach
     void connect() {
@@ -73,7 +78,7 @@ final class NodeIT {
     private void start(NamedHost... nodes) {
         for (NamedHost node : nodes) {
             String disks = node.home().resolve("disk1") + "," + node.home().resolve("disk2");
-            node.start(ozone("node", "--peers", peers, "--data-dir", disks), ENVIRONMENT);
+            node.start(ozone("node", "--peers", peers, "--data-dir", disks), environment);
         }
     }
 
@@ -103,7 +108,9 @@ final class NodeIT {
         assertThat(a.status(NODE_PORT, "/ready")).isEqualTo(503);
         assertThat(a.status(NODE_PORT, "/conf")).isIn(401, 403);
         assertThat(metadata(a).resolve("scm")).doesNotExist();
-        start(b);
+        a.stop();
+        assertThat(a.output()).doesNotContain("ERROR", "\tat ");
+        start(a, b);
         awaitReady(a, b, c);
 
         try (S3Load load = new S3Load(hosts, List.of(b, c))) {
@@ -135,6 +142,56 @@ final class NodeIT {
         assertThat(a.output()).containsOnlyOnce("founds a cluster").doesNotContain(SECRET, S3Load.SECRET_KEY);
     }
 
+    /** No election would end before the clients give up. */
+    @Test
+    void aNodeThatIsStoppedHandsItsLeadershipsOver() {
+        Stream.of(
+                        "ozone.om.ratis.minimum.timeout",
+                        "ozone.scm.ha.ratis.leader.election.timeout",
+                        "hdds.ratis.leader.election.minimum.timeout.duration")
+                .forEach(setting -> environment.put("OZONE-SITE.XML_" + setting, "40s"));
+        start(a, b, c);
+        awaitReady(a, b, c);
+        for (NamedHost stopped : List.of(a, b, c)) {
+            try (S3Load load = new S3Load(hosts, others(stopped))) {
+                load.awaitProgress();
+                stopped.stop();
+                load.awaitProgress();
+                start(stopped);
+                awaitReady(stopped);
+                load.endWithoutErrors();
+            }
+        }
+    }
+
+    private List<NamedHost> others(NamedHost node) {
+        return Stream.of(a, b, c).filter(other -> other != node).toList();
+    }
+
+    @Tag("soak")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "founds a cluster",
+                "This SCM leads",
+                "is a member of the group",
+                "om has its certificate",
+                "is initialised for cluster",
+                "the OM group in term"
+            })
+    void theSameCommandFinishesAFoundingThatAPowerCutHasEnded(String line) {
+        start(a, b, c);
+        hosts.await(
+                line, () -> Stream.of(a, b, c).anyMatch(node -> node.output().contains(line)));
+        Stream.of(a, b, c).forEach(NamedHost::kill);
+
+        start(a, b, c);
+        awaitReady(a, b, c);
+
+        S3Load.putOnce(b);
+        assertThat(b.output() + c.output()).doesNotContain("founds a cluster");
+    }
+
     @Tag("soak")
     @Test
     void aRestartDoesNotBringBackARevokedKey() throws IOException {
@@ -156,9 +213,7 @@ final class NodeIT {
         awaitReady(a, b, c);
         List<S3Load> loads = new ArrayList<>();
         for (NamedHost lost : List.of(b, a, c)) {
-            List<NamedHost> others =
-                    Stream.of(a, b, c).filter(node -> node != lost).toList();
-            try (S3Load load = new S3Load(hosts, others)) {
+            try (S3Load load = new S3Load(hosts, others(lost))) {
                 loads.add(load);
                 load.awaitProgress();
                 replace(lost, load);
@@ -207,15 +262,71 @@ final class NodeIT {
 
             // The manual's steps, on one host.
             b.stop();
-            Map<String, String> environment = new HashMap<>(ENVIRONMENT);
             environment.put("OZONE_CONF_DIR", metadata(b).resolve("conf").toString());
             Stream.of("scm", "om", "datanode", "s3g").forEach(daemon -> b.start(ozone(daemon), environment));
             Stream.of(9874, 9882, 19878).forEach(console -> b.awaitOk(console, "/ready"));
             a.stop();
             load.readBack(b);
             load.writeAgain(b);
+
+            c.stop();
+            hosts.await("a gateway without OM is not ready", () -> b.status(19878, "/ready") == 503);
         }
         assertThat(a.output() + c.output()).doesNotContain("founds a cluster");
+    }
+
+    @Tag("soak")
+    @Test
+    void theManualsStepsTurnAllNodesIntoSeparateDaemons() throws IOException {
+        start(a, b, c);
+        awaitReady(a, b, c);
+        List<S3Load> loads = new ArrayList<>();
+        for (NamedHost node : List.of(a, b, c)) {
+            try (S3Load load = new S3Load(hosts, others(node))) {
+                loads.add(load);
+                load.awaitProgress();
+                node.stop();
+                startSeparateDaemons(node);
+                load.endWithoutErrors();
+            }
+        }
+        loads.forEach(load -> load.readBack(c));
+        loads.get(0).writeAgain(a);
+        a.awaitOk(9888, "/ready");
+    }
+
+    private void startSeparateDaemons(NamedHost node) throws IOException {
+        Path home = node.home().resolve("ozone");
+        Distribution.unpack(home);
+        Files.copy(
+                metadata(node).resolve("conf/ozone-site.xml"),
+                home.resolve("etc/hadoop/ozone-site.xml"),
+                StandardCopyOption.REPLACE_EXISTING);
+        String steps = "ozone --daemon start scm && ozone --daemon start om"
+                + " && ozone --daemon start datanode && ozone --daemon start s3g"
+                + (node == a ? " && ozone --daemon start recon" : "");
+        // The daemons end with their process namespace.
+        node.start(
+                List.of(
+                        "unshare",
+                        "--pid",
+                        "--kill-child",
+                        "--mount-proc",
+                        "bash",
+                        "-c",
+                        steps + " && exec sleep infinity"),
+                Map.of(
+                        "PATH",
+                        home.resolve("bin") + ":" + System.getenv("PATH"),
+                        "OZONE_CLUSTER_SECRET",
+                        SECRET,
+                        "OZONE_PID_DIR",
+                        home.toString(),
+                        "OZONE_CACHE_DIR",
+                        "none",
+                        "OZONE_OPTS",
+                        "-XX:TieredStopAtLevel=1"));
+        Stream.of(9874, 9882, 19878).forEach(console -> node.awaitOk(console, "/ready"));
     }
 
     /**
