@@ -9,6 +9,7 @@ import io.ozone.scm.node.Nodes;
 import io.ozone.scm.packed.CheckQueue;
 import io.ozone.scm.state.BlockSpace;
 import io.ozone.wire.ContainerState;
+import io.ozone.wire.PipelineState;
 import io.ozone.wire.scm.ContainerFinding;
 import io.ozone.wire.scm.ContainerHealth;
 import io.ozone.wire.scm.ContainerHealthCount;
@@ -163,7 +164,6 @@ public final class ContainerRepair {
             fullCheckStartNanos = clock.nanos();
         }
         noticeNodes();
-        noticePipelines();
         for (Failure failure = failures.poll(); failure != null; failure = failures.poll()) {
             copies.failed(failure.uuid, failure.copy);
         }
@@ -176,6 +176,7 @@ public final class ContainerRepair {
         }
         // Their verdicts depend on their pipelines, whose end no report of a replica tells.
         List.copyOf(space.inTransition()).forEach(id -> check(id));
+        checkDegraded();
         checkChanged();
         checkNext();
         if (repairing) {
@@ -200,14 +201,15 @@ public final class ContainerRepair {
     }
 
     /** Checks the containers of pipelines that lack a member or have just regained it, which no replica reports. */
-    private void noticePipelines() {
+    private void checkDegraded() {
         Set<String> before = degraded;
         degraded = space.pipelines().stream()
-                .filter(health::lacksMember)
+                .filter(row -> row.getState() != PipelineState.PIPELINE_CLOSED && health.lacksMember(row))
                 .map(PipelineRow::getId)
                 .collect(Collectors.toSet());
         Stream.concat(before.stream(), degraded.stream())
-                .forEach(id -> space.containersOf(id).forEach(changed::add));
+                .distinct()
+                .forEach(pipeline -> List.copyOf(space.containersOf(pipeline)).forEach(id -> check(id)));
     }
 
     private void checkChanged() {
