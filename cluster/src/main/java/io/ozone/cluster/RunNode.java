@@ -109,6 +109,10 @@ final class RunNode extends DaemonCommand {
     private void greet(Addresses addresses, Node.Options options) {
         String ozone = Launcher.find().command() + " --config "
                 + Launcher.quote(addresses.configuration().toString());
+        report("  Daemons     "
+                + (options.peers().has(addresses.host())
+                        ? "SCM, OM, datanode, S3 gateway"
+                        : "datanode, S3 gateway; " + addresses.host() + " is not in --peers"));
         report("  S3          " + String.join("  ", addresses.s3()));
         addresses.root().ifPresent(root -> report("  Root CA     " + root));
         report("  Access key  "

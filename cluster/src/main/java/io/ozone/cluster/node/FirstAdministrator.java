@@ -29,7 +29,9 @@ public record FirstAdministrator(String accessKey, String secretKey) {
             return Optional.empty();
         }
         if (access.isEmpty() || secret.isEmpty()) {
-            throw ErrorCode.CONFIGURATION.failure("Of %s and %s one is set: set both, or none", ACCESS_KEY, SECRET_KEY);
+            throw ErrorCode.CONFIGURATION.failure(
+                    "%s is not set. The first administrator needs both %s and %s",
+                    access.isEmpty() ? ACCESS_KEY : SECRET_KEY, ACCESS_KEY, SECRET_KEY);
         }
         if (!NAME.matcher(access.get()).matches()) {
             throw ErrorCode.CONFIGURATION.failure(

@@ -42,8 +42,9 @@ final class Founding {
                     return new Decision(Step.JOIN, "");
                 }
                 if (!report.peers().equals(peers)) {
-                    obstacles.add("%s to be restarted with --peers %s in place of %s"
-                            .formatted(other, peers, report.peers()));
+                    obstacles.add(
+                            "%s to be restarted with --peers %s in place of %s, unless this node's list is the wrong one"
+                                    .formatted(other, peers, report.peers()));
                 }
             }
         }

@@ -123,7 +123,7 @@ public final class Node implements AutoCloseable {
         Settings common = NodeSettings.withDefaults(given, peers);
         PeerReports reports = begin(common);
 
-        boolean isNew = directories.isEmpty();
+        boolean isNew = directories.isEmpty() || NodeFiles.lacksRoot(directories, common);
         String self = findSelf();
         Settings settings = NodeSettings.of(
                 common, peers, self, directories, options.administrator().map(FirstAdministrator::accessKey));

@@ -24,7 +24,7 @@ import java.util.function.Function;
 record Opening(Settings settings, Progress progress) {
     private static final Duration CALL = Duration.ofSeconds(5);
 
-    /** @param isNew whether the node was empty, so that the cluster may have no pipeline yet */
+    /** @param isNew whether the node has never been up, so that the cluster may have no pipeline yet */
     void await(boolean isPeer, boolean isNew, Optional<FirstAdministrator> administrator) {
         try (OzoneClient client = OzoneClient.connect(settings.with(ClientSettings.OM_TIMEOUT, CALL))) {
             progress.repeat("OM's leader", client::services);

@@ -45,9 +45,11 @@ final class OwnName {
                 .flatMap(OwnName::sourceFor)
                 .findFirst();
         if (address.isEmpty() || !(unknown.isEmpty() || hasData)) {
-            throw ErrorCode.NOT_READY.failure(
-                    "%s; --host would say which host this is",
-                    unknown.isEmpty() ? "a route to the peers" : "the addresses of " + String.join(", ", unknown));
+            throw unknown.isEmpty()
+                    ? ErrorCode.NOT_READY.failure("there is no route to the peers; --host would say which host this is")
+                    : ErrorCode.NOT_READY.failure(
+                            "%s has no address. Correct --peers or the DNS, or say with --host which host this is",
+                            String.join(", ", unknown));
         }
         return address.get();
     }

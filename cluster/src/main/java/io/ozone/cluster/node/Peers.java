@@ -57,7 +57,7 @@ public record Peers(List<String> hosts) {
         return hosts.get(0);
     }
 
-    boolean has(String host) {
+    public boolean has(String host) {
         return hosts.contains(host);
     }
 

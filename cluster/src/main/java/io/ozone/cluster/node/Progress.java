@@ -28,7 +28,7 @@ final class Progress {
 
     private final Consumer<String> listener;
     private volatile boolean stopped;
-    private String awaited = "its start";
+    private String awaited = "its directories and its console";
     private long dueNanos = System.nanoTime() + WORTH_SAYING.toNanos();
 
     Progress(Consumer<String> listener) {
