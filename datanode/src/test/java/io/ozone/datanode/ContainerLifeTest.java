@@ -23,8 +23,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -87,6 +89,40 @@ class ContainerLifeTest {
         Process stat = new ProcessBuilder("stat", "-c", "%b", file.toString()).start();
         return Long.parseLong(
                 new String(stat.getInputStream().readAllBytes(), java.nio.charset.StandardCharsets.UTF_8).strip());
+    }
+
+    /** The leader has its replica from a chunk that never reached the others. */
+    @Test
+    void aCloseBeforeTheFirstChunkClosesTheContainerOnAllMembers() {
+        try (Datanodes nodes = new Datanodes(directory, 3, Map.of())) {
+            Pipeline pipeline = nodes.pipeline();
+            nodes.write(pipeline, 4, 1, Datanodes.data(10, 1));
+            int first = nodes.leader(pipeline).orElseThrow();
+            List<Integer> others =
+                    Stream.of(0, 1, 2).filter(node -> node != first).toList();
+            others.forEach(node -> nodes.server(node).kill());
+            CompletableFuture<Long> unused = nodes.stream(
+                    nodes.server(first).address(),
+                    List.of(Datanodes.chunk(pipeline, 5, 2, 0, Datanodes.data(10, 2), true)));
+            awaitState(nodes, first, 5, ContainerState.CONTAINER_OPEN);
+            nodes.server(first).kill();
+            others.forEach(nodes::restart);
+            nodes.write(pipeline, 4, 3, Datanodes.data(10, 3));
+            nodes.restart(first);
+            Datanodes.await().ignoreExceptions().until(() -> {
+                nodes.server(nodes.leader(pipeline).orElseThrow())
+                        .transferLeadership(
+                                pipeline.getId(), nodes.server(first).uuid());
+                toAll(nodes, close(5, pipeline.getId(), false));
+                return nodes.scm
+                                .container(nodes.server(first).uuid(), 5)
+                                .orElseThrow()
+                                .getState()
+                        == ContainerState.CONTAINER_CLOSED;
+            });
+
+            others.forEach(node -> awaitState(nodes, node, 5, ContainerState.CONTAINER_CLOSED));
+        }
     }
 
     @Test

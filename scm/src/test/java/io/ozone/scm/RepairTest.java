@@ -11,6 +11,7 @@ import io.ozone.wire.PipelineState;
 import io.ozone.wire.scm.ChangePipelinesRequest;
 import io.ozone.wire.scm.ContainerFinding;
 import io.ozone.wire.scm.ContainerHealth;
+import io.ozone.wire.scm.CopyContainerCommand;
 import io.ozone.wire.scm.DeleteReplicaCommand;
 import io.ozone.wire.scm.Heartbeat;
 import io.ozone.wire.scm.OperationalState;
@@ -142,6 +143,56 @@ class RepairTest {
 
         assertThat(scm.container(container).getState()).isEqualTo(ContainerState.CONTAINER_CLOSING);
         assertThat(health(container)).isEqualTo(ContainerHealth.CONTAINER_OPEN_UNHEALTHY);
+    }
+
+    @Test
+    void aContainerClosesWithAllBlocksOnceAllMembersAreHeardAlthoughTwoLogsWereDamaged() {
+        BlockLocation block = scm.awaitBlock(Schemes.THREE_COPIES);
+        long container = block.getBlock().getId().getContainerId();
+        assertThat(scm.cluster.write(block.getPipeline(), container, 1, 10)).isTrue();
+        List<SimulatedDatanode> members = holders(container);
+        for (SimulatedDatanode member : members) {
+            member.pipelines.remove(block.getPipeline().getId());
+            member.replicas.get(container).state = ContainerState.CONTAINER_QUASI_CLOSED;
+            member.replicas.get(container).incomplete = member != members.get(0);
+        }
+        members.get(1).replicas.get(container).blocks.add(2L);
+        scm.cluster.die(members.get(2));
+        scm.restart();
+        scm.live(LONG.multipliedBy(3));
+        assertThat(scm.container(container).getState()).isEqualTo(ContainerState.CONTAINER_QUASI_CLOSED);
+
+        scm.cluster.comeBack(members.get(2));
+        scm.live(LONG.multipliedBy(3));
+
+        assertThat(health(container)).isEqualTo(ContainerHealth.CONTAINER_HEALTHY);
+        assertThat(holders(container))
+                .hasSize(3)
+                .allMatch(node -> node.replicas.get(container).blocks.equals(Set.of(1L, 2L)));
+    }
+
+    /** The cancellation does not reach a copy that has fetched its blocks and is about to finish. */
+    @Test
+    void emptyReplicasAreKeptWhileACopyWithTheirDeletedBlocksMayArrive() {
+        long container = closedContainer();
+        SimulatedDatanode source = holders(container).get(0);
+        SimulatedDatanode.Replica fetched = source.replicas.get(container).copy(source.uuid());
+        SimulatedDatanode target = scm.cluster.datanodes.stream()
+                .filter(node -> !node.replicas.containsKey(container))
+                .findFirst()
+                .orElseThrow();
+        target.stalled = true;
+        target.copying.put(container, CopyContainerCommand.getDefaultInstance());
+        scm.delete(List.of(
+                BlockId.newBuilder().setContainerId(container).setLocalId(1).build()));
+        scm.live(LONG);
+
+        target.copying.clear();
+        target.stalled = false;
+        target.replicas.put(container, fetched);
+        scm.live(LONG);
+
+        assertThat(holders(container)).isEmpty();
     }
 
     @Test

@@ -205,6 +205,11 @@ final class EntryApplier {
 
     private Message applyClose(long containerId, AppliedIndex at) {
         closed.add(containerId);
+        if (containers.find(containerId).isEmpty()) {
+            // The leader creates its replica before the first chunk is in the log. Should that chunk follow this entry,
+            // it would create an open replica here, and only the leader would refuse it.
+            containerOf(containerId);
+        }
         containers
                 .find(containerId)
                 .filter(container -> container.isWrittenBy(pipelineId))

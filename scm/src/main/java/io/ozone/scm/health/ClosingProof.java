@@ -21,6 +21,9 @@ import java.util.stream.Collectors;
  *
  * <p>When a majority of members has ended the pipeline without a replica, no write was acknowledged, and any replica is
  * complete. One such member alone proves nothing: its disk may have been replaced.
+ *
+ * <p>When all members have left a replica, nobody is left to wait for, however many logs were damaged. The merge then
+ * gives each replica the blocks of all.
  */
 public final class ClosingProof {
     private static final Comparator<ContainerReport> BY_LOG = Comparator.comparingLong(ContainerReport::getLogTerm)
@@ -45,7 +48,12 @@ public final class ClosingProof {
         if (origins > half) {
             return proving.stream().map(Replica::report).max(BY_LOG);
         }
-        return withoutReplica(row, replicas) > half
+        long ended = replicas.stream()
+                .filter(ClosingProof::hasEnded)
+                .map(ClosingProof::origin)
+                .distinct()
+                .count();
+        return ended >= row.getReplication().getFactor() || withoutReplica(row, replicas) > half
                 ? replicas.stream()
                         .filter(ClosingProof::hasEnded)
                         .map(Replica::report)

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
@@ -38,7 +39,7 @@ final class EmptyContainers {
     private final Clock clock;
     /** Whether a datanode may have a replica that it has not reported. That may be one of any container. */
     private boolean unheard;
-    /** Containers of which a datanode keeps a replica without using it. */
+    /** Containers of which a datanode keeps a replica without using it, or receives a copy that may have blocks. */
     private Set<Long> unused = Set.of();
 
     private final Roaring64Bitmap held = new Roaring64Bitmap();
@@ -53,7 +54,7 @@ final class EmptyContainers {
     /** Begins a run, and passes on the containers that need not be held any longer. */
     void follow(LongConsumer released) {
         unused = nodes.uuids().stream()
-                .flatMap(uuid -> nodes.unusedReplicas(uuid).stream())
+                .flatMap(uuid -> Stream.concat(nodes.unusedReplicas(uuid).stream(), nodes.copying(uuid).stream()))
                 .collect(Collectors.toSet());
         unheard = space.datanodes().keySet().stream()
                 .filter(uuid -> nodes.operationalState(uuid) != OperationalState.DECOMMISSIONED)
