@@ -33,8 +33,6 @@ public final class Joining implements AutoCloseable {
     private final Thread thread;
     private volatile String obstacle = "the leader has not been reached yet";
     private volatile boolean done;
-    /** Whether the leader has added this peer; its own log may show that only later. */
-    private boolean added;
 
     private Joining(RaftNode<?, ?> node, GroupCalls calls, boolean force, MemberMark mark) {
         this.node = node;
@@ -117,9 +115,7 @@ public final class Joining implements AutoCloseable {
         if (node.isLeader()) {
             node.addPeer(node.self(), false);
         } else if (calls.reachOthers()) {
-            // A part of the log may have come under the old membership, which must not vote with it.
-            calls.add(!added && !(wasMember && node.hasLog()), force);
-            added = true;
+            calls.add(!node.hasLog(), force);
         }
         if (isListed()) {
             finish();

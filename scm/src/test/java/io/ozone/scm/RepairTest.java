@@ -156,7 +156,9 @@ class RepairTest {
             member.replicas.get(container).state = ContainerState.CONTAINER_QUASI_CLOSED;
             member.replicas.get(container).incomplete = member != members.get(0);
         }
+        members.get(0).replicas.get(container).logTerm = 2;
         members.get(1).replicas.get(container).blocks.add(2L);
+        long latest = ++members.get(1).replicas.get(container).bcsid;
         scm.cluster.die(members.get(2));
         scm.restart();
         scm.live(LONG.multipliedBy(3));
@@ -165,6 +167,7 @@ class RepairTest {
         scm.cluster.comeBack(members.get(2));
         scm.live(LONG.multipliedBy(3));
 
+        assertThat(scm.container(container).getBcsid()).isEqualTo(latest);
         assertThat(health(container)).isEqualTo(ContainerHealth.CONTAINER_HEALTHY);
         assertThat(holders(container))
                 .hasSize(3)

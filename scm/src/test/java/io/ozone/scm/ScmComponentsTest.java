@@ -97,7 +97,6 @@ class ScmComponentsTest {
         scm.live(SHORT);
         BlockLocation single = scm.allocate(1, 1).get(0);
         fill(single);
-        scm.allocate(3, 1);
         scm.live(SHORT);
         assertThat(state(single)).isEqualTo(ContainerState.CONTAINER_CLOSED);
         scm.cluster.datanodes.stream()

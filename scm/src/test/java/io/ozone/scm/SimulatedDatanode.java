@@ -32,6 +32,7 @@ final class SimulatedDatanode {
 
         ContainerState state = ContainerState.CONTAINER_OPEN;
         long bcsid;
+        long logTerm;
         long applied;
         int index;
         boolean diskFailed;
@@ -193,6 +194,7 @@ final class SimulatedDatanode {
                 .setState(replica.state)
                 .setPipelineId(replica.pipelineId)
                 .setBcsid(replica.bcsid)
+                .setLogTerm(replica.logTerm)
                 .setDiskFailed(replica.diskFailed)
                 .setLeaving(replica.leaving)
                 .setIncomplete(replica.incomplete)

@@ -123,7 +123,7 @@ public final class Node implements AutoCloseable {
         Settings common = NodeSettings.withDefaults(given, peers);
         PeerReports reports = begin(common);
 
-        boolean isNew = directories.isEmpty() || NodeFiles.lacksRoot(directories, common);
+        boolean isNew = directories.beginStart();
         String self = findSelf();
         Settings settings = NodeSettings.of(
                 common, peers, self, directories, options.administrator().map(FirstAdministrator::accessKey));
@@ -145,6 +145,7 @@ public final class Node implements AutoCloseable {
         };
         S3Gateway gateway = keep(progress.repeat("SCM's leader", () -> S3Gateway.start(settings, serving)));
         obstacles.add(gateway::obstacle);
+        directories.endStart();
 
         up = true;
         return new Addresses(

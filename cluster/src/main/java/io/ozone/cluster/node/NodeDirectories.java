@@ -26,7 +26,8 @@ public record NodeDirectories(Path metadata, List<Path> data) {
     private static final String VOLUME = "hdds";
     private static final String CONF = "conf";
     private static final String LOCK = "node.lock";
-    private static final Set<String> OF_NO_CLUSTER = Set.of(CONF, LOCK, "lost+found");
+    private static final String FIRST_START = "first-start";
+    private static final Set<String> OF_NO_CLUSTER = Set.of(CONF, LOCK, FIRST_START, "lost+found");
 
     /**
      * Finds the metadata in the data directory that has it, so that the order of the directories may change.
@@ -87,6 +88,27 @@ public record NodeDirectories(Path metadata, List<Path> data) {
     /** Whether no daemon has stored anything here, not even a certificate. */
     boolean isEmpty() {
         return !hasFiles(metadata, OF_NO_CLUSTER) && volumes().isEmpty();
+    }
+
+    /** @return whether the node has never been up with these directories, however often it was killed on the way */
+    boolean beginStart() {
+        Path mark = metadata.resolve(FIRST_START);
+        try {
+            if (isEmpty()) {
+                DurableFiles.replace(mark, new byte[0]);
+            }
+        } catch (IOException e) {
+            throw unusable(metadata, e);
+        }
+        return Files.exists(mark);
+    }
+
+    void endStart() {
+        try {
+            Files.deleteIfExists(metadata.resolve(FIRST_START));
+        } catch (IOException e) {
+            throw unusable(metadata, e);
+        }
     }
 
     boolean hasScm() {

@@ -1,19 +1,17 @@
 package io.ozone.cluster.node;
 
-import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.tls.ClientCredentials;
 import io.ozone.common.tls.Pem;
 import io.ozone.server.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The files that a node writes for operators. It needs none of them, so it also starts when the disk is full. */
+/** The files that a node writes for operators. It never reads them, so it also starts when the disk is full. */
 final class NodeFiles {
     private static final Logger LOG = LoggerFactory.getLogger(NodeFiles.class);
 
@@ -25,19 +23,10 @@ final class NodeFiles {
 
     static Optional<Path> writeRoot(NodeDirectories directories, Settings settings) {
         return Optional.ofNullable(ClientCredentials.of(settings)).map(credentials -> {
-            Path file = root(directories);
+            Path file = directories.configuration().resolve("root.crt");
             write(file, new Pem(null, credentials.trust().roots()).format());
             return file;
         });
-    }
-
-    /** Whether a secure node has never come up: it writes the root only then. */
-    static boolean lacksRoot(NodeDirectories directories, Settings settings) {
-        return settings.get(SecuritySettings.ENABLED) && Files.notExists(root(directories));
-    }
-
-    private static Path root(NodeDirectories directories) {
-        return directories.configuration().resolve("root.crt");
     }
 
     private static void write(Path file, String text) {

@@ -41,6 +41,20 @@ class NodeDirectoriesTest {
     }
 
     @Test
+    void aNodeIsNewUntilOneStartHasEnded() throws Exception {
+        NodeDirectories directories = on("one");
+        directories.lock().close();
+        assertThat(directories.beginStart()).isTrue();
+        assertThat(directories.isEmpty()).isTrue();
+        create("one/metadata/scm");
+        assertThat(directories.beginStart()).isTrue();
+
+        directories.endStart();
+
+        assertThat(directories.beginStart()).isFalse();
+    }
+
+    @Test
     void theMetadataIsFoundOnAnyDisk() throws IOException {
         create("one/metadata/scm");
         assertThat(on("new", "one").metadata()).isEqualTo(root.resolve("one/metadata"));

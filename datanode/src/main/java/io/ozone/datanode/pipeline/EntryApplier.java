@@ -206,9 +206,7 @@ final class EntryApplier {
     private Message applyClose(long containerId, AppliedIndex at) {
         closed.add(containerId);
         if (containers.find(containerId).isEmpty()) {
-            // The leader creates its replica before the first chunk is in the log. Should that chunk follow this entry,
-            // it would create an open replica here, and only the leader would refuse it.
-            containerOf(containerId);
+            createToClose(containerId);
         }
         containers
                 .find(containerId)
@@ -225,6 +223,22 @@ final class EntryApplier {
                     containers.changed(containerId);
                 });
         return Message.EMPTY;
+    }
+
+    /**
+     * The leader creates its replica before the first chunk is in the log. Should that chunk follow the closing entry,
+     * it would create an open replica here, and only the leader would refuse it.
+     */
+    private void createToClose(long containerId) {
+        try {
+            containerOf(containerId);
+        } catch (OzoneException e) {
+            if (e.code() != ErrorCode.DISK_OUT_OF_SPACE) {
+                throw e;
+            }
+            // Full disks are a common reason for a close, and must not stop the pipeline.
+            snapshot.drop(containerId);
+        }
     }
 
     private Message applyDelete(DeleteBlocksEntry entry, AppliedIndex at) {

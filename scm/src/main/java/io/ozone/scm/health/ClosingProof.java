@@ -57,7 +57,8 @@ public final class ClosingProof {
                 ? replicas.stream()
                         .filter(ClosingProof::hasEnded)
                         .map(Replica::report)
-                        .max(BY_LOG)
+                        // A replica that has ended without its log knows no term.
+                        .max(Comparator.comparingLong(ContainerReport::getBcsid).thenComparing(BY_LOG))
                 : Optional.empty();
     }
 

@@ -219,7 +219,8 @@ public final class SafeMode {
     private SafeModeRule containers() {
         Roaring64Bitmap closed = space.containers().filled().copy();
         closed.andNot(space.containers().striped().copy());
-        if (space.containers().highestFactor() > 1) {
+        if (space.containers().highestFactor() > 1
+                || space.pipelines().stream().anyMatch(row -> row.getMembersCount() > 1)) {
             // Such a cluster must write without any one datanode, also the one from which it has grown.
             closed.andNot(space.containers().single().copy());
         }
