@@ -190,6 +190,46 @@ class DeadMemberTest {
         }
     }
 
+    /** The third member is away until the new log is longer than its own, so that terms and indexes fit. */
+    @Test
+    void aMemberTakesNoEntriesOfAnotherLeaderOfItsTerm() throws Exception {
+        try (Datanodes nodes = new Datanodes(directory, 3, Map.of())) {
+            Pipeline pipeline = nodes.pipeline();
+            nodes.write(pipeline, 5, 1, Datanodes.data(1_000, 1));
+            nodes.servers.forEach(DatanodeServer::close);
+            for (int node = 0; node < 2; node++) {
+                copy(nodes.homes.get(node), directory.resolve("backup" + node));
+                nodes.restart(node);
+            }
+            ByteString kept = Datanodes.data(300_000, 2);
+            Block acknowledged = nodes.write(pipeline, 5, 2, kept);
+            nodes.restart(2);
+            Datanodes.await()
+                    .ignoreExceptions()
+                    .until(() -> nodes.read(2, acknowledged, 0, kept.size()).equals(kept));
+            // A leader that is closed would hand over, and so begin another term.
+            nodes.server(2).close();
+            nodes.server(0).kill();
+            nodes.server(1).kill();
+            for (int node = 0; node < 2; node++) {
+                Files.move(nodes.homes.get(node), directory.resolve("replaced" + node));
+                Files.move(directory.resolve("backup" + node), nodes.homes.get(node));
+                nodes.restart(node);
+            }
+            nodes.write(pipeline, 5, 3, Datanodes.data(1_000, 3));
+            writeMany(nodes, pipeline, 4);
+
+            nodes.restart(2);
+
+            // After a split vote the terms differ, and either side may notice that.
+            Datanodes.await()
+                    .until(() -> nodes.servers.stream()
+                            .anyMatch(
+                                    server -> nodes.scm.failures(server.uuid()).containsKey(pipeline.getId())));
+            assertThat(nodes.read(2, acknowledged, 0, kept.size())).isEqualTo(kept);
+        }
+    }
+
     private static void copy(Path from, Path to) throws IOException {
         try (Stream<Path> files = Files.walk(from)) {
             for (Path file : files.toList()) {

@@ -12,6 +12,7 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.util.LifeCycle;
 
 /** How the members of pipelines exchange entries. */
 final class PipelineRpc extends DurableReplies {
@@ -38,8 +39,13 @@ final class PipelineRpc extends DurableReplies {
             // Before the term, because a later leader may have this member apply more at any time.
             TermIndex applied = state.getLastAppliedTermIndex();
             boolean isCurrent = request.getLeaderTerm() >= division.getInfo().getCurrentTerm();
-            if (isCurrent && !state.hasDiverged() && contradicts(request, applied)) {
-                state.diverge();
+            if (isCurrent && !state.hasDiverged()) {
+                if (contradicts(request, applied)) {
+                    state.diverge("its leader lacks entries that this member has applied");
+                } else if (division.getInfo().getLifeCycleState() == LifeCycle.State.RUNNING
+                        && state.lineage.isOfOtherLog(request, division.getRaftLog())) {
+                    state.diverge("its leader has other entries under the same terms and indexes");
+                }
             }
             if (state.hasDiverged()) {
                 throw new IOException("this member has other entries in pipeline " + state.pipelineId());

@@ -7,6 +7,7 @@ import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.volume.Volumes;
 import io.ozone.server.DaemonThreads;
 import io.ozone.wire.datanode.AppliedIndex;
+import io.ozone.wire.datanode.Leadership;
 import io.ozone.wire.datanode.LogEntry;
 import io.ozone.wire.datanode.WriteChunk;
 import java.io.IOException;
@@ -77,6 +78,8 @@ final class PipelineStateMachine extends BaseStateMachine {
 
     /** Held while entries of a leader are appended. */
     final Object appending = new Object();
+
+    final Lineage lineage = new Lineage();
 
     private final String pipelineId;
     private final Volumes volumes;
@@ -203,7 +206,11 @@ final class PipelineStateMachine extends BaseStateMachine {
         DivisionInfo info = server.getDivision(groupId).getInfo();
         long term = info.getCurrentTerm();
         // Ratis may have found it ready in an earlier term. Until it is ready again, it lacks other leaders' extents.
-        proposal.admit(info.isLeaderReady() ? term : NO_TERM);
+        if (info.isLeaderReady()) {
+            proposal.admit(term, lineage.lead(term, log()));
+        } else {
+            proposal.admit(NO_TERM, Leadership.getDefaultInstance());
+        }
         return TransactionContext.newBuilder()
                 .setServerRole(RaftPeerRole.LEADER)
                 .setStateMachine(this)
@@ -250,10 +257,10 @@ final class PipelineStateMachine extends BaseStateMachine {
         return wanted != null && Arrays.stream(wanted).anyMatch(index -> index > next);
     }
 
-    /** Stops this member, whose applied entries the other members lack. */
-    void diverge() {
+    /** Stops this member, whose entries the other members lack. */
+    void diverge(String reason) {
         diverged = true;
-        halt("its leader lacks entries that this member has applied, as after a restore from a backup");
+        halt(reason + ", as after a restore from a backup");
     }
 
     private void halt(String reason) {

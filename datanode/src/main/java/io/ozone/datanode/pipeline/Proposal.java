@@ -5,6 +5,7 @@ import io.ozone.datanode.container.Container;
 import io.ozone.wire.datanode.CloseContainerEntry;
 import io.ozone.wire.datanode.DeleteBlocksEntry;
 import io.ozone.wire.datanode.Extent;
+import io.ozone.wire.datanode.Leadership;
 import io.ozone.wire.datanode.LogEntry;
 import io.ozone.wire.datanode.WriteChunk;
 import io.ozone.wire.datanode.WriteRequest;
@@ -90,10 +91,10 @@ final class Proposal implements Message {
      *
      * @param atTerm the term in which this datanode leads
      */
-    void admit(long atTerm) {
+    void admit(long atTerm, Leadership leadership) {
         term = atTerm;
         if (container == null) {
-            entry = draft;
+            entry = draft.toBuilder().setLeadership(leadership).build();
             return;
         }
         Extent extent = Extent.newBuilder()
@@ -102,6 +103,7 @@ final class Proposal implements Message {
                 .setLength(chunkLength)
                 .build();
         entry = draft.toBuilder()
+                .setLeadership(leadership)
                 .setWriteChunk(draft.getWriteChunk().toBuilder().setExtent(extent))
                 .build();
     }
