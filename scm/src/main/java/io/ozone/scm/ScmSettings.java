@@ -345,14 +345,14 @@ public final class ScmSettings {
             0,
             1_000_000,
             "At least this many datanodes must register before SCM leaves safe mode."));
-    public static final Setting<Double> SAFE_MODE_CONTAINERS = own(
-            Setting.decimal(
-                    "hdds.scm.safemode.threshold.pct",
-                    0.99,
-                    0,
-                    1,
-                    "SCM leaves safe mode only when this fraction (0 to 1) of the closed containers has enough reported"
-                            + " replicas to be read. Containers with one replica count only in a cluster without replicated pipelines and containers."));
+    public static final Setting<Double> SAFE_MODE_CONTAINERS = own(Setting.decimal(
+            "hdds.scm.safemode.threshold.pct",
+            0.99,
+            0,
+            1,
+            "SCM leaves safe mode only when this fraction (0 to 1) of the closed containers has enough reported"
+                    + " replicas to be read. Containers with one replica count only in a cluster without"
+                    + " replicated pipelines and containers."));
     public static final Setting<Double> SAFE_MODE_HEALTHY_PIPELINES = own(Setting.decimal(
             "hdds.scm.safemode.healthy.pipeline.pct",
             0.10,

@@ -42,9 +42,8 @@ final class Founding {
                     return new Decision(Step.JOIN, "");
                 }
                 if (!report.peers().equals(peers)) {
-                    obstacles.add(
-                            "%s to be restarted with --peers %s in place of %s, unless this node's list is the wrong one"
-                                    .formatted(other, peers, report.peers()));
+                    obstacles.add("%s to be restarted with --peers %s in place of %s, unless this node's list is wrong"
+                            .formatted(other, peers, report.peers()));
                 }
             }
         }
