@@ -142,10 +142,10 @@ public final class Node implements AutoCloseable {
             await(om);
             await(datanode);
             new Opening(settings, progress).await(isPeer, isNew, options.administrator());
+            directories.endStart();
         };
         S3Gateway gateway = keep(progress.repeat("SCM's leader", () -> S3Gateway.start(settings, serving)));
         obstacles.add(gateway::obstacle);
-        directories.endStart();
 
         up = true;
         return new Addresses(

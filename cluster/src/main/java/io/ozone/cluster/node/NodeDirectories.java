@@ -105,7 +105,9 @@ public record NodeDirectories(Path metadata, List<Path> data) {
 
     void endStart() {
         try {
-            Files.deleteIfExists(metadata.resolve(FIRST_START));
+            if (Files.deleteIfExists(metadata.resolve(FIRST_START))) {
+                DurableFiles.syncDirectory(metadata);
+            }
         } catch (IOException e) {
             throw unusable(metadata, e);
         }

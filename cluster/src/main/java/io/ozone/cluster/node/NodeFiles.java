@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The files that a node writes for operators. It never reads them, so it also starts when the disk is full. */
+/** The files that a node writes for operators. It never reads them, so a failed write does not end its start. */
 final class NodeFiles {
     private static final Logger LOG = LoggerFactory.getLogger(NodeFiles.class);
 

@@ -25,7 +25,8 @@ final class Lineage {
 
     /** For the entries that this member proposes in a term. The first call comes before the first of them. */
     synchronized Leadership lead(long term, RaftLog log) throws RaftLogIOException {
-        if (term != ledTerm) {
+        // A proposal of an earlier term may come late, and is then rejected for its term.
+        if (term > ledTerm) {
             led = Leadership.newBuilder()
                     .setId(ThreadLocalRandom.current().nextLong() | 1)
                     .setPrevious(last(log, log.getNextIndex() - 1)
@@ -37,11 +38,26 @@ final class Lineage {
         return led;
     }
 
-    /** Whether Raft would append the entries of another log to this member's. */
+    /** Whether Raft would take the entries of another log for this member's, or append them to it. */
     synchronized boolean isOfOtherLog(AppendEntriesRequestProto request, RaftLog log) throws RaftLogIOException {
-        List<LogEntryProto> added = request.getEntriesList().stream()
-                .dropWhile(entry -> log.contains(TermIndex.valueOf(entry)))
-                .toList();
+        List<LogEntryProto> entries = request.getEntriesList();
+        int known = (int) entries.stream()
+                .takeWhile(entry -> log.contains(TermIndex.valueOf(entry)))
+                .count();
+        return differs(entries.subList(0, known), log)
+                || breaksOff(entries.subList(known, entries.size()), request, log);
+    }
+
+    /** Raft acknowledges entries that it seems to have. If the last one is the same, so are all before it. */
+    private static boolean differs(List<LogEntryProto> known, RaftLog log) throws RaftLogIOException {
+        Optional<LogEntryProto> last =
+                known.stream().filter(LogEntryProto::hasStateMachineLogEntry).reduce((one, next) -> next);
+        LogEntryProto own = last.isEmpty() ? null : log.get(last.get().getIndex());
+        return own != null && !leadershipOf(own).equals(leadershipOf(last.orElseThrow()));
+    }
+
+    private boolean breaksOff(List<LogEntryProto> added, AppendEntriesRequestProto request, RaftLog log)
+            throws RaftLogIOException {
         Optional<LogEntryProto> first =
                 added.stream().filter(LogEntryProto::hasStateMachineLogEntry).findFirst();
         Leadership offered = first.map(Lineage::leadershipOf).orElse(Leadership.getDefaultInstance());
