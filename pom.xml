@@ -27,6 +27,7 @@
     <module>datanode</module>
     <module>s3gateway</module>
     <module>recon</module>
+    <module>backup</module>
     <module>cli</module>
     <module>cluster</module>
     <module>hadoop/filesystem</module>
@@ -124,6 +125,7 @@
       <dependency><groupId>io.ozone</groupId><artifactId>ozone-om</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.ozone</groupId><artifactId>ozone-om</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.ozone</groupId><artifactId>ozone-recon</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.ozone</groupId><artifactId>ozone-backup</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.ozone</groupId><artifactId>ozone-datanode</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.ozone</groupId><artifactId>ozone-s3gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.ozone</groupId><artifactId>ozone-s3gateway</artifactId><version>${project.version}</version><type>test-jar</type></dependency>

@@ -17,6 +17,7 @@
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-datanode</artifactId></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-s3gateway</artifactId></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-recon</artifactId></dependency>
+    <dependency><groupId>io.ozone</groupId><artifactId>ozone-backup</artifactId></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-cli</artifactId></dependency>
   </dependencies>
 

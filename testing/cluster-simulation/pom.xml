@@ -28,6 +28,7 @@
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-om</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-scm</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-datanode</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.ozone</groupId><artifactId>ozone-backup</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-commons</artifactId><version>${asm.version}</version><scope>test</scope></dependency>
     <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy-agent</artifactId><version>${bytebuddy.version}</version><scope>test</scope></dependency>
   </dependencies>

@@ -8,10 +8,10 @@ main_class() {
     om) printf io.ozone.cluster.OzoneManagerStarter ;;
     datanode) printf io.ozone.cluster.HddsDatanodeService ;;
     s3g) printf io.ozone.cluster.Gateway ;;
-    local | node) printf io.ozone.cluster.Main ;;
+    local | node | backup) printf io.ozone.cluster.Main ;;
     recon) printf io.ozone.cluster.ReconServer ;;
     httpfs | csi) absent "'$1'" ;;
-    *) die "'$1' is not a daemon; there are om, scm, datanode, s3g, recon, node and local" ;;
+    *) die "'$1' is not a daemon; there are om, scm, datanode, s3g, recon, backup, node and local" ;;
   esac
 }
 
@@ -53,8 +53,11 @@ prepare_launch() {
   late_optimizing+=" -XX:Tier4CompileThreshold=60000"
   # A node leaves half of the memory of its machine or cgroup to RocksDB, network buffers and the page cache.
   [ "$name" != node ] || heap="-XX:MaxRAMPercentage=50 $late_optimizing"
-  # An idle daemon collects garbage every five minutes, so its heap shrinks after a burst of requests.
-  split_words "-Xms64m $heap $(collector -XX:+UseG1GC "$own_opts") -XX:G1PeriodicGCInterval=300000 \
+  # An idle daemon collects garbage now and then, so its heap shrinks after a burst of requests. A node's heap may grow
+  # large during its start alone.
+  local idle_millis=300000
+  [ "$name" != node ] || idle_millis=30000
+  split_words "-Xms64m $heap $(collector -XX:+UseG1GC "$own_opts") -XX:G1PeriodicGCInterval=$idle_millis \
 -XX:+HeapDumpOnOutOfMemoryError -XX:+ExitOnOutOfMemoryError $(native_trim) $own_opts"
   launch=("$java" "${common[@]}" "${words[@]}" "${extra[@]}" -cp "$OZONE_HOME/lib/*" "$class")
 }
@@ -85,7 +88,8 @@ run_daemon() {
   local name=$1
   prepare_launch "$name"
   # The main classes of the other daemons do not take the daemon's name.
-  [ "$name" = local ] || [ "$name" = node ] || shift
+  [ "${launch[-1]}" = io.ozone.cluster.Main ] || shift
+  [ ! -t 2 ] || launch=("${launch[0]}" -Dozone.terminal=true "${launch[@]:1}")
   exec "${launch[@]}" "$@"
 }
 
@@ -121,7 +125,7 @@ start_daemon() {
   if [ "$name" = local ]; then
     # Its log is in the data directory. Its console output names that directory.
     log=$out
-  elif [ "$name" != node ]; then
+  elif [ "${launch[-1]}" != io.ozone.cluster.Main ]; then
     shift
   fi
   keep_last_outputs "$out"

@@ -52,6 +52,16 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations: {summary: "Two processes run with one datanode's UUID"}
+      - alert: OzoneBackupOverdue
+        expr: ozone_om_backup_overdue > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "A backup lacks recent changes"}
+      - alert: OzoneBackupHoldEnds
+        expr: ozone_om_backup_hold_ratio > 0.9
+        for: 5m
+        labels: {severity: critical}
+        annotations: {summary: "OM will soon free blocks that a backup refers to"}
       - alert: OzoneCertificateExpires
         expr: ozone_certificate_expiry_days < 14
         for: 1h

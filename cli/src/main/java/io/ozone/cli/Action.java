@@ -62,7 +62,7 @@ public abstract class Action implements Callable<Integer> {
         terminal.err().println(ErrorReport.text(error, common.json()));
     }
 
-    final void attach(Terminal other) {
+    public final void attach(Terminal other) {
         terminal = other;
     }
 }

@@ -1,5 +1,6 @@
 package io.ozone.cli;
 
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.common.error.ErrorCode;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,15 +16,17 @@ final class VersionCommand extends Action {
     protected void run() {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("version", version());
-        fields.put("java", System.getProperty("java.version"));
+        fields.put("clusterVersions", clusterVersions());
+fields.put("java", System.getProperty("java.version"));
         fields.put("jvm", System.getProperty("java.vm.name"));
         fields.put("os", System.getProperty("os.name") + " " + System.getProperty("os.arch"));
         output().done(line(), fields);
     }
 
     static String line() {
-        return "Ozone " + version() + " (Java " + System.getProperty("java.version") + ")";
-    }
+        return "Ozone " + version() + " (Java " + System.getProperty("java.version") + "), cluster versions " + clusterVersions(); }
+
+private static String clusterVersions() { return ClusterVersion.OLDEST + "-" + ClusterVersion.LATEST; }
 
     private static String version() {
         Properties properties = new Properties();

@@ -68,7 +68,7 @@ abstract class DaemonCommand implements Callable<Integer> {
 
     @Override
     public final Integer call() throws Exception {
-        String name = spec.name();
+        String name = spec.qualifiedName("-").replaceFirst("^ozone-", "");
         DaemonLog.toFile(logDirectory(), "ozone-" + name, printsResult());
         Thread.setDefaultUncaughtExceptionHandler(
                 (thread, failure) -> LOG.error("Thread {} ended", thread.getName(), failure));

@@ -58,7 +58,8 @@ public final class DaemonLog {
             "s3g",
             new Audited(AuditLog.S3_GATEWAY, "S3GAudit"),
             "recon",
-            new Audited(AuditLog.RECON, "ReconAudit"));
+            new Audited(AuditLog.RECON, "ReconAudit"),
+"backup-open", new Audited(AuditLog.OM, "OMAudit"));
 
     private record Audited(String logger, String lineName) {}
 
@@ -96,7 +97,16 @@ public final class DaemonLog {
         context.getLogger("org.apache.ratis.grpc.server.GrpcLogAppender").setLevel(Level.ERROR);
     }
 
-    /** Writes requests of the S3 gateway to {@code ozone-s3g-access.log}, one in each line. */
+    /** For a command that prints its result and ends: no log file, and only errors on the console. */
+static void onlyErrors() {
+    LogManager.getLogManager().reset();
+    context().reset();
+    LibraryLogs.restrict();
+    context().getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).setLevel(Level.ERROR);
+    errorsToConsole();
+}
+
+/** Writes requests of the S3 gateway to {@code ozone-s3g-access.log}, one in each line. */
     static void requestsToFile(Path directory) {
         if (isOnStandardOutput()) {
             return;

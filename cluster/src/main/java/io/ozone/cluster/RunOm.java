@@ -1,5 +1,6 @@
 package io.ozone.cluster;
 
+import picocli.CommandLine.Mixin;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Settings;
 import io.ozone.om.OmServer;
@@ -13,7 +14,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description = "Run an Ozone Manager (OM). Before the first start, run 'ozone om --init' while SCM is running.",
         footerHeading = "%nExamples:%n",
-        footer = {"  ozone om --init", "  ozone om --bootstrap", "  ozone om --take-over", "  ozone --daemon start om"})
+        footer = {"  ozone om --init", "  ozone om --bootstrap", "  ozone om --take-over", "  ozone om --restore /backup/ozone --until 1h", "  ozone --daemon start om"})
 final class RunOm extends DaemonCommand {
     @Option(names = "--init", description = "Initialise the metadata directory with the cluster id from SCM, and exit.")
     private boolean init;
@@ -27,14 +28,19 @@ final class RunOm extends DaemonCommand {
 
     @Option(
             names = "--force",
-            description = "With --bootstrap: join even if the leader's settings do not list this OM.")
-    private boolean force;
+            description = "With --bootstrap: join even if the leader's settings do not list this OM. With --restore: accept an"
++ " earlier state if files are damaged, and a state whose deleted blocks may have been freed.") private boolean force;
+
+@Mixin private RestoreOptions restore;
+
+@Option(names = "--until", paramLabel = "TIME", description = "With --restore: " + PointInTime.HELP)
+private String until;
 
     @Option(
             names = "--take-over",
             description =
                     "Permit this stopped OM to replace the namespace that SCM has recorded for its service, and exit."
-                            + " Use this option after restoring OMs from a backup, or with --init to start an empty namespace."
+                            + " Use this option after starting from copied directories, or with --init to start an empty namespace."
                             + " Writes that the replaced OMs acknowledged after the backup are lost. Stop the replaced OMs"
                             + " permanently first. After an upgrade, this option also confirms a second OM service, so that the"
                             + " service may delete blocks.")
@@ -48,9 +54,17 @@ final class RunOm extends DaemonCommand {
     @Override
     int run(String name, Settings settings) throws Exception {
         if (absent) {
-            throw ErrorCode.NOT_IMPLEMENTED.failure("--upgrade and --downgrade are not in this release");
+            throw ErrorCode.NOT_IMPLEMENTED.failure("OM needs neither --upgrade nor --downgrade; start it without. See docs/operating/upgrades.md");
         }
-        if (takeOver && bootstrap) {
+        if (restore.isGiven() ? init || bootstrap || takeOver : until != null) {
+    throw ErrorCode.INVALID_ARGUMENT.failure("--until needs --restore, which replaces --init, --bootstrap and --take-over");
+}
+if (restore.isGiven()) {
+    long untilMillis = PointInTime.parse(until);
+    say(restore.run("OM", settings, force, backup -> backup.om(untilMillis)));
+    return 0;
+}
+if (takeOver && bootstrap) {
             throw ErrorCode.INVALID_ARGUMENT.failure(
                     "--bootstrap joins a group and --take-over replaces one: choose one");
         }

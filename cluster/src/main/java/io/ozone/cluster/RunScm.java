@@ -1,5 +1,7 @@
 package io.ozone.cluster;
 
+import io.ozone.backup.Restore;
+import picocli.CommandLine.Mixin;
 import io.ozone.cluster.node.Node;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Settings;
@@ -24,7 +26,7 @@ import picocli.CommandLine.Option;
         footer = {
             "  ozone scm --init",
             "  ozone scm --bootstrap",
-            "  ozone --daemon start scm",
+            "  ozone --daemon start scm", "  ozone scm --restore /backup/ozone",
             "  ozone scm --join-secret --role datanode --valid-for 1h"
         })
 final class RunScm extends DaemonCommand {
@@ -77,6 +79,11 @@ final class RunScm extends DaemonCommand {
     @Option(names = "--genclusterid", description = "Print a new cluster id, and exit.")
     private boolean generate;
 
+@Mixin private RestoreOptions restore;
+
+@Option(names = "--force", description = "With --restore: accept an earlier state if files are damaged.")
+private boolean force;
+
     @Override
     int run(String name, Settings settings) throws Exception {
         if (clusterId != null && !init) {
@@ -88,7 +95,14 @@ final class RunScm extends DaemonCommand {
         if (foundOrJoin && (init || bootstrap)) {
             throw ErrorCode.INVALID_ARGUMENT.failure("--found-or-join replaces --init and --bootstrap");
         }
-        if (generate) {
+        if (restore.isGiven() ? init || bootstrap || foundOrJoin || generate || joinSecret : force) {
+    throw ErrorCode.INVALID_ARGUMENT.failure("--force needs --restore, which goes with no other action");
+}
+if (restore.isGiven()) {
+    say(restore.run("SCM", settings, force, Restore::scm));
+    return 0;
+}
+if (generate) {
             say(VersionFile.newClusterId());
             return 0;
         }

@@ -1,5 +1,6 @@
 package io.ozone.cluster;
 
+import io.ozone.backup.BackupSettings;
 import io.ozone.cli.CliSettings;
 import io.ozone.client.ClientSettings;
 import io.ozone.cluster.node.NodeSettings;
@@ -60,7 +61,8 @@ public final class SettingsManual {
         declared.put("Datanode", DatanodeSettings.ALL);
         declared.put("S3 gateway", S3Settings.ALL);
         declared.put("Recon", ReconSettings.ALL);
-        declared.put("Node", NodeSettings.ALL);
+        declared.put("Backup", BackupSettings.ALL);
+declared.put("Node", NodeSettings.ALL);
         declared.put("Client", ClientSettings.ALL);
         declared.put("Command line", CliSettings.ALL);
         Set<String> seen = new HashSet<>();

@@ -1,5 +1,6 @@
 package io.ozone.datanode;
 
+import io.ozone.common.version.ClusterVersion;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.rpc.Rpc;
@@ -170,7 +171,7 @@ final class FakeScm extends ScmDatanodesGrpc.ScmDatanodesImplBase implements Aut
             return;
         }
         HeartbeatReply reply = HeartbeatReply.newBuilder()
-                .setTerm(term)
+                .setTerm(term).setActiveVersion(ClusterVersion.LATEST)
                 .addAllCommands(seen.commands)
                 .build();
         seen.commands.clear();

@@ -26,6 +26,9 @@ final class RocksConfig {
 
     private static final long LOG_FILE_BYTES = 10L << 20;
 
+    /** A newer RocksDB has a newer default, which a daemon that is rolled back could not read. */
+    private static final int TABLE_FORMAT = 7;
+
     /** Native objects that are closed after the store, in this order. */
     final List<AutoCloseable> natives = new ArrayList<>();
 
@@ -66,7 +69,7 @@ final class RocksConfig {
         natives.add(filter);
         BlockBasedTableConfig tables = new BlockBasedTableConfig()
                 .setBlockCache(cache(options))
-                .setBlockSize(16L << 10)
+                .setFormatVersion(TABLE_FORMAT).setBlockSize(16L << 10)
                 .setFilterPolicy(filter)
                 .setIndexType(IndexType.kTwoLevelIndexSearch)
                 .setPartitionFilters(true)

@@ -1,5 +1,11 @@
 package io.ozone.om;
 
+import io.ozone.om.block.VersionFollower;
+import java.util.UUID;
+import io.ozone.common.error.OzoneException;
+import io.ozone.wire.om.OmBackupsGrpc;
+import io.ozone.wire.om.BackupStatus;
+import io.ozone.om.service.BackupService;
 import io.grpc.BindableService;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.ScmEndpoints;
@@ -26,7 +32,6 @@ import io.ozone.om.service.BlockLocator;
 import io.ozone.om.service.BlockTokens;
 import io.ozone.om.service.KeyAdmission;
 import io.ozone.om.service.Limits;
-import io.ozone.om.service.MemberReleases;
 import io.ozone.om.service.NotificationTargets;
 import io.ozone.om.service.OmService;
 import io.ozone.om.service.Replications;
@@ -82,7 +87,8 @@ public final class OmServer implements AutoCloseable {
     /** Synchronised clocks differ by far less, and no user notices this much in a modification time. */
     private static final Duration STAMP_TOLERANCE = Duration.ofMinutes(1);
 
-    private static final Duration RELEASES_INTERVAL = Duration.ofSeconds(3);
+    private static final String CLUSTER_VERSION = "cluster-version";
+private static final Duration VERSION_INTERVAL = Duration.ofSeconds(2);
     private static final Duration SEALING_INTERVAL = Duration.ofSeconds(5);
     static final String SERVICE_CLAIM = "service-claim";
     private static final Duration CLAIM_INTERVAL = Duration.ofSeconds(1);
@@ -104,7 +110,8 @@ public final class OmServer implements AutoCloseable {
     private final Joining joining;
     private final ScmCalls scm;
     private final ServiceClaim claim;
-    private final BlockSource blocks;
+    private final VersionFollower versions;
+private final BlockSource blocks;
     private final ExecutorService listThreads;
     private final GrpcServer server;
     private final PeriodicTasks tasks;
@@ -175,8 +182,9 @@ public final class OmServer implements AutoCloseable {
         OmPeers configured = OmPeers.of(settings);
         List<String> scmAddresses = ScmEndpoints.BLOCK.of(settings);
         this.settings = settings;
-        identity = OmIdentity.load(settings);
-        identity.requireNode(configured.self().nodeId());
+        OmIdentity loaded = OmIdentity.load(settings);
+loaded.requireNode(configured.self().nodeId());
+identity = loaded.takeOverAfterRestore(settings, onWait);
         security = parts.add(OmIdentity.openSecurity(settings, configured));
         try {
             Authorizer authorizer = parts.add(new Authorization(settings)).authorizer();
@@ -201,14 +209,14 @@ public final class OmServer implements AutoCloseable {
             node = parts.add(startNode(
                     settings, configured, firstMembers(settings, configured, group, onWait), group, onFailure));
             node.expect(configured.raftPeers());
-            // An OM of an earlier release would miss the record of AllUpgraded, and the rules that it turns on.
-            admin.refuseEarlierReleases();
+            
             admin.serve(node);
 
             // Blocks and their locations, from SCM.
 
             claim = new ServiceClaim(identity.claim(configured), node, group::statuses, scm, founded, Clock.SYSTEM);
-            node.refuseCommands(claim::obstacle);
+            versions = new VersionFollower(node, group::statuses, scm);
+node.refuseCommands(this::obstacle);
             scm.guardWith(claim);
             ContainerLocations locations = new ContainerLocations(
                     scm, settings.get(OmSettings.LOCATION_CACHE_SIZE), settings.get(OmSettings.LOCATION_CACHE_TTL));
@@ -230,15 +238,15 @@ public final class OmServer implements AutoCloseable {
             StoredSecrets secrets = security.isOn()
                     ? new StoredSecrets(security.sealingKeys(), Clock.SYSTEM)
                     : StoredSecrets.plain(Clock.SYSTEM);
-            MemberReleases releases = new MemberReleases(node, group::statuses);
+            
             OmService service = new OmService(
                     node,
-                    releases::allUpgraded,
+                    
                     new Admission(authorizer, names, limits, keys, targets),
                     authorizer,
                     new OmQueries(settings.get(OmSettings.LIST_MAX_SIZE), services::list),
                     new BlockLocator(locations),
-                    blockTokens(settings),
+                    blockTokens(settings, security),
                     secrets,
                     addresses,
                     listThreads,
@@ -249,9 +257,9 @@ public final class OmServer implements AutoCloseable {
                             List.of(
                                     admin,
                                     service,
-                                    new ConsolePassService(security),
+                                    new ConsolePassService(security), new BackupService(node, backupConstants(configured), addresses),
                                     new LogFeedService(
-                                            identity.version().clusterId(), node, admin::leaderAddress, listThreads)),
+                                            identity.version().clusterId(), node, admin::leaderAddress, listThreads, security::keyFiles)),
                             settings,
                             security,
                             node,
@@ -267,7 +275,7 @@ public final class OmServer implements AutoCloseable {
             tasks = parts.add(new PeriodicTasks("om", TASK_THREADS, Clock.SYSTEM, metrics));
             new OmTasks(tasks, node, group, clock, scm, proposals, targets).schedule(settings, metrics);
             tasks.add(SERVICE_CLAIM, CLAIM_INTERVAL, claim::renew);
-            tasks.add("member-releases", RELEASES_INTERVAL, releases::refresh);
+            tasks.add(CLUSTER_VERSION, VERSION_INTERVAL, versions::run);
             onLeading = this::claimSoon;
             claimSoon();
             security.schedule(tasks, metrics);
@@ -303,7 +311,7 @@ public final class OmServer implements AutoCloseable {
 
     /** Whether this OM leads its group and can serve writes. */
     public boolean isLeader() {
-        return node.isLeader() && claim.obstacle().isEmpty();
+        return node.isLeader() && obstacle().isEmpty();
     }
 
     /** The Raft replica, for the administration of the group and for tests. */
@@ -350,7 +358,7 @@ public final class OmServer implements AutoCloseable {
         return "OM " + peers.self().nodeId() + " of " + peers.serviceId();
     }
 
-    private BlockTokens blockTokens(Settings settings) {
+    static BlockTokens blockTokens(Settings settings, ServerSecurity security) {
         return security.isOn()
                 ? new BlockTokens(security.keys(), settings.get(OmSettings.BLOCK_TOKEN_LIFETIME), Clock.SYSTEM)
                 : BlockTokens.none();
@@ -369,9 +377,7 @@ public final class OmServer implements AutoCloseable {
     private List<Peer> firstMembers(Settings settings, OmPeers group, GroupCalls calls, Consumer<String> onWait) {
         return FirstMembers.of(
                 identity.raftDirectory(settings),
-                identity.raftGroup(),
-                group.raftPeers(),
-                calls,
+                identity.raftGroup(), identity.version().isRestored() ? List.of(group.self().raftPeer()) : group.raftPeers(), calls,
                 () -> identity.version().entry() == Entry.FIRST && formsGroup(group, calls, onWait));
     }
 
@@ -382,7 +388,7 @@ public final class OmServer implements AutoCloseable {
         Stream<NotServed> later = Stream.of(
                         OzoneManagerGrpc.getServiceDescriptor(),
                         LoginGrpc.getServiceDescriptor(),
-                        ConsolesGrpc.getServiceDescriptor(),
+                        ConsolesGrpc.getServiceDescriptor(), OmBackupsGrpc.getServiceDescriptor(),
                         LogFeedGrpc.getServiceDescriptor())
                 .map(service -> new NotServed(service, "This OM waits for its group"));
         List<BindableService> services =
@@ -403,13 +409,14 @@ public final class OmServer implements AutoCloseable {
             GroupCalls calls,
             Consumer<Throwable> onFailure) {
         Duration timeout = settings.get(OmSettings.RATIS_MINIMUM_TIMEOUT);
-        RaftOptions options = RaftOptions.of(
-                        identity.raftGroup(),
+        UUID id = firstMembers.isEmpty() ? FirstMembers.groupToJoin(identity.raftDirectory(settings), identity.raftGroup(), calls) : identity.raftGroup();
+identity.update(stored -> stored.raftGroup().equals(id) ? stored : stored.withRaftGroup(id));
+RaftOptions options = RaftOptions.of(id,
                         group.self().raftPeer(),
                         firstMembers,
                         identity.raftDirectory(settings),
                         identity.storeDirectory())
-                .withClock(clock)
+                .withClock(clock).withVersionListener(active -> identity.update(stored -> stored.withClusterVersion(active)))
                 .withCredentials(security.credentials(), Role.OM)
                 .withPortSetting(OmSettings.RATIS_PORT.name())
                 .withBindHost(settings.get(ServerSettings.BIND_HOST))
@@ -438,8 +445,15 @@ public final class OmServer implements AutoCloseable {
     }
 
     private void claimSoon() {
-        tasks.trigger(SERVICE_CLAIM);
-    }
+        tasks.trigger(SERVICE_CLAIM); tasks.trigger(CLUSTER_VERSION); }
+
+/** Why this OM takes no commands as the leader; empty = it does. */
+private Optional<OzoneException> obstacle() { return claim.obstacle().or(versions::obstacle); }
+
+private BackupStatus backupConstants(OmPeers group) {
+    return BackupStatus.newBuilder().setClusterId(identity.version().clusterId()).setService(group.serviceId())
+        .setLongestHoldMillis(settings.get(OmSettings.LONGEST_HOLD).toMillis()).build();
+}
 
     private static BlockSource newBlockSource(Settings settings, ScmCalls scm, ContainerLocations locations) {
         return new BlockSource(
@@ -535,7 +549,7 @@ public final class OmServer implements AutoCloseable {
         return node.failure()
                 .map(cause -> "the replica has stopped itself: " + cause)
                 .or(joining::obstacle)
-                .or(() -> claim.obstacle().filter(reason -> node.isLeader()).map(Throwable::getMessage))
+                .or(() -> obstacle().filter(reason -> node.isLeader()).map(Throwable::getMessage))
                 .or(() -> node.leaderId().isPresent() ? Optional.empty() : Optional.of("the OM group has no leader"));
     }
 }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.ozone.common.error.ErrorCode;
-import io.ozone.om.state.AllUpgraded;
 import io.ozone.om.state.Rows;
 import io.ozone.wire.om.BucketName;
 import io.ozone.wire.om.CreateBucketCommand;
@@ -47,23 +46,7 @@ class BucketIdsTest extends OneOmTest {
                         .setInfoBucket(InfoBucketQuery.newBuilder().setVolume(V).setBucket(bucket)));
     }
 
-    @Test
-    void applyIgnoresWhatAMemberOfAnEarlierReleaseWouldIgnoreUntilAllAreUpgraded(@TempDir Path store) {
-        try (Replica replica = new Replica(store)) {
-            replica.volumeAndBucket(V, B);
-            OmCommand.Builder upload =
-                    Commands.of(Commands.upload(V, B, "key").setIdRandomness(ByteString.copyFrom(new byte[16])))
-                            .toBuilder();
-
-            assertThat(replica.must(upload.setBucketId(999).build()).getUploadId())
-                    .isEqualTo(Rows.uploadId(replica.index()));
-
-            replica.must(AllUpgraded.RECORD);
-            assertThat(replica.refused(upload.build())).isEqualTo(ErrorCode.BUCKET_NOT_FOUND);
-            assertThat(replica.must(upload.clearBucketId().build()).getUploadId())
-                    .isEqualTo(Rows.uploadId(replica.index()) + "0".repeat(32));
-        }
-    }
+    
 
     @Test
     void callsForADeletedBucketDoNotReachItsSuccessorByNameOrByLink() {

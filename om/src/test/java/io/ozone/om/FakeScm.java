@@ -1,5 +1,8 @@
 package io.ozone.om;
 
+import io.ozone.wire.scm.ClusterVersionRequest;
+import io.ozone.wire.scm.ClusterVersionReply;
+import io.ozone.common.version.ClusterVersion;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -105,6 +108,11 @@ public final class FakeScm extends ScmBlocksImplBase implements AutoCloseable {
     }
 
     @Override
+public void getClusterVersion(ClusterVersionRequest request, StreamObserver<ClusterVersionReply> observer) {
+    Rpc.reply(observer, ClusterVersionReply.newBuilder().setOfScm(ClusterVersion.LATEST).setOfDatanodes(ClusterVersion.LATEST).build());
+}
+
+@Override
     public void deleteBlocks(DeleteBlocksRequest request, StreamObserver<DeleteBlocksReply> observer) {
         if (!refuses(observer)) {
             deleted.addAll(request.getBlocksList());

@@ -59,7 +59,6 @@ final class SimulatedOm {
                 () -> peer.store().reader());
         this.service = new OmService(
                 peer,
-                () -> false,
                 new Admission(authorizer, names, limits, keys, new NotificationTargets(Set.of(), 1)),
                 authorizer,
                 new OmQueries(100, Services::getDefaultInstance),

@@ -1,5 +1,6 @@
 package io.ozone.raft;
 
+import io.ozone.common.version.ClusterVersion;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.ozone.common.error.OzoneException;
@@ -66,4 +67,7 @@ public interface CommandLog<C extends MessageLite, R extends MessageLite> {
      * Complete already when there is a leader. Completes on threads that must not block.
      */
     CompletableFuture<Void> awaitLeaderChange();
+
+/** The active cluster version, as far as this peer has applied the log. */
+default int version() { return ClusterVersion.LATEST; }
 }

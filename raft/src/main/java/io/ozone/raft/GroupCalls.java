@@ -1,5 +1,8 @@
 package io.ozone.raft;
 
+import java.util.UUID;
+import java.util.Comparator;
+import io.ozone.common.version.ClusterVersion;
 import com.google.common.util.concurrent.ListenableFuture;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
@@ -141,7 +144,15 @@ public final class GroupCalls implements AutoCloseable {
         return !endpoints.isEmpty();
     }
 
-    /** Whether any reachable peer has part of the group's log. */
+    /** The id of the group that the other peers run. A restored group has a later term than the group it replaces. */
+Optional<UUID> findGroupId() {
+    return fetchStatuses().values().stream()
+        .filter(status -> status.getHasLog() && !status.getGroupId().isEmpty())
+        .max(Comparator.comparingLong(GroupStatus::getTerm))
+        .map(status -> UUID.fromString(status.getGroupId()));
+}
+
+/** Whether any reachable peer has part of the group's log. */
     public boolean groupExists() {
         return fetchStatuses().values().stream().anyMatch(GroupStatus::getHasLog);
     }
@@ -277,13 +288,13 @@ public final class GroupCalls implements AutoCloseable {
     }
 
     /** Asks the leader to add this peer. Returns when it is a member with its current address. */
-    void add(boolean empty, boolean force) {
+    void add(UUID group, boolean empty, boolean force) {
         AddPeerRequest request = AddPeerRequest.newBuilder()
                 .setClusterId(clusterId)
                 .setPeer(RaftAdminService.toWire(self))
                 .setEmpty(empty)
                 .setForce(force)
-                .setStoresEpochs(true)
+                .setVersions(ClusterVersion.report(0)).setGroupId(group.toString())
                 .build();
         new LeaderCalls(channels, endpoints, RetryPolicy.steady(PROBE, ADDING))
                 .call((channel, deadline) -> RaftAdminGrpc.newBlockingStub(channel)

@@ -115,7 +115,7 @@ public final class Joining implements AutoCloseable {
         if (node.isLeader()) {
             node.addPeer(node.self(), false);
         } else if (calls.reachOthers()) {
-            calls.add(!node.hasLog(), force);
+            calls.add(node.groupId(), !node.hasLog(), force);
         }
         if (isListed()) {
             finish();

@@ -1,5 +1,6 @@
 package io.ozone.raft;
 
+import io.ozone.common.version.ClusterVersion;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -37,7 +38,7 @@ public final class RaftAdminService extends RaftAdminImplBase implements AutoClo
     private final ThreadPoolExecutor changes;
 
     private volatile RaftNode<?, ?> node;
-    private volatile boolean refusesEarlierReleases;
+    
 
     /**
      * @param endpointOf host:port of this service at a peer; empty when this peer's settings do not list the peer
@@ -64,10 +65,7 @@ public final class RaftAdminService extends RaftAdminImplBase implements AutoClo
         node = started;
     }
 
-    /** Adds no peer of a release before format 3 from now on. Such a member may still change its address. */
-    public void refuseEarlierReleases() {
-        refusesEarlierReleases = true;
-    }
+    
 
     /** host:port of this service at the leader; empty when the leader is not known. */
     public Optional<String> leaderAddress() {
@@ -104,20 +102,26 @@ public final class RaftAdminService extends RaftAdminImplBase implements AutoClo
                         peer.id(), peer.address());
             }
             RaftNode<?, ?> leader = leader();
-            boolean joins =
-                    request.getEmpty() || leader.peers().stream().map(Peer::id).noneMatch(peer.id()::equals);
-            if (refusesEarlierReleases && joins && !request.getStoresEpochs()) {
-                throw ErrorCode.INVALID_ARGUMENT.failure(
-                        "Peer %s at %s runs an earlier release than the leader, and would apply the log differently:"
-                                + " start it with the leader's release",
-                        peer.id(), peer.address());
-            }
+            requireFit(peer, request, leader);
             leader.addPeer(peer, request.getEmpty());
             LOG.info("Peer {} at {} is a member of the group", peer.id(), peer.address());
         });
     }
 
-    @Override
+    private static void requireFit(Peer peer, AddPeerRequest request, RaftNode<?, ?> leader) {
+    if (!ClusterVersion.supports(request.getVersions(), leader.version())) {
+        throw ErrorCode.INVALID_ARGUMENT.failure(
+            "Peer %s at %s supports cluster version %s, but version %d is active: start it with the leader's release",
+            peer.id(), peer.address(), ClusterVersion.range(request.getVersions()), leader.version());
+    }
+    if (!request.getGroupId().isEmpty() && !request.getGroupId().equals(leader.groupId().toString())) {
+        throw ErrorCode.INVALID_ARGUMENT.failure(
+            "Peer %s at %s is of another Raft group than the leader, because of a restore. %s", peer.id(), peer.address(),
+            request.getEmpty() ? "Restart the peer" : "Move the peer's directories aside, and bootstrap it");
+    }
+}
+
+@Override
     public void removePeer(RemovePeerRequest request, StreamObserver<GroupStatus> observer) {
         change(observer, () -> {
             leader().removePeer(request.getPeerId());
@@ -175,7 +179,7 @@ public final class RaftAdminService extends RaftAdminImplBase implements AutoClo
                 .setClusterId(clusterId)
                 .setSelf(toWire(self))
                 .setAppliedIndex(-1)
-                .setStoresEpochs(true)
+                .setStoresEpochs(true).setVersions(ClusterVersion.report(0))
                 .setTimeMillis(clock.millis());
         RaftNode<?, ?> current = node;
         if (current != null) {
@@ -183,7 +187,7 @@ public final class RaftAdminService extends RaftAdminImplBase implements AutoClo
                     .setTerm(current.term())
                     .setAppliedIndex(current.store().applied().index())
                     .setEpochNumber(current.epoch().getNumber())
-                    .setHasLog(current.hasLog());
+                    .setHasLog(current.hasLog()).setVersions(ClusterVersion.report(current.version())).setGroupId(current.groupId().toString());
             current.peers().forEach(peer -> status.addPeers(toWire(peer)));
         }
         return status.build();

@@ -1,5 +1,7 @@
 package io.ozone.raft;
 
+import java.util.function.IntConsumer;
+import java.nio.file.Files;
 import io.ozone.common.time.Clock;
 import io.ozone.common.tls.Credentials;
 import io.ozone.common.tls.Role;
@@ -29,7 +31,8 @@ public final class RaftOptions implements Cloneable {
     private String bindHost = "";
     private Clock clock = Clock.SYSTEM;
     private Consumer<Throwable> failureListener = failure -> {};
-    private Credentials credentials;
+    private IntConsumer versionListener = version -> {};
+private Credentials credentials;
     private Role role;
 
     private RaftOptions(UUID groupId, Peer self, List<Peer> firstMembers, Path raftDirectory, Path storeDirectory) {
@@ -146,12 +149,20 @@ public final class RaftOptions implements Cloneable {
         });
     }
 
-    /** Whether the group has one peer, which then need not wait for other leaders. */
+    /** @param listener is told the cluster version before the store gets data of that version, and at each start */
+public RaftOptions withVersionListener(IntConsumer listener) { return with(copy -> copy.versionListener = Objects.requireNonNull(listener)); }
+
+IntConsumer versionListener() { return versionListener; }
+
+/** Whether the group has one peer, which then need not wait for other leaders. */
     boolean isSinglePeer() {
         return groupSize == 1;
     }
 
-    String bindHost() {
+    /** Whether this peer has never started in its group. */
+boolean isNewGroup() { return !Files.exists(logDirectory()); }
+
+String bindHost() {
         return bindHost;
     }
 

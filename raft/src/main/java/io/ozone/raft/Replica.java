@@ -1,5 +1,11 @@
 package io.ozone.raft;
 
+import io.ozone.common.version.Since;
+import io.ozone.kv.Reader;
+import java.util.function.IntConsumer;
+import io.ozone.wire.raft.CommittedEntry;
+import io.ozone.kv.Codec;
+import io.ozone.common.version.ClusterVersion;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
@@ -30,12 +36,18 @@ import java.util.Optional;
  * @param <S> type of the store with the rows
  */
 public final class Replica<C extends MessageLite, R extends MessageLite, S extends AppliedStore> {
-    private final Parser<C> commands;
+    private static final Table<String, Long> VERSION = new Table<>("clusterVersionTable", Codec.TEXT, Codec.LONG);
+private static final String ACTIVE = "active";
+
+private final Parser<C> commands;
     private final ReplicatedState<C, R> state;
     private final Schema schema;
     private final ReplyCache<R> replyCache;
     private volatile S store;
     private volatile long lastTimeMillis;
+private int firstVersion = ClusterVersion.OLDEST;
+private volatile int version = firstVersion;
+private IntConsumer beforeVersion = version -> {};
 
     public Replica(Parser<C> commands, Parser<R> replies, ReplicatedState<C, R> state, Schema schema) {
         this.commands = commands;
@@ -44,6 +56,7 @@ public final class Replica<C extends MessageLite, R extends MessageLite, S exten
         List<Table<?, ?>> tables = new ArrayList<>(schema.tables());
         tables.add(replyCache.table());
         tables.add(AppliedCalls.TABLE);
+tables.add(VERSION);
         this.schema = new Schema(schema.name(), tables);
     }
 
@@ -52,8 +65,30 @@ public final class Replica<C extends MessageLite, R extends MessageLite, S exten
         return schema;
     }
 
-    /** Sets the store: the first one, or one that an installed snapshot brought. */
+    /** For a simulated group, which no earlier release has run. Call it before {@link #use}. */
+public Replica<C, R, S> foundedAt(int first) { firstVersion = first; return this; }
+
+/** @param listener is told a cluster version before the store gets data of that version */
+void beforeVersion(IntConsumer listener) { beforeVersion = listener; }
+
+/** Prepares for the rows of another store, and returns their cluster version. */
+int admit(Reader rows) {
+    return admit(rows.get(VERSION, ACTIVE).map(Math::toIntExact).orElse(firstVersion));
+}
+
+private int admit(int next) {
+    ClusterVersion.requireSupported("The " + schema.name() + " group", next);
+    beforeVersion.accept(next);
+    return next;
+}
+
+public int version() { return version; }
+
+boolean setsVersion(C command) { return state.versionSetBy(command) > 0; }
+
+/** Sets the store: the first one, or one that an installed snapshot brought. */
     public void use(S opened) {
+version = admit(opened.reader());
         lastTimeMillis = Math.max(lastTimeMillis, replyCache.load(opened.reader()));
         store = opened;
     }
@@ -93,16 +128,36 @@ public final class Replica<C extends MessageLite, R extends MessageLite, S exten
     /** Applies an encoded log entry. */
     R apply(Applied at, CallId call, ByteBuffer entry) {
         long timeMillis = entry.getLong();
-        C command;
-        try {
-            command = commands.parseFrom(entry);
-        } catch (InvalidProtocolBufferException e) {
-            throw ErrorCode.CORRUPT.failure("log entry %d holds no command: %s", at.index(), e.getMessage());
-        }
-        return apply(at, call, timeMillis, command);
+        return apply(at, call, timeMillis, parse(at.index(), entry));
     }
 
-    /** Applies a parsed command with the time of its stamp. */
+    /**
+ * Applies an entry from {@link LogFeedService}.
+ *
+ * @return its command; empty for an entry without one
+ */
+public Optional<C> apply(CommittedEntry entry) {
+    Applied at = new Applied(entry.getTerm(), entry.getIndex());
+    Optional<C> command = commandOf(entry);
+    command.ifPresentOrElse(
+        found -> apply(at, CallId.read(entry.getClientId().asReadOnlyByteBuffer(), entry.getCallId()), entry.getTimeMillis(), found),
+        () -> advance(at));
+    return command;
+}
+
+private Optional<C> commandOf(CommittedEntry entry) {
+    return entry.getCommand().isEmpty() ? Optional.empty() : Optional.of(parse(entry.getIndex(), entry.getCommand().asReadOnlyByteBuffer()));
+}
+
+private C parse(long index, ByteBuffer bytes) {
+    try {
+        return commands.parseFrom(bytes);
+    } catch (InvalidProtocolBufferException e) {
+        throw ErrorCode.CORRUPT.failure("log entry %d holds no command: %s", index, e.getMessage());
+    }
+}
+
+/** Applies a parsed command with the time of its stamp. */
     public R apply(Applied at, CallId call, long timeMillis, C command) {
         AppliedStore current = store;
         Optional<R> earlier = replyCache.find(current.reader(), call);
@@ -115,10 +170,16 @@ public final class Replica<C extends MessageLite, R extends MessageLite, S exten
             return earlier.get();
         }
         Tx tx = current.begin();
-        R reply = state.apply(tx, new Stamp(at.index(), timeMillis), command);
+        // A leader of an earlier release passes fields that it does not know into the log, and ignores them.
+R reply = state.apply(tx, new Stamp(at.index(), timeMillis, version), Since.strip(command, version));
+int next = Math.max(version, state.versionSetBy(command));
+if (next > version) {
+    tx.put(VERSION, ACTIVE, (long) admit(next));
+}
         Tx kept = state.failed(reply) ? current.begin() : tx;
         Optional<Long> slot = replyCache.write(kept, at.index(), new CachedReply<>(call, timeMillis, reply));
         current.commit(kept, at);
+version = next;
         slot.ifPresent(number -> replyCache.remember(number, call));
         lastTimeMillis = Math.max(lastTimeMillis, timeMillis);
         return reply;

@@ -1,5 +1,7 @@
 package io.ozone.raft;
 
+import io.ozone.kv.Reader;
+import java.util.function.Consumer;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.storage.PrivateDirectories;
 import io.ozone.common.time.Clock;
@@ -67,6 +69,7 @@ final class StoreSnapshots implements StateMachineStorage {
     private final List<Checkpoint> superseded = new ArrayList<>();
 
     private volatile Checkpoint latest;
+private Consumer<Reader> admission = rows -> {};
 
     StoreSnapshots(Path directory, Schema schema, ReplicatedStoreOptions options, Clock clock) {
         this.directory = directory;
@@ -78,7 +81,10 @@ final class StoreSnapshots implements StateMachineStorage {
         this.clock = clock;
     }
 
-    private Path sibling(String suffix) {
+    /** @param check sees the rows of a received snapshot before they replace the store */
+StoreSnapshots admitBy(Consumer<Reader> check) { admission = check; return this; }
+
+private Path sibling(String suffix) {
         return directory.resolveSibling(directory.getFileName() + "." + suffix);
     }
 
@@ -152,6 +158,7 @@ final class StoreSnapshots implements StateMachineStorage {
             if (!candidate.applied().equals(expected)) {
                 throw new IOException("snapshot %s holds the state at %s".formatted(received, candidate.applied()));
             }
+admission.accept(candidate.reader());
         }
         current.abandon();
         StoreFiles.delete(old);

@@ -1,5 +1,6 @@
 package io.ozone.raft;
 
+import java.util.UUID;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -324,7 +325,7 @@ class JoiningTest {
         Peer stranger = group.define("p2");
         try (GroupCalls foreign = new GroupCalls(
                 "CID-2", stranger, List.of(doorOf(group.peer("p1")).orElseThrow()))) {
-            refused(ErrorCode.WRONG_CLUSTER, () -> foreign.add(true, false));
+            refused(ErrorCode.WRONG_CLUSTER, () -> foreign.add(group.groupId, true, false));
             refused(ErrorCode.WRONG_CLUSTER, foreign::groupExists);
             // Those who ask about their own members only leave such a peer out.
             assertThat(foreign.statuses()).isEmpty();
@@ -332,9 +333,11 @@ class JoiningTest {
         try (GroupCalls unlisted = new GroupCalls(
                 CLUSTER, stranger, List.of(doorOf(group.peer("p1")).orElseThrow()))) {
             assertThat(unlisted.groupExists()).isTrue();
-            refused(ErrorCode.INVALID_ARGUMENT, () -> unlisted.add(true, false));
-            group.start("p2", List.of());
-            unlisted.add(true, true);
+            refused(ErrorCode.INVALID_ARGUMENT, () -> unlisted.add(group.groupId, true, false));
+            // A member of the group that a restore has replaced.
+refused(ErrorCode.INVALID_ARGUMENT, () -> unlisted.add(UUID.randomUUID(), false, true));
+group.start("p2", List.of());
+            unlisted.add(group.groupId, true, true);
         }
         assertThat(group.leader().peers()).hasSize(2);
     }

@@ -1,5 +1,6 @@
 package io.ozone.scm;
 
+import io.ozone.scm.service.Finalization;
 import io.ozone.raft.LeaderListener;
 import io.ozone.scm.background.BlockDeletion;
 import io.ozone.scm.block.OpenContainers;
@@ -26,7 +27,8 @@ final class Leadership implements LeaderListener {
     private final SafeMode safeMode;
     private final BlockDeletion deletion;
     private final CommandQueues commands;
-    private final Runnable runSoon;
+    private final Finalization finalization;
+private final Runnable runSoon;
 
     Leadership(
             LeaderGate gate,
@@ -38,7 +40,8 @@ final class Leadership implements LeaderListener {
             SafeMode safeMode,
             BlockDeletion deletion,
             CommandQueues commands,
-            Runnable runSoon) {
+            Finalization finalization, Runnable runSoon) {
+this.finalization = finalization;
         this.gate = gate;
         this.space = space;
         this.ids = ids;
@@ -65,7 +68,8 @@ final class Leadership implements LeaderListener {
 
     private void begin(long term) {
         space.load();
-        ids.reset();
+        finalization.beginNewCluster();
+ids.reset();
         containers.clear();
         watch.begin();
         safeMode.begin();

@@ -1,5 +1,7 @@
 package io.ozone.scm;
 
+import java.util.Optional;
+import io.ozone.raft.GroupCalls;
 import com.google.protobuf.ByteString;
 import io.ozone.kv.Reader;
 import io.ozone.raft.RaftNode;
@@ -37,7 +39,13 @@ final class RaftLog implements ScmLog {
         return node.join().term();
     }
 
-    private static ByteString randomId() {
+    @Override
+public int version() { return node.join().version(); }
+
+/** As {@link RaftNode#findMemberWithout}. */
+Optional<String> findMemberWithout(int version, GroupCalls others) { return node.join().findMemberWithout(version, others.statuses()); }
+
+private static ByteString randomId() {
         UUID id = UUID.randomUUID();
         return ByteString.copyFrom(ByteBuffer.allocate(2 * Long.BYTES)
                 .putLong(id.getMostSignificantBits())

@@ -1,5 +1,6 @@
 package io.ozone.scm;
 
+import io.ozone.scm.service.Finalization;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
 import io.ozone.raft.LeaderListener;
@@ -53,6 +54,7 @@ import java.util.random.RandomGenerator;
 public final class ScmComponents {
     final LeaderGate gate = new LeaderGate();
     final CommandQueues commands;
+final Finalization finalization;
     public final LeaderListener leadership;
     public final AdminService adminService;
     public final DatanodeService datanodeService;
@@ -174,15 +176,17 @@ public final class ScmComponents {
                 commands);
         background.schedule(settings);
         background.scheduleLookups(lookups, racks);
-        leadership = new Leadership(
-                gate, space, ids, containers, pipelines, watch, safeMode, deletion, commands, background::begin);
+        finalization = new Finalization(space, nodes, settings.get(ScmSettings.INITIAL_VERSION));
+leadership = new Leadership(
+                gate, space, ids, containers, pipelines, watch, safeMode, deletion, commands, finalization, background::begin);
 
         // Services
         BlockAllocator allocator = new BlockAllocator(pipelines, striped, containers, ids, nodes, factor -> {
             creation.wanted(factor);
             tasks.trigger(ScmTasks.PIPELINES);
         });
-        adminService = new AdminService(
+        OmServices services = new OmServices(version.clusterId(), log, space, timeout, clock);
+adminService = new AdminService(
                 gate,
                 space,
                 nodes,
@@ -192,9 +196,7 @@ public final class ScmComponents {
                 closer,
                 repairs,
                 balancer,
-                deletion,
-                background,
-                this::info);
+                deletion, finalization, services, background, this::info);
         page = new ScmConsole(adminService, nodes, safeMode, gate, clock);
         datanodeService = new DatanodeService(
                 version.clusterId(),
@@ -204,15 +206,13 @@ public final class ScmComponents {
                 uuid -> log.reader().get(ScmTables.NODES, uuid).map(NodeRow::getDatanode),
                 racks,
                 commands,
-                background,
-                gate::term);
+                background, gate::term, log::version);
         blockService = new BlockService(
                 gate,
                 safeMode,
                 allocator,
                 locations,
-                deletion,
-                new OmServices(version.clusterId(), log, space, timeout, clock),
+                deletion, services, finalization,
                 () -> tasks.trigger(ScmTasks.DELETION),
                 this::info);
     }

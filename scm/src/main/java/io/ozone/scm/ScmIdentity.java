@@ -1,5 +1,7 @@
 package io.ozone.scm;
 
+import java.util.function.UnaryOperator;
+import io.ozone.raft.GroupFiles;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.Settings;
@@ -28,7 +30,7 @@ import org.slf4j.LoggerFactory;
 /** This SCM's metadata directories, and the VERSION file with its cluster id. */
 record ScmIdentity(Path directory, Optional<Path> ownRaftDirectory, VersionFile version) {
     private static final Logger LOG = LoggerFactory.getLogger(ScmIdentity.class);
-    private static final int LAYOUT_VERSION = 0;
+    
     private static final String DAEMON = "scm";
     private static final String MEMBER = "wasMember";
     private static final int PROBE_MILLIS = 2_000;
@@ -85,7 +87,7 @@ record ScmIdentity(Path directory, Optional<Path> ownRaftDirectory, VersionFile 
         }
     }
 
-    private static boolean listens(String address) {
+    static boolean listens(String address) {
         InetSocketAddress where = Units.parseAddress(address, "", 0);
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(where.getHostString(), where.getPort()), PROBE_MILLIS);
@@ -105,7 +107,7 @@ record ScmIdentity(Path directory, Optional<Path> ownRaftDirectory, VersionFile 
     }
 
     private static void write(Path file, String clusterId, Entry entry) {
-        VersionFile created = VersionFile.create(Clock.SYSTEM.millis(), clusterId, NodeType.SCM, LAYOUT_VERSION)
+        VersionFile created = VersionFile.create(Clock.SYSTEM.millis(), clusterId, NodeType.SCM)
                 .with(entry);
         created.write(file);
         LOG.info("Initialised SCM {} of cluster {} in {}", created.nodeUuid(), clusterId, file);
@@ -119,11 +121,7 @@ record ScmIdentity(Path directory, Optional<Path> ownRaftDirectory, VersionFile 
                         "SCM is not initialised: there is no %s. Run 'ozone scm --init' once for the cluster, and 'ozone"
                                 + " scm --bootstrap' on every further SCM",
                         file));
-        if (version.layoutVersion() > LAYOUT_VERSION) {
-            throw ErrorCode.CONFIGURATION.failure(
-                    "%s has layoutVersion %d, but this SCM knows versions up to %d: start a newer release",
-                    file, version.layoutVersion(), LAYOUT_VERSION);
-        }
+        version.requireUsable(file);
         return new ScmIdentity(
                 directory(settings),
                 settings.get(ScmSettings.RATIS_STORAGE_DIR).stream().findFirst(),
@@ -137,18 +135,24 @@ record ScmIdentity(Path directory, Optional<Path> ownRaftDirectory, VersionFile 
 
     void recordMembership() {
         if (!wasMember()) {
-            version.with(Map.of(MEMBER, "true")).write(VersionFile.pathIn(directory, DAEMON));
-        }
-    }
+            update(stored -> stored.with(Map.of(MEMBER, "true"))); } }
+
+VersionFile update(UnaryOperator<VersionFile> change) { return VersionFile.update(VersionFile.pathIn(directory, DAEMON), NodeType.SCM, change); }
+
+/** The identity of an SCM that a restore creates. It is not written yet. */
+static ScmIdentity restored(Settings settings, String clusterId) {
+    VersionFile version = VersionFile.create(Clock.SYSTEM.millis(), clusterId, NodeType.SCM).with(Map.of(MEMBER, "true"));
+    return new ScmIdentity(directory(settings), settings.get(ScmSettings.RATIS_STORAGE_DIR).stream().findFirst(), version);
+}
+
+GroupFiles files() { return new GroupFiles(directory, VersionFile.pathIn(directory, DAEMON), storeDirectory(), raftDirectory()); }
 
     /** Whether the leader is to add this SCM to the group. */
     boolean joins() {
         return version.entry() != Entry.FIRST;
     }
 
-    UUID raftGroup() {
-        return UUID.nameUUIDFromBytes(("scm " + version.clusterId()).getBytes(StandardCharsets.UTF_8));
-    }
+    UUID raftGroup() { return version.raftGroup(); }
 
     Path storeDirectory() {
         return directory.resolve("scm.db");

@@ -1,5 +1,10 @@
 package io.ozone.scm;
 
+import io.ozone.common.version.ClusterVersion;
+import java.util.UUID;
+import io.ozone.raft.LogFeedService;
+import io.ozone.server.security.AdministratorsOnly;
+import io.grpc.ServerInterceptors;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptor;
 import io.ozone.common.settings.ScmEndpoints;
@@ -170,7 +175,8 @@ public final class ScmServer implements AutoCloseable {
                     self,
                     peers.otherAddresses(),
                     security.own().credentials()));
-            node = parts.add(startRaft(settings, identity, self, peers.size(), others, onFailure));
+            components.finalization.checkMembersBy(active -> log.findMemberWithout(active, others));
+node = parts.add(startRaft(settings, identity, self, peers.size(), others, onFailure));
             admin.serve(node);
             components.gate.knowLeader(endpoint -> node.leader().flatMap(leader -> peers.addressOf(leader, endpoint)));
             log.attach(node);
@@ -180,8 +186,7 @@ public final class ScmServer implements AutoCloseable {
                     "SCM client service (" + ScmSettings.CLIENT_ADDRESS.name() + ")",
                     peers.endpoint(ScmSettings.CLIENT_ADDRESS, ScmSettings.CLIENT_PORT),
                     List.of(metrics.calls(), audit),
-                    components.adminService,
-                    admin);
+                    components.adminService, admin, feed(admin));
             datanodeServer = openServer(
                     "SCM datanode service (" + ScmSettings.DATANODE_ADDRESS.name() + ")",
                     peers.endpoint(ScmSettings.DATANODE_ADDRESS, ScmSettings.DATANODE_PORT),
@@ -240,7 +245,10 @@ public final class ScmServer implements AutoCloseable {
         return notReady().isEmpty();
     }
 
-    /** The Raft replica, for the administration of the group and for tests. */
+    /** As {@code ozone admin upgrade finalize}, without its check of the OMs. Only on the leader. */
+public void finalizeUpgrade() { components.finalization.activate(ClusterVersion.LATEST); }
+
+/** The Raft replica, for the administration of the group and for tests. */
     public RaftNode<ScmCommand, ScmReply> node() {
         return node;
     }
@@ -291,15 +299,15 @@ public final class ScmServer implements AutoCloseable {
             Consumer<Throwable> onFailure) {
         int snapshotThreshold = settings.get(ScmSettings.RATIS_SNAPSHOT_THRESHOLD);
         Duration timeout = settings.get(ScmSettings.ELECTION_TIMEOUT);
-        RaftOptions options = RaftOptions.of(
-                        identity.raftGroup(),
-                        self,
-                        firstMembers(identity, self, size, others),
+        List<Peer> members = firstMembers(identity, self, size, others);
+UUID group = members.isEmpty() ? FirstMembers.groupToJoin(identity.raftDirectory(), identity.raftGroup(), others) : identity.raftGroup();
+identity.update(stored -> stored.raftGroup().equals(group) ? stored : stored.withRaftGroup(group));
+RaftOptions options = RaftOptions.of(group, self, members,
                         identity.raftDirectory(),
                         identity.storeDirectory())
                 .withPortSetting(ScmSettings.RATIS_PORT.name())
                 .withBindHost(settings.get(ServerSettings.BIND_HOST))
-                .withGroupSize(size)
+                .withGroupSize(size).withVersionListener(active -> identity.update(stored -> stored.withClusterVersion(active)))
                 .withElectionTimeout(timeout)
                 .withSegmentBytes(Math.toIntExact(settings.get(ScmSettings.RATIS_SEGMENT_SIZE)))
                 .withPreallocatedBytes(Math.toIntExact(settings.get(ScmSettings.RATIS_PREALLOCATED_SIZE)))
@@ -336,7 +344,13 @@ public final class ScmServer implements AutoCloseable {
         return members;
     }
 
-    private GrpcServer openServer(
+    /** SCM's rows have the keys that sign tokens, so Recon, which may read OM's log, must not read this one. */
+private BindableService feed(RaftAdminService admin) {
+    LogFeedService feed = new LogFeedService(version.clusterId(), node, admin::leaderAddress, calls, security::keyFiles);
+    return () -> ServerInterceptors.intercept(feed, new AdministratorsOnly(settings));
+}
+
+private GrpcServer openServer(
             String name, InetSocketAddress where, List<ServerInterceptor> interceptors, BindableService... services) {
         return parts.add(GrpcServer.open(
                 name,

@@ -1,5 +1,6 @@
 package io.ozone.scm;
 
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.common.settings.Setting;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.TokenSettings;
@@ -305,7 +306,11 @@ public final class ScmSettings {
             "After SCM leaves safe mode, repair waits at most this long for datanodes that have not registered"
                     + " yet."));
 
-    // Security
+    // Upgrades
+public static final Setting<Integer> INITIAL_VERSION = own(Setting.integer("ozone.scm.initial.cluster.version", ClusterVersion.LATEST, ClusterVersion.OLDEST, ClusterVersion.LATEST,
+"A new cluster starts at this cluster version. Choose a lower version to rehearse an upgrade."));
+
+// Security
     public static final Setting<String> SECURITY_ADDRESS = own(Setting.text(
             "ozone.scm.security.service.address",
             "",

@@ -158,7 +158,7 @@ final class ScmTasks implements DatanodeService.Reports, AdminService.Background
     }
 
     private void deleteBlocks() {
-        if (deletion.run()) {
+        if (!safeMode.isUnconfirmed() && deletion.run()) {
             tasks.trigger(DELETION);
         }
     }

@@ -1,5 +1,6 @@
 package io.ozone.scm;
 
+import io.ozone.common.version.ClusterVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.common.error.ErrorCode;
@@ -176,7 +177,7 @@ class DuplicateDatanodeTest {
                 scm.components()
                         .datanodeService
                         .sendHeartbeat(
-                                Heartbeat.newBuilder()
+                                Heartbeat.newBuilder().setActiveVersion(ClusterVersion.LATEST)
                                         .setDatanodeUuid(UUID)
                                         .setProcess(number)
                                         .build(),
@@ -190,7 +191,7 @@ class DuplicateDatanodeTest {
         }
 
         private void register() {
-            RegisterRequest request = RegisterRequest.newBuilder()
+            RegisterRequest request = RegisterRequest.newBuilder().setVersions(ClusterVersion.report(ClusterVersion.LATEST))
                     .setDatanode(
                             Datanode.newBuilder().setUuid(UUID).setHost(host).setDataPort(9859))
                     .setProcess(number)

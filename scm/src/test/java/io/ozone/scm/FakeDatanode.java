@@ -1,5 +1,6 @@
 package io.ozone.scm;
 
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.wire.ContainerState;
@@ -74,7 +75,7 @@ final class FakeDatanode implements AutoCloseable {
 
     private RegisterReply register(String address, String cluster) {
         RegisterRequest.Builder request =
-                RegisterRequest.newBuilder().setDatanode(self).setClusterId(cluster);
+                RegisterRequest.newBuilder().setVersions(ClusterVersion.report(ClusterVersion.LATEST)).setDatanode(self).setClusterId(cluster);
         synchronized (this) {
             request.addAllContainers(replicas.values()).addAllPipelines(reports());
         }
@@ -110,7 +111,7 @@ final class FakeDatanode implements AutoCloseable {
 
     private HeartbeatReply beat(String address) {
         Heartbeat.Builder heartbeat =
-                Heartbeat.newBuilder().setDatanodeUuid(uuid()).setFullContainerReport(true);
+                Heartbeat.newBuilder().setActiveVersion(ClusterVersion.LATEST).setDatanodeUuid(uuid()).setFullContainerReport(true);
         synchronized (this) {
             heartbeat
                     .addAllContainers(replicas.values())

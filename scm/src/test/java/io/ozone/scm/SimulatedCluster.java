@@ -1,5 +1,6 @@
 package io.ozone.scm;
 
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.Datanode;
@@ -186,7 +187,7 @@ final class SimulatedCluster {
 
     RegisterRequest registration(SimulatedDatanode node, String clusterId) {
         RegisterRequest.Builder request =
-                RegisterRequest.newBuilder().setDatanode(node.identity).setClusterId(clusterId);
+                RegisterRequest.newBuilder().setVersions(ClusterVersion.report(ClusterVersion.LATEST)).setDatanode(node.identity).setClusterId(clusterId);
         if (node.full) {
             request.getNodeBuilder().addVolumesBuilder().setCapacity(1000).setReserve(20);
         }
@@ -198,7 +199,7 @@ final class SimulatedCluster {
     }
 
     Heartbeat heartbeat(SimulatedDatanode node) {
-        Heartbeat.Builder heartbeat = Heartbeat.newBuilder();
+        Heartbeat.Builder heartbeat = Heartbeat.newBuilder().setActiveVersion(ClusterVersion.LATEST);
         if (!node.stalled) {
             List.copyOf(node.copying.values()).forEach(copy -> copy(node, copy, heartbeat));
         }

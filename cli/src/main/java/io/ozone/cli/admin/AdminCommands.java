@@ -1,5 +1,7 @@
 package io.ozone.cli.admin;
 
+import io.ozone.cli.upgrade.UpgradeCommand;
+import io.ozone.cli.upgrade.RestoreCommand;
 import static io.ozone.cli.Word.absent;
 import static io.ozone.cli.Word.word;
 
@@ -30,7 +32,8 @@ public final class AdminCommands {
                 .add(word("cert", "List and revoke the certificates of a secure cluster", AdminCommands::certificates))
                 .add(word("namespace", "Show where the space is used (needs Recon)", AdminCommands::namespace))
                 .add(word("containerbalancer", "Balance the disk usage of the datanodes", AdminCommands::balancer))
-                .add(absent("reconfig"))
+                .add(word("upgrade", "Show the progress of an upgrade, and finalize it", UpgradeCommand::group))
+.add(word("restore", "Show or confirm a restore from a backup", RestoreCommand::group)).add(absent("reconfig"))
                 .example("ozone admin safemode wait --timeout 60s")
                 .example("ozone admin datanode list --json");
     }
@@ -137,7 +140,7 @@ public final class AdminCommands {
                         "Show deleted blocks that datanodes have not yet freed",
                         AdminCommands::deletions))
                 .add(word("rotate", "Replace the keys that sign tokens", CertificateCommand.RotateKeys::new))
-                .add(absent("finalizeupgrade finalizationstatus"))
+                .add(UpgradeCommand.aliases())
                 .example("ozone admin scm roles");
     }
 
@@ -167,8 +170,7 @@ public final class AdminCommands {
                         "List the keys and files that are open for writing",
                         ListOpenFiles::new))
                 .add(word("lease", "Recover files that are open for writing", AdminCommands::lease))
-                .add(absent("snapshot fetch-key updateranger"
-                        + " finalizeupgrade finalizationstatus prepare cancelprepare"))
+                .add(UpgradeCommand.aliases()).add(absent("snapshot fetch-key updateranger prepare cancelprepare"))
                 .example("ozone admin om roles -id cluster1");
     }
 }

@@ -1,5 +1,6 @@
 package io.ozone.cli.debug;
 
+import io.ozone.wire.om.DeletionHold;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -101,7 +102,8 @@ final class RowForm {
             Map.entry("applied", AppliedIndex.getDefaultInstance()),
             Map.entry("delete_txns", ReclaimRow.getDefaultInstance()),
             Map.entry("omServices", OmServiceRow.getDefaultInstance()),
-            Map.entry("epochTable", Epoch.getDefaultInstance()),
+            Map.entry("deletionHoldTable", DeletionHold.getDefaultInstance()),
+Map.entry("epochTable", Epoch.getDefaultInstance()),
             Map.entry("deleted_blocks", DeletedBlockRow.getDefaultInstance()),
             Map.entry("fragments", Extent.getDefaultInstance()));
 

@@ -1,5 +1,6 @@
 package io.ozone.cli.freon;
 
+import io.ozone.common.s3.S3Signer;
 import io.ozone.cli.Connection;
 import io.ozone.cli.DurationText;
 import io.ozone.cli.S3Secrets;

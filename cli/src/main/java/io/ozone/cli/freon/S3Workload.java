@@ -1,5 +1,6 @@
 package io.ozone.cli.freon;
 
+import io.ozone.common.s3.S3Signer;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,6 @@
 package io.ozone.cli.freon;
 
+import io.ozone.common.s3.S3Signer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

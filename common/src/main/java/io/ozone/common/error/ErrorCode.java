@@ -93,6 +93,8 @@ public enum ErrorCode {
     /** A repeated call came too late for its first reply, and was not applied again. */
     OUTCOME_UNKNOWN(Status.Code.ABORTED, "InternalError", 500, 1, NEVER),
     NOT_IMPLEMENTED(Status.Code.UNIMPLEMENTED, "NotImplemented", 501, 9, NEVER),
+    /** The feature needs a later cluster version than the active one. */
+    NOT_FINALIZED(Status.Code.FAILED_PRECONDITION, "NotImplemented", 501, 5, NEVER),
     CONFIGURATION(Status.Code.FAILED_PRECONDITION, "InternalError", 500, 2, NEVER),
     CORRUPT(Status.Code.DATA_LOSS, "InternalError", 500, 1, NEVER),
     IO_ERROR(Status.Code.INTERNAL, "InternalError", 500, 1, ELSEWHERE),

@@ -459,4 +459,7 @@ public final class Containers {
             }
         }
     }
+
+/** The active cluster version. */
+public int clusterVersion() { return volumes.version(); }
 }

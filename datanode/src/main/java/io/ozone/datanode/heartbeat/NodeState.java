@@ -1,5 +1,6 @@
 package io.ozone.datanode.heartbeat;
 
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.common.time.Clock;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
@@ -71,12 +72,21 @@ public final class NodeState {
         return heartbeat.addAllKeptLogs(pipelines.keptLogs());
     }
 
-    RegisterRequest registration() {
+    /** @return whether the version is news */
+boolean activate(int version) {
+    boolean raises = version > volumes.version() && version <= ClusterVersion.LATEST;
+    if (raises) {
+        volumes.raiseVersion(version);
+    }
+    return raises;
+}
+
+RegisterRequest registration() {
         return RegisterRequest.newBuilder()
                 .addAllPipelines(pipelines())
                 .setDatanode(self)
                 .setClusterId(clusterId)
-                .setProcess(process)
+                .setVersions(ClusterVersion.report(volumes.version())).setProcess(process)
                 .setUptimeMillis(TimeUnit.NANOSECONDS.toMillis(Clock.SYSTEM.nanos() - startedNanos))
                 .setNode(volumes.report())
                 .setHighestLocalId(containers.all().stream()
@@ -91,7 +101,7 @@ public final class NodeState {
         Heartbeat.Builder heartbeat = Heartbeat.newBuilder()
                 .setDatanodeUuid(self.getUuid())
                 .setProcess(process)
-                .addAllCopying(copies.containers())
+                .setActiveVersion(volumes.version()).addAllCopying(copies.containers())
                 .addAllFailedCopies(batch.failedCopies())
                 .addAllCloseContainers(toClose())
                 .addAllDeletedTransactions(batch.transactions());

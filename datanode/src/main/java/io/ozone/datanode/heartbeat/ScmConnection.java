@@ -287,8 +287,8 @@ final class ScmConnection implements Runnable {
             LOG.info("Storage Container Manager {} asks this datanode to register again", address);
             registered = false;
         }
-        commands.accept(reply);
-        if (reply.getCommandsCount() > 0) {
+        boolean raised = state.activate(reply.getActiveVersion());
+commands.accept(reply); if (raised || reply.getCommandsCount() > 0) {
             nextNanos = clock.nanos();
         }
     }

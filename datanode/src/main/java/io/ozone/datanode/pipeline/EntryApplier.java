@@ -1,5 +1,6 @@
 package io.ozone.datanode.pipeline;
 
+import io.ozone.wire.datanode.CloseContainerEntry;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.datanode.container.BlockChanges;
@@ -98,7 +99,7 @@ final class EntryApplier {
             case WRITE_CHUNK:
                 return applyChunk(entry.getWriteChunk(), at);
             case CLOSE_CONTAINER:
-                return applyClose(entry.getCloseContainer().getContainerId(), at);
+                return applyClose(entry.getCloseContainer(), at);
             case DELETE_BLOCKS:
                 return applyDelete(entry.getDeleteBlocks(), at);
             default:
@@ -203,9 +204,12 @@ final class EntryApplier {
         }
     }
 
-    private Message applyClose(long containerId, AppliedIndex at) {
-        closed.add(containerId);
-        if (containers.find(containerId).isEmpty()) {
+    private Message applyClose(CloseContainerEntry entry, AppliedIndex at) {
+long containerId = entry.getContainerId();
+if (entry.getCreate() || containers.find(containerId).isPresent()) {
+    closed.add(containerId);
+}
+if (entry.getCreate() && containers.find(containerId).isEmpty()) {
             createToClose(containerId);
         }
         containers

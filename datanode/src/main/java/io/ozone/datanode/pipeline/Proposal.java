@@ -64,11 +64,11 @@ final class Proposal implements Message {
                 small ? null : data);
     }
 
-    static Proposal close(long containerId, long timeMillis) {
+    static Proposal close(long containerId, boolean create, long timeMillis) {
         return new Proposal(
                 LogEntry.newBuilder()
                         .setTimeMillis(timeMillis)
-                        .setCloseContainer(CloseContainerEntry.newBuilder().setContainerId(containerId))
+                        .setCloseContainer(CloseContainerEntry.newBuilder().setContainerId(containerId).setCreate(create))
                         .build(),
                 null,
                 0,

@@ -45,7 +45,11 @@ public final class DiskReader implements AutoCloseable {
      * @throws EOFException when the file ends before
      */
     public ByteBuffer read(long position, int length) throws IOException {
-        if (direct) {
+        if (file == null) {
+    // An earlier read has failed, and so has opening the file again.
+    openCached();
+}
+if (direct) {
             try {
                 return readBlocks(position, length);
             } catch (EOFException e) {

@@ -42,8 +42,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class Volume implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Volume.class);
-    static final int LAYOUT_VERSION = 1;
-    private static final int THREADS = 2;
+    
+    /** A new volume has no data that keeps an earlier release out. */
+private static final int FIRST_LAYOUT = 1;
+
+private static final int THREADS = 2;
     private static final long FULL_BYTES = 1 << 20;
     private static final String STORAGE_ID = "storageID";
     private static final String STORE = "container.db";
@@ -144,12 +147,7 @@ public final class Volume implements AutoCloseable {
             DurableFiles.createDirectories(home.resolve("tmp").resolve("incoming-containers"));
             DurableFiles.createDirectories(home.resolve(storageId));
             if (found.isEmpty()) {
-                new VersionFile(
-                                clock.millis(),
-                                clusterId,
-                                VersionFile.NodeType.DATANODE,
-                                nodeUuid,
-                                LAYOUT_VERSION,
+                new VersionFile(clock.millis(), clusterId, VersionFile.NodeType.DATANODE, nodeUuid, FIRST_LAYOUT,
                                 Map.of(STORAGE_ID, storageId))
                         .write(file);
             }
@@ -173,14 +171,15 @@ public final class Volume implements AutoCloseable {
                     "The volume %s belongs to datanode %s, but this is %s: give each datanode its own directories",
                     root, version.nodeUuid(), nodeUuid);
         }
-        if (version.layoutVersion() > LAYOUT_VERSION) {
-            throw ErrorCode.CONFIGURATION.failure(
-                    "The volume %s has layout %d, written by a newer release; this one reads up to %d",
-                    root, version.layoutVersion(), LAYOUT_VERSION);
-        }
+        version.requireUsable(versionFile(root));
     }
 
-    public Store store() {
+    /** Keeps earlier releases from opening this volume. */
+void raiseVersion(int clusterVersion) {
+    VersionFile.update(versionFile(), VersionFile.NodeType.DATANODE, version -> version.withClusterVersion(clusterVersion));
+}
+
+public Store store() {
         return store;
     }
 

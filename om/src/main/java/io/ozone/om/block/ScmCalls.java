@@ -1,5 +1,8 @@
 package io.ozone.om.block;
 
+import io.ozone.wire.scm.ClusterVersionRequest;
+import io.ozone.wire.scm.ClusterVersionReply;
+import io.ozone.common.version.ClusterVersion;
 import io.grpc.StatusRuntimeException;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -109,7 +112,19 @@ public final class ScmCalls implements AutoCloseable {
         }
     }
 
-    /** From now on, blocks are allocated and deleted only while SCM accepts this claim. */
+    /** Blocks until SCM answers. */
+ClusterVersionReply clusterVersion() {
+    try {
+        return call(stub -> stub.getClusterVersion(ClusterVersionRequest.getDefaultInstance()));
+    } catch (OzoneException e) {
+        if (e.code() != ErrorCode.NOT_IMPLEMENTED) {
+            throw e;
+        }
+        return ClusterVersionReply.newBuilder().setOfScm(ClusterVersion.OLDEST).setOfDatanodes(ClusterVersion.OLDEST).build();
+    }
+}
+
+/** From now on, blocks are allocated and deleted only while SCM accepts this claim. */
     public void guardWith(ServiceClaim claim) {
         service = claim;
     }

@@ -43,7 +43,6 @@ import io.ozone.om.command.token.RenewDelegationToken;
 import io.ozone.om.command.volume.CreateVolume;
 import io.ozone.om.command.volume.DeleteVolume;
 import io.ozone.om.command.volume.SetVolumeProperty;
-import io.ozone.om.state.AllUpgraded;
 import io.ozone.om.state.BucketIds;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.RememberedRows;
@@ -127,6 +126,12 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
                             CommandCase.DELETE_DELEGATION_TOKENS,
                             OmCommand::getDeleteDelegationTokens,
                             DeleteDelegationTokens::apply)
+.on(CommandCase.SET_VERSION, (tx, stamp, command) -> OmReply.getDefaultInstance())
+.on(CommandCase.HOLD_DELETIONS, OmCommand::getHoldDeletions, HoldCommands::hold)
+.on(CommandCase.RELEASE_HOLD, OmCommand::getReleaseHold, HoldCommands::release)
+.on(CommandCase.LIMIT_HOLDS, OmCommand::getLimitHolds, HoldCommands::limit)
+.on(CommandCase.CONFIRM_RESTORE, ReadOnly::confirmRestore)
+.on(CommandCase.FREE_ORPHANS, OmCommand::getFreeOrphans, FreeOrphans::apply)
                     .build();
 
     @Override
@@ -134,7 +139,7 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
         try {
             ReadOnly.check(tx, command);
             Tx rows = RememberedRows.of(tx);
-            if (command.getBucketId() != 0 && AllUpgraded.isRecorded(rows)) {
+            if (command.getBucketId() != 0  ) {
                 BucketIds.check(rows, command);
             }
             return commands.apply(new TreeTx(rows, stamp), stamp, command);
@@ -150,4 +155,7 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
     public boolean failed(OmReply reply) {
         return !reply.getError().isEmpty();
     }
+
+@Override
+public int versionSetBy(OmCommand command) { return command.getSetVersion().getVersion(); }
 }

@@ -9,7 +9,7 @@ import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.SetReadOnlyCommand;
 
-/** The switch with which an administrator stops all changes of the namespace. It stays through restarts. */
+/** The switch with which an administrator stops all changes of the namespace. A restore has its own switch. */
 final class ReadOnly {
     private ReadOnly() {}
 
@@ -22,7 +22,9 @@ final class ReadOnly {
         return OmReply.getDefaultInstance();
     }
 
-    /** Refuses a command that would change what clients see, while writes are switched off. */
+    static OmReply confirmRestore(Tx tx, Stamp stamp, OmCommand command) { tx.delete(OmTables.META, OmTables.RESTORED); return OmReply.getDefaultInstance(); }
+
+/** Refuses a command that would change what clients see, while writes are switched off. */
     static void check(Tx tx, OmCommand command) {
         switch (command.getCommandCase()) {
             case SET_READ_ONLY,
@@ -35,10 +37,13 @@ final class ReadOnly {
                     CREATE_DELEGATION_TOKEN,
                     RENEW_DELEGATION_TOKEN,
                     DELETE_DELEGATION_TOKENS,
-                    SEAL_SECRETS -> {
+                    SEAL_SECRETS, SET_VERSION, HOLD_DELETIONS, RELEASE_HOLD, LIMIT_HOLDS, CONFIRM_RESTORE -> {
                 return;
             }
             default -> {
+if (tx.contains(OmTables.META, OmTables.RESTORED)) {
+    throw new Refusal(ErrorCode.READ_ONLY, "OM was restored from a backup, and takes no writes until 'ozone admin restore confirm'");
+}
                 if (tx.contains(OmTables.META, OmTables.READ_ONLY)) {
                     throw new Refusal(
                             ErrorCode.READ_ONLY,

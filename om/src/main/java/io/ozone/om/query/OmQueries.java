@@ -1,5 +1,6 @@
 package io.ozone.om.query;
 
+import io.ozone.om.state.DeletionHolds;
 import io.ozone.kv.Reader;
 import io.ozone.om.state.BucketIds;
 import io.ozone.om.state.BucketLinks;
@@ -56,7 +57,7 @@ public final class OmQueries {
 
     private static OmAnswer readOnly(Reader reader, GetReadOnlyQuery query) {
         return OmAnswer.newBuilder()
-                .setReadOnly(reader.contains(OmTables.META, OmTables.READ_ONLY))
+                .setReadOnly(reader.contains(OmTables.META, OmTables.READ_ONLY) || DeletionHolds.restoredMillis(reader) > 0)
                 .build();
     }
 

@@ -1,5 +1,7 @@
 package io.ozone.om.service;
 
+import io.ozone.common.version.Since;
+import io.ozone.common.version.ClusterVersion;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -10,7 +12,6 @@ import io.ozone.om.query.OmQueries;
 import io.ozone.om.secret.StoredSecrets;
 import io.ozone.om.security.Authorizer;
 import io.ozone.om.security.Subject;
-import io.ozone.om.state.AllUpgraded;
 import io.ozone.om.state.BucketIds;
 import io.ozone.om.state.BucketLinks;
 import io.ozone.om.state.Refusal;
@@ -43,7 +44,7 @@ import java.util.function.Supplier;
  */
 public final class OmService extends OzoneManagerImplBase {
     private final CommandLog<OmCommand, OmReply> node;
-    private final BooleanSupplier allUpgraded;
+    
     private final Admission admission;
     private final StaleWrites staleWrites;
     private final Authorizer authorizer;
@@ -57,13 +58,12 @@ public final class OmService extends OzoneManagerImplBase {
     private final CallMeters<QueryCase> queryMeters;
 
     /**
-     * @param allUpgraded whether no member of the group runs an earlier release
      * @param addressOfPeer host:port of this service at each member, by Raft peer id; clients are redirected to the
      *     leader's
      */
     public OmService(
             CommandLog<OmCommand, OmReply> node,
-            BooleanSupplier allUpgraded,
+            
             Admission admission,
             Authorizer authorizer,
             OmQueries queries,
@@ -74,7 +74,7 @@ public final class OmService extends OzoneManagerImplBase {
             Executor listThreads,
             Metrics metrics) {
         this.node = node;
-        this.allUpgraded = allUpgraded;
+        
         this.admission = admission;
         this.staleWrites = new StaleWrites(node, listThreads);
         this.authorizer = authorizer;
@@ -209,11 +209,8 @@ public final class OmService extends OzoneManagerImplBase {
 
     private CompletableFuture<OmReply> replicate(Prepared prepared) {
         OmCommand command = secrets.seal(prepared.command());
-        if (dependsOnUpgrade(command) && !AllUpgraded.isRecorded(node.store().reader())) {
-            if (allUpgraded.getAsBoolean()) {
-                return node.submit(AllUpgraded.RECORD).thenCompose(recorded -> append(command, prepared));
-            }
-            // Apply does not check it yet. This check can miss only a bucket that is replaced at this very moment.
+        if (command.getBucketId() != 0 && node.version() < ClusterVersion.BACKUPS) {
+// Apply does not check it yet. This check can miss only a bucket that is replaced at this very moment.
             try {
                 BucketIds.check(node.store().reader(), command);
             } catch (Refusal refusal) {
@@ -223,12 +220,7 @@ public final class OmService extends OzoneManagerImplBase {
         return append(command, prepared);
     }
 
-    private static boolean dependsOnUpgrade(OmCommand command) {
-        return command.getBucketId() != 0
-                || !command.getCreateMultipartUpload().getIdRandomness().isEmpty()
-                || !command.getDeleteKey().getVersionId().isEmpty()
-                || command.getDeleteKeys().getVersionsCount() > 0;
-    }
+    
 
     private CompletableFuture<OmReply> append(OmCommand command, Prepared prepared) {
         return staleWrites.submit(command).thenCompose(reply -> replyOrFailure(reply, prepared.blocks()));
@@ -248,6 +240,7 @@ public final class OmService extends OzoneManagerImplBase {
     private CompletableFuture<OmAnswer> answer(OmQuery query) {
         try {
             authorizer.check(query);
+Since.require(query, node.version());
             return authorizer.checksRightsOf(query.getCaller())
                     ? authorizer.resolve(query.getCaller()).thenCompose(subject -> answer(query, subject))
                     : answer(query, null);

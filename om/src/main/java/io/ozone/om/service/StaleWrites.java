@@ -1,5 +1,6 @@
 package io.ozone.om.service;
 
+import io.ozone.common.version.Since;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.kv.Reader;
@@ -120,8 +121,8 @@ final class StaleWrites {
     }
 
     private CompletableFuture<OmReply> append(OmCommand command) {
-        return node.submit(
-                command.getCaller().getClientId(), command.getCaller().getCallId(), command);
+        // The newer fields of clients' commands only refine them, so a command also works without them.
+return node.submit(command.getCaller().getClientId(), command.getCaller().getCallId(), Since.strip(command, node.version()));
     }
 
     private Map<String, Boolean> namesToLock(long term, Write write) {

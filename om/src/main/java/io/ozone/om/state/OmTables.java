@@ -1,5 +1,6 @@
 package io.ozone.om.state;
 
+import io.ozone.wire.om.DeletionHold;
 import io.ozone.kv.Codec;
 import io.ozone.kv.Schema;
 import io.ozone.kv.Table;
@@ -98,7 +99,10 @@ public final class OmTables {
     public static final Table<String, Prefix> PREFIXES =
             new Table<>("prefixTable", Codec.TEXT, Codec.message(Prefix.parser()));
 
-    /** Name → a number of the whole namespace; see {@link #BUCKET_COUNT} and {@link #READ_ONLY}. */
+    /** Id of a backup → the deleted blocks that it needs; see {@link DeletionHolds}. */
+public static final Table<String, DeletionHold> DELETION_HOLDS = new Table<>("deletionHoldTable", Codec.TEXT, Codec.message(DeletionHold.parser()));
+
+/** Name → a number of the whole namespace; see {@link #BUCKET_COUNT} and {@link #READ_ONLY}. */
     public static final Table<String, Long> META = new Table<>("metaTable", Codec.TEXT, Codec.LONG);
 
     /** Row of {@link #META}: number of buckets in all volumes. */
@@ -107,7 +111,10 @@ public final class OmTables {
     /** Row of {@link #META}: exists while an administrator has switched writes off. */
     public static final String READ_ONLY = "#READ_ONLY";
 
-    /** Prefix of the rows of {@link #META} that {@link VacatedNames} keeps. */
+    /** Row of {@link #META}: the time of the restored state, until an administrator confirms the restore. */
+public static final String RESTORED = "#RESTORED";
+
+/** Prefix of the rows of {@link #META} that {@link VacatedNames} keeps. */
     static final String VACATED = "#VACATED/";
 
     public static final Schema SCHEMA = new Schema(
@@ -130,8 +137,7 @@ public final class OmTables {
                     S3_SECRETS,
                     DELEGATION_TOKENS,
                     ENCRYPTION_KEYS,
-                    PREFIXES,
-                    META));
+                    PREFIXES, DELETION_HOLDS, META));
 
     private OmTables() {}
 }

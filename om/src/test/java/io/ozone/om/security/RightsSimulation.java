@@ -28,7 +28,6 @@ import io.ozone.om.service.Limits;
 import io.ozone.om.service.NotificationTargets;
 import io.ozone.om.service.OmService;
 import io.ozone.om.service.Replications;
-import io.ozone.om.state.AllUpgraded;
 import io.ozone.om.state.Names;
 import io.ozone.om.state.Rows;
 import io.ozone.server.Metrics;
@@ -286,7 +285,7 @@ class RightsSimulation {
 
     /** Bob owns a volume with a link to each of Alice's buckets. She has made him the access id "robot". */
     private void createNamespace() {
-        replica.must(AllUpgraded.RECORD);
+        
         replica.must(Commands.of(Commands.volume(V).setOwner("alice")));
         replica.must(Commands.of(Commands.volume("links").setOwner("bob")));
         replica.must(OmCommand.newBuilder()
@@ -408,7 +407,6 @@ class RightsSimulation {
                     meanwhile.run();
                     apply.run();
                 }),
-                () -> true,
                 new Admission(authorizer, names, limits, keys, new NotificationTargets(Set.of(), 1)),
                 authorizer,
                 new OmQueries(100, Services::getDefaultInstance),

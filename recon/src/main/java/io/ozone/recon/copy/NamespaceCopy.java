@@ -153,20 +153,9 @@ public final class NamespaceCopy implements AutoCloseable {
         return behind && updates.getEntriesCount() > 0;
     }
 
-    private void apply(Updates updates) throws IOException {
+    private void apply(Updates updates) {
         for (CommittedEntry entry : updates.getEntriesList()) {
-            Applied at = new Applied(entry.getTerm(), entry.getIndex());
-            if (entry.getCommand().isEmpty()) {
-                replica.advance(at);
-            } else {
-                OmCommand command = OmCommand.parseFrom(entry.getCommand());
-                replica.apply(
-                        at,
-                        CallId.read(entry.getClientId().asReadOnlyByteBuffer(), entry.getCallId()),
-                        entry.getTimeMillis(),
-                        command);
-                load.add(entry.getTimeMillis(), command);
-            }
+            replica.apply(entry).ifPresent(command -> load.add(entry.getTimeMillis(), command));
         }
         replica.store().publish();
     }

@@ -1,5 +1,7 @@
 package io.ozone.recon.problem;
 
+import io.ozone.recon.watch.DaemonVersions;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.recon.problem.Problem.Kind;
 import io.ozone.recon.watch.GroupWatch;
 import io.ozone.recon.watch.GroupWatch.Member;
@@ -39,7 +41,19 @@ final class GroupProblems {
                 "groups"));
     }
 
-    private static Optional<Problem> of(GroupWatch group, Member member) {
+    static Optional<Problem> ofVersions(List<DaemonVersions> daemons) {
+    int newest = daemons.stream().mapToInt(DaemonVersions::highest).reduce(ClusterVersion.LATEST, Math::max);
+    // The datanodes follow SCM by themselves, a heartbeat after their start.
+    if (daemons.stream().allMatch(daemon -> daemon.role().equals("datanode") || daemon.active() == newest)) {
+        return Optional.empty();
+    }
+    long older = daemons.stream().filter(daemon -> daemon.highest() < newest).count();
+    return Optional.of(new Problem(Kind.UPGRADE_UNFINISHED, "", older > 0 ? "The daemons run different releases" : "The upgrade is not finalized",
+        "%d of %d daemons support cluster version %d".formatted(daemons.size() - older, daemons.size(), newest),
+        older > 0 ? "Upgrade the daemons that 'ozone admin upgrade status' names" : "When no rollback is needed any more, run 'ozone admin upgrade finalize'", "groups"));
+}
+
+private static Optional<Problem> of(GroupWatch group, Member member) {
         String name = group.name() + " " + member.id();
         Optional<String> lag = member.entriesBehind()
                 .filter(entries -> entries > 0)

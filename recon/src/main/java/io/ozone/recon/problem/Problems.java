@@ -1,5 +1,6 @@
 package io.ozone.recon.problem;
 
+import io.ozone.recon.watch.DaemonVersions;
 import io.ozone.common.time.Clock;
 import io.ozone.recon.copy.NamespaceCopy;
 import io.ozone.recon.problem.Problem.Kind;
@@ -49,7 +50,8 @@ public final class Problems {
         long now = clock.millis();
         List<Problem> found = new ArrayList<>();
         groups.forEach(group -> found.addAll(GroupProblems.of(group)));
-        addBlocks(found, now);
+        GroupProblems.ofVersions(DaemonVersions.all(groups, scm)).ifPresent(found::add);
+addBlocks(found, now);
         addNamespace(found, now);
         Map<String, Long> before = firstSeen;
         Map<String, Long> seen = new HashMap<>();

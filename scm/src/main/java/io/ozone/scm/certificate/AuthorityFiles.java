@@ -1,5 +1,7 @@
 package io.ozone.scm.certificate;
 
+import java.util.stream.Stream;
+import io.ozone.wire.raft.KeyFile;
 import com.google.protobuf.ByteString;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -35,7 +37,12 @@ import org.slf4j.LoggerFactory;
  * once all SCMs have their authorities.
  */
 public final class AuthorityFiles {
-    private static final Logger LOG = LoggerFactory.getLogger(AuthorityFiles.class);
+    /** Relative to the metadata directory. */
+public static final String ROOT_FILE = "ca/root.pem";
+
+public static final String AUTHORITY_FILE = "ca/authority.pem";
+
+private static final Logger LOG = LoggerFactory.getLogger(AuthorityFiles.class);
     private static final String ROOT = "root";
 
     private final Settings settings;
@@ -110,7 +117,15 @@ public final class AuthorityFiles {
         }
     }
 
-    /** Empty for the administrator's own root, which may sign for more than this cluster. */
+    List<KeyFile> keyFiles() {
+    return Stream.concat(Stream.of(keyFile(AUTHORITY_FILE, own.key())), sharedRoot().map(pem -> keyFile(ROOT_FILE, pem)).stream()).toList();
+}
+
+private static KeyFile keyFile(String path, Pem pem) {
+    return KeyFile.newBuilder().setPath(path).setContent(ByteString.copyFromUtf8(pem.format())).build();
+}
+
+/** Empty for the administrator's own root, which may sign for more than this cluster. */
     Optional<Pem> sharedRoot() {
         return Optional.ofNullable(root)
                 .filter(found -> found.isRootMadeFor(clusterId()))

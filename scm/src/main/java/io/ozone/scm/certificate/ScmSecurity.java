@@ -1,5 +1,7 @@
 package io.ozone.scm.certificate;
 
+import java.util.List;
+import io.ozone.wire.raft.KeyFile;
 import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.TokenSettings;
@@ -41,7 +43,10 @@ public record ScmSecurity(AuthorityFiles authority, ServerSecurity own) {
         return new ScmSecurity(authority, ServerSecurity.open(settings, certificate, authority::sign, clock));
     }
 
-    /** The service that signs for others; empty when security is off. Keeps this SCM's own keys current as well. */
+    /** What a backup needs to restore this cluster's authority. */
+public List<KeyFile> keyFiles() { return authority == null ? List.of() : authority.keyFiles(); }
+
+/** The service that signs for others; empty when security is off. Keeps this SCM's own keys current as well. */
     public Optional<SecurityService> serve(
             Settings settings, ScmLog log, LeaderGate gate, PeriodicTasks tasks, Metrics metrics, Clock clock) {
         if (authority == null) {

@@ -1,5 +1,6 @@
 package io.ozone.scm.command;
 
+import io.ozone.scm.state.ScmTables;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Tx;
 import io.ozone.raft.CommandRegistry;
@@ -37,6 +38,8 @@ public final class ScmStateMachine implements ReplicatedState<ScmCommand, ScmRep
                     .on(CommandCase.SUPPRESS_CONTAINERS, ScmCommand::getSuppressContainers, SuppressContainers::apply)
                     .on(CommandCase.PUT_BALANCER, ScmCommand::getPutBalancer, PutBalancer::apply)
                     .on(CommandCase.CHANGE_SECURITY, ScmCommand::getChangeSecurity, ChangeSecurity::apply)
+.on(CommandCase.SET_VERSION, (tx, stamp, command) -> DONE)
+.on(CommandCase.CONFIRM_RESTORE, (tx, stamp, command) -> { tx.delete(ScmTables.META, ScmTables.RESTORED); return DONE; })
                     .build();
 
     @Override
@@ -49,7 +52,10 @@ public final class ScmStateMachine implements ReplicatedState<ScmCommand, ScmRep
         return !reply.getError().isEmpty();
     }
 
-    static ScmReply refuse(ErrorCode code, String format, Object... values) {
+    @Override
+public int versionSetBy(ScmCommand command) { return command.getSetVersion().getVersion(); }
+
+static ScmReply refuse(ErrorCode code, String format, Object... values) {
         return ScmReply.newBuilder()
                 .setError(code.name())
                 .setMessage(format.formatted(values))

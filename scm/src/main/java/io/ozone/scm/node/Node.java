@@ -1,5 +1,6 @@
 package io.ozone.scm.node;
 
+import io.ozone.wire.VersionRange;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.scm.NodeReport;
 import io.ozone.wire.scm.PipelineFailure;
@@ -32,7 +33,8 @@ final class Node {
     volatile Set<String> keptLogs = Set.of();
     /** A registration says nothing about logs. */
     volatile boolean logsReported;
-    /** Highest term of an SCM whose commands it has received. */
+    volatile VersionRange versions = VersionRange.getDefaultInstance();
+/** Highest term of an SCM whose commands it has received. */
     volatile long term;
     /** The datanode's number in {@link Replicas}. */
     final int number;

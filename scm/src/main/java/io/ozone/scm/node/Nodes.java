@@ -1,5 +1,6 @@
 package io.ozone.scm.node;
 
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.common.time.Clock;
 import io.ozone.scm.packed.ContainerIds;
 import io.ozone.wire.Datanode;
@@ -102,7 +103,8 @@ public final class Nodes {
         String uuid = request.getDatanode().getUuid();
         Node node = new Node(
                 request.getDatanode(), names.number(uuid), request.getNode(), byId(request.getPipelinesList()));
-        beat(node);
+        node.versions = ClusterVersion.of(request.getVersions());
+beat(node);
         Node before = nodes.put(uuid, node);
         retireOthersAt(request.getDatanode());
         lastArrivalNanos = node.heartbeatNanos;
@@ -149,7 +151,10 @@ public final class Nodes {
             logs(node, heartbeat);
             node.pipelines = pipelines;
             node.copying = Set.copyOf(heartbeat.getCopyingList());
-            // A heartbeat without reports has no term.
+            if (heartbeat.getActiveVersion() > node.versions.getActive()) {
+    node.versions = node.versions.toBuilder().setActive(heartbeat.getActiveVersion()).build();
+}
+// A heartbeat without reports has no term.
             node.term = Math.max(node.term, heartbeat.getTerm());
             return Optional.of(new Changes(moved, changed, gone));
         }
@@ -458,7 +463,7 @@ public final class Nodes {
                 .setDatanode(node.datanode)
                 .setHealth(health(node))
                 .setLastHeartbeatMillis(node.heartbeatMillis)
-                .setReport(node.report)
+                .setReport(node.report).setVersions(node.versions)
                 .setOperationalState(operationalState(uuid))
                 .addAllDuplicates(processes(uuid).duplicates())
                 .setPipelines(node.pipelines.size());

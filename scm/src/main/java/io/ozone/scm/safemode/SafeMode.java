@@ -101,19 +101,19 @@ public final class SafeMode {
                 .toList();
     }
 
-    public boolean on() {
-        return on;
-    }
+    public boolean on() { return on || isUnconfirmed(); }
+
+/** Whether SCM was restored, and waits for an administrator to confirm that. */
+public boolean isUnconfirmed() { return space.restoredMillis() > 0; }
 
     /**
      * @throws io.ozone.common.error.OzoneException SCM_IN_SAFE_MODE with the rules that are not met, or
      *     NOT_ENOUGH_DATANODES when only datanodes are missing and none has registered for a while
      */
-    public void requireOff() {
-        if (!on) {
+    public void requireOff() { if (!on()) {
             return;
         }
-        boolean onlyDatanodes = !datanodes().getPassed()
+        boolean onlyDatanodes =!isUnconfirmed() &&  !datanodes().getPassed()
                 && Stream.of(
                                 containers(),
                                 stripedContainers(),
@@ -173,6 +173,9 @@ public final class SafeMode {
 
     /** Leaves safe mode whatever the rules say. */
     public SafeModeStatus exit() {
+if (isUnconfirmed()) {
+    throw ErrorCode.INVALID_STATE.failure("%s", confirmation().getDetail());
+}
         if (on) {
             LOG.warn("An administrator ends safe mode although rules are not met: {}", missing());
         }
@@ -182,18 +185,17 @@ public final class SafeMode {
     }
 
     public SafeModeStatus status() {
-        return SafeModeStatus.newBuilder().setOn(on).addAllRules(rules()).build();
+        return SafeModeStatus.newBuilder().setOn(on()).addAllRules(rules()).build();
     }
 
     private List<SafeModeRule> rules() {
-        return List.of(
-                datanodes(),
-                containers(),
-                stripedContainers(),
-                healthyPipelines(),
-                reportedPipelines(),
-                knownContainers());
-    }
+    Stream<SafeModeRule> always = Stream.of(datanodes(), containers(), stripedContainers(), healthyPipelines(), reportedPipelines(), knownContainers());
+    return (isUnconfirmed() ? Stream.concat(always, Stream.of(confirmation())) : always).toList();
+}
+
+private static SafeModeRule confirmation() {
+    return rule("RestoreSafeModeRule", false, "SCM was restored from a backup; check the cluster, and run 'ozone admin restore confirm'");
+}
 
     private SafeModeRule knownContainers() {
         List<Long> ids = unknown;

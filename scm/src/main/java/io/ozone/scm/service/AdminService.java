@@ -1,5 +1,10 @@
 package io.ozone.scm.service;
 
+import io.ozone.wire.scm.RestoreStatusRequest;
+import io.ozone.wire.scm.RestoreStatus;
+import io.ozone.wire.scm.FinalizeUpgradeRequest;
+import io.ozone.wire.scm.ClusterVersionReply;
+import io.ozone.common.version.ClusterVersion;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.ScmEndpoints;
@@ -82,7 +87,9 @@ public final class AdminService extends ScmAdminGrpc.ScmAdminImplBase {
     private final Repairs repairs;
     private final Balancer balancer;
     private final BlockDeletion deletion;
-    private final Background background;
+    private final Finalization finalization;
+private final OmServices services;
+private final Background background;
     private final Supplier<ScmInfo> info;
 
     /** SCM's background tasks. */
@@ -102,8 +109,9 @@ public final class AdminService extends ScmAdminGrpc.ScmAdminImplBase {
             Repairs repairs,
             Balancer balancer,
             BlockDeletion deletion,
-            Background background,
+            Finalization finalization, OmServices services, Background background,
             Supplier<ScmInfo> info) {
+this.finalization = finalization; this.services = services;
         this.gate = gate;
         this.space = space;
         this.nodes = nodes;
@@ -252,6 +260,37 @@ public final class AdminService extends ScmAdminGrpc.ScmAdminImplBase {
     }
 
     @Override
+public void finalizeUpgrade(FinalizeUpgradeRequest request, StreamObserver<ClusterVersionReply> observer) {
+    UnaryCalls.answer(observer, () -> {
+        gate.require(ScmEndpoints.CLIENT);
+        finalization.activate(ClusterVersion.LATEST);
+        return finalization.describe();
+    });
+}
+
+@Override
+public void getRestoreStatus(RestoreStatusRequest request, StreamObserver<RestoreStatus> observer) {
+    UnaryCalls.answer(observer, this::restoreStatus);
+}
+
+@Override
+public void confirmRestore(RestoreStatusRequest request, StreamObserver<RestoreStatus> observer) {
+    UnaryCalls.answer(observer, () -> {
+        if (restoreStatus().getRestoredMillis() > 0) {
+            space.confirmRestore();
+            background.runSoon();
+        }
+        return restoreStatus();
+    });
+}
+
+private RestoreStatus restoreStatus() {
+    gate.require(ScmEndpoints.CLIENT);
+    return RestoreStatus.newBuilder().setRestoredMillis(space.restoredMillis())
+        .addAllOmServices(services.rows().stream().filter(row -> !row.getReplaced()).toList()).build();
+}
+
+@Override
     public void closeContainer(CloseContainerRequest request, StreamObserver<CloseContainerReply> observer) {
         UnaryCalls.answer(observer, () -> {
             gate.require(ScmEndpoints.CLIENT);

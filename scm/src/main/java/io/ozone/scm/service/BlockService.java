@@ -1,5 +1,7 @@
 package io.ozone.scm.service;
 
+import io.ozone.wire.scm.ClusterVersionRequest;
+import io.ozone.wire.scm.ClusterVersionReply;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.common.settings.ScmEndpoints;
@@ -28,7 +30,8 @@ public final class BlockService extends ScmBlocksGrpc.ScmBlocksImplBase {
     private final Locations locations;
     private final BlockDeletion deletion;
     private final OmServices services;
-    private final Runnable deleteSoon;
+    private final Finalization finalization;
+private final Runnable deleteSoon;
     private final Supplier<ScmInfo> info;
 
     /** @param deleteSoon triggers the background deletion */
@@ -39,8 +42,9 @@ public final class BlockService extends ScmBlocksGrpc.ScmBlocksImplBase {
             Locations locations,
             BlockDeletion deletion,
             OmServices services,
-            Runnable deleteSoon,
+            Finalization finalization, Runnable deleteSoon,
             Supplier<ScmInfo> info) {
+this.finalization = finalization;
         this.gate = gate;
         this.safeMode = safeMode;
         this.allocator = allocator;
@@ -89,6 +93,11 @@ public final class BlockService extends ScmBlocksGrpc.ScmBlocksImplBase {
     }
 
     @Override
+public void getClusterVersion(ClusterVersionRequest request, StreamObserver<ClusterVersionReply> observer) {
+    UnaryCalls.answer(observer, () -> { gate.require(ScmEndpoints.BLOCK); return finalization.describe(); });
+}
+
+@Override
     public void getScmInfo(ScmInfoRequest request, StreamObserver<ScmInfo> observer) {
         UnaryCalls.answer(observer, info);
     }

@@ -1,5 +1,7 @@
 package io.ozone.scm.service;
 
+import java.util.function.IntSupplier;
+import io.ozone.common.version.ClusterVersion;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
@@ -51,9 +53,10 @@ public final class DatanodeService extends ScmDatanodesGrpc.ScmDatanodesImplBase
     private final CommandQueues commands;
     private final Reports reports;
     private final LongSupplier term;
+private final IntSupplier version;
 
-    /**
-     * @param interval between two heartbeats of a datanode
+/**
+ * @param interval between two heartbeats of a datanode
      * @param recorded a datanode in the rows, by its UUID; also on a follower
      */
     public DatanodeService(
@@ -64,8 +67,8 @@ public final class DatanodeService extends ScmDatanodesGrpc.ScmDatanodesImplBase
             Function<String, Optional<Datanode>> recorded,
             Racks racks,
             CommandQueues commands,
-            Reports reports,
-            LongSupplier term) {
+            Reports reports, LongSupplier term, IntSupplier version) {
+this.version = version;
         this.clusterId = clusterId;
         this.scmId = scmId;
         this.interval = interval;
@@ -100,7 +103,11 @@ public final class DatanodeService extends ScmDatanodesGrpc.ScmDatanodesImplBase
                                 + " give it empty directories",
                         uuid, request.getDatanode().getHost(), request.getClusterId(), clusterId);
             }
-            Changes changes = admit(uuid, request);
+            if (!ClusterVersion.supports(request.getVersions(), version.getAsInt())) {
+    throw ErrorCode.CONFIGURATION.failure("Datanode %s at %s supports cluster version %s, but version %d is active: start it with SCM's release",
+        uuid, request.getDatanode().getHost(), ClusterVersion.range(request.getVersions()), version.getAsInt());
+}
+Changes changes = admit(uuid, request);
             racks.registered();
             LOG.info(
                     "Datanode {} at {}:{} has registered with {} containers and {} pipelines",
@@ -153,14 +160,15 @@ public final class DatanodeService extends ScmDatanodesGrpc.ScmDatanodesImplBase
                         ? nodes.heartbeat(heartbeat).orElse(null)
                         : null;
             }
-            if (changes == null) {
+            // A datanode that was dead during a finalization may be too old, which its registration then shows.
+if (changes == null || (heartbeat.getActiveVersion() == 0 && version.getAsInt() > ClusterVersion.OLDEST)) {
                 Rpc.reply(
                         observer,
                         HeartbeatReply.newBuilder().setRegisterAgain(true).build());
                 return;
             }
             reports.heartbeat(heartbeat, changes);
-            HeldHeartbeat held = new HeldHeartbeat(observer, term, processes, heartbeat.getProcess());
+            HeldHeartbeat held = new HeldHeartbeat(observer, processes, heartbeat.getProcess());
             if (observer instanceof ServerCallStreamObserver<HeartbeatReply> call) {
                 call.setOnCancelHandler(() -> commands.release(uuid, held));
             }
@@ -176,18 +184,14 @@ public final class DatanodeService extends ScmDatanodesGrpc.ScmDatanodesImplBase
     /**
      * Answered once, by the first of these: a command, the end of the interval, the next heartbeat, the close of SCM.
      */
-    private static final class HeldHeartbeat implements CommandQueues.Waiter {
-        private final StreamObserver<HeartbeatReply> observer;
-        private final LongSupplier term;
-        private final Processes processes;
+    private final class HeldHeartbeat implements CommandQueues.Waiter {
+private final StreamObserver<HeartbeatReply> observer;
+private final Processes processes;
         private final long process;
         private final AtomicBoolean answered = new AtomicBoolean();
 
-        HeldHeartbeat(StreamObserver<HeartbeatReply> observer, LongSupplier term, Processes processes, long process) {
-            this.processes = processes;
-            this.process = process;
-            this.observer = observer;
-            this.term = term;
+        HeldHeartbeat(StreamObserver<HeartbeatReply> observer, Processes processes, long process) {
+this.processes = processes; this.process = process; this.observer = observer;
         }
 
         @Override
@@ -202,7 +206,7 @@ public final class DatanodeService extends ScmDatanodesGrpc.ScmDatanodesImplBase
                         observer,
                         HeartbeatReply.newBuilder()
                                 .setRegisterAgain(!holder || processes.isProbing())
-                                .setTerm(term.getAsLong())
+                                .setTerm(term.getAsLong()).setActiveVersion(version.getAsInt())
                                 .addAllCommands(holder ? commands : List.of())
                                 .build());
             } catch (RuntimeException e) {

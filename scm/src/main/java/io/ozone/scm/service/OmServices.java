@@ -215,7 +215,7 @@ public final class OmServices {
         }
     }
 
-    private List<OmServiceRow> rows() {
+    List<OmServiceRow> rows() {
         List<OmServiceRow> rows = new ArrayList<>();
         try (Cursor<Long, OmServiceRow> cursor = log.reader().scan(ScmTables.OM_SERVICES, null, null)) {
             while (cursor.next()) {

@@ -1,5 +1,7 @@
 package io.ozone.scm.state;
 
+import io.ozone.wire.raft.SetVersionCommand;
+import io.ozone.wire.scm.ConfirmRestoreCommand;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Rpc;
@@ -60,6 +62,7 @@ public final class BlockSpace {
     private final List<Runnable> unread = new ArrayList<>();
 
     private volatile LongConsumer onTransition = id -> {};
+private volatile long restoredMillis;
 
     /** @param timeout how long a proposal waits for its reply */
     public BlockSpace(ScmLog log, Duration timeout) {
@@ -83,6 +86,7 @@ public final class BlockSpace {
             }
         }
         containers.load(log.reader());
+refreshRestored();
     }
 
     public Optional<PipelineRow> pipeline(String id) {
@@ -217,7 +221,22 @@ public final class BlockSpace {
                 () -> ids.forEach(this::refreshContainer));
     }
 
-    /** The balancer's current or last run. */
+    /** The time of the restored state; 0 = no restore waits for its confirmation. */
+public long restoredMillis() { return restoredMillis; }
+
+public void confirmRestore() {
+    propose(ScmCommand.newBuilder().setConfirmRestore(ConfirmRestoreCommand.getDefaultInstance()), this::refreshRestored);
+}
+
+private void refreshRestored() { restoredMillis = log.reader().get(ScmTables.META, ScmTables.RESTORED).orElse(0L); }
+
+public int version() { return log.version(); }
+
+public void setVersion(int version) {
+    propose(ScmCommand.newBuilder().setSetVersion(SetVersionCommand.newBuilder().setVersion(version)), () -> {});
+}
+
+/** The balancer's current or last run. */
     public BalancerRow balancer() {
         return log.reader().get(ScmTables.SERVICES, ScmTables.BALANCER).orElse(BalancerRow.getDefaultInstance());
     }

@@ -1,5 +1,6 @@
 package io.ozone.scm.state;
 
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.Reader;
 import io.ozone.wire.scm.ScmCommand;
 import io.ozone.wire.scm.ScmReply;
@@ -18,4 +19,7 @@ public interface ScmLog {
 
     /** The Raft term, which commands to datanodes carry. */
     long term();
+
+/** The active cluster version. */
+default int version() { return ClusterVersion.LATEST; }
 }

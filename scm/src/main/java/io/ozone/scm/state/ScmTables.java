@@ -54,7 +54,13 @@ public final class ScmTables {
     public static final Table<Long, OmServiceRow> OM_SERVICES =
             new Table<>("omServices", Codec.LONG, Codec.message(OmServiceRow.parser()));
 
-    public static final Schema SCHEMA = new Schema(
+    /** Name to a number of the whole block space; see {@link #RESTORED}. */
+public static final Table<String, Long> META = new Table<>("meta", Codec.TEXT, Codec.LONG);
+
+/** Row of {@link #META}: the time of the restored state, until an administrator confirms the restore. */
+public static final String RESTORED = "restored";
+
+public static final Schema SCHEMA = new Schema(
             "scm",
             List.of(
                     PIPELINES,
@@ -64,8 +70,7 @@ public final class ScmTables {
                     NODES,
                     CERTIFICATES,
                     SECRET_KEYS,
-                    SERVICES,
-                    OM_SERVICES));
+                    SERVICES, OM_SERVICES, META));
 
     private ScmTables() {}
 }

@@ -1,5 +1,7 @@
 package io.ozone.server.security;
 
+import io.ozone.wire.raft.KeyFile;
+import com.google.protobuf.ByteString;
 import io.grpc.ServerInterceptor;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.ozone.common.error.ErrorCode;
@@ -49,7 +51,10 @@ import org.slf4j.LoggerFactory;
  * keys. Without security it has neither, and connections are plain.
  */
 public final class ServerSecurity implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(ServerSecurity.class);
+    /** The file of the sealing keys, relative to the metadata directory. */
+public static final String SEALING_KEYS = "certs/sealing-keys";
+
+private static final Logger LOG = LoggerFactory.getLogger(ServerSecurity.class);
     private static final Duration JOINING = Duration.ofMinutes(1);
     private static final Duration REFRESHING = Duration.ofSeconds(5);
     /** Until SCM has answered for the first time. */
@@ -199,7 +204,19 @@ public final class ServerSecurity implements AutoCloseable {
         return sealingKeys;
     }
 
-    private Path sealingKeyFile() {
+    /** The sealing keys for a backup; empty when this daemon has none. */
+public List<KeyFile> keyFiles() {
+    if (!sealingKeys.isReady()) {
+        return List.of();
+    }
+    try {
+        return List.of(KeyFile.newBuilder().setPath(SEALING_KEYS).setContent(ByteString.copyFrom(Files.readAllBytes(sealingKeyFile()))).build());
+    } catch (IOException e) {
+        throw ErrorCode.IO_ERROR.failure("%s can't be read: %s", sealingKeyFile(), IoReason.of(e));
+    }
+}
+
+private Path sealingKeyFile() {
         return certificate.file().resolveSibling("sealing-keys");
     }
 

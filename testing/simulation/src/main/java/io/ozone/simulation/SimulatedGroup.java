@@ -1,5 +1,6 @@
 package io.ozone.simulation;
 
+import io.ozone.common.version.ClusterVersion;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.ozone.kv.Applied;
@@ -63,7 +64,7 @@ public final class SimulatedGroup<C extends MessageLite, R extends MessageLite> 
         this.network = network;
         this.electionTimeout = electionTimeout;
         this.observer = observer;
-        this.replicas = () -> new Replica<>(commands, replies, states.get(), schema);
+        this.replicas = () -> new Replica<C, R, MemoryStore>(commands, replies, states.get(), schema).foundedAt(ClusterVersion.LATEST);
         for (String id : ids) {
             peers.add(new SimulatedPeer<>(this, id, listeners.apply(id)));
         }

@@ -1,7 +1,6 @@
 package io.ozone.om.command.key;
 
 import io.ozone.kv.Tx;
-import io.ozone.om.state.AllUpgraded;
 import io.ozone.om.state.KeyLocks;
 import io.ozone.om.state.Lifecycles;
 import io.ozone.om.state.Namespace;
@@ -29,9 +28,7 @@ public final class CreateMultipartUpload {
         KeyLocks.checkNew(bucket, command.getLock(), stamp.timeMillis());
         // The random digits come last, so that the ids of one key still sort by age.
         String id = Rows.uploadId(stamp.index())
-                + (AllUpgraded.isRecorded(tx)
-                        ? HexFormat.of().formatHex(command.getIdRandomness().toByteArray())
-                        : "");
+                + HexFormat.of().formatHex(command.getIdRandomness().toByteArray());
         Upload.Builder upload = Upload.newBuilder()
                 .setObjectId(stamp.index())
                 .setCreatedMillis(stamp.timeMillis())

@@ -1,7 +1,6 @@
 package io.ozone.om.command.key;
 
 import io.ozone.kv.Tx;
-import io.ozone.om.state.AllUpgraded;
 import io.ozone.om.state.OmTables;
 import io.ozone.raft.Stamp;
 import io.ozone.wire.om.OmReply;
@@ -14,9 +13,7 @@ public final class PurgeKeys {
     private PurgeKeys() {}
 
     public static OmReply apply(Tx tx, Stamp stamp, PurgeKeysCommand command) {
-        if (command.getAllUpgraded()) {
-            AllUpgraded.record(tx);
-        }
+        
         for (String row : command.getRowsList()) {
             tx.delete(OmTables.DELETED, row);
         }

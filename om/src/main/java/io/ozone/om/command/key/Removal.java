@@ -1,7 +1,7 @@
 package io.ozone.om.command.key;
 
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.Tx;
-import io.ozone.om.state.AllUpgraded;
 import io.ozone.om.state.FreedBlocks;
 import io.ozone.om.state.KeyLocks;
 import io.ozone.om.state.Notifications;
@@ -107,7 +107,7 @@ public final class Removal {
         }
         if (Versions.areIn(bucket) && (isCurrent || current == null)) {
             // The version's own entries may have been revoked since. A key under a delete marker has none.
-            others.promoteNewest(!AllUpgraded.isRecorded(tx) ? null : isCurrent ? current.getAclsList() : List.of());
+            others.promoteNewest(stamp.version() < ClusterVersion.BACKUPS ? null : isCurrent ? current.getAclsList() : List.of());
         }
         release(name, removed);
         addEvent(NotificationEvent.OBJECT_REMOVED_DELETE, NotificationEvent.LIFECYCLE_EXPIRATION_DELETE, name, removed);

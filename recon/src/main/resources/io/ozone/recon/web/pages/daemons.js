@@ -45,6 +45,31 @@ export async function pipelines(parameters) {
 }
 
 export async function groups() {
+  return [await members(), await backups(), await versions()];
+}
+
+async function backups() {
+  // Without a copy of the namespace, the members are still of use.
+  const all = await api('backups').catch(() => null);
+  return [h('h2', 'Backups'), table(all ?? [], all ? 'There is no backup.' : 'Not known yet.', {
+    Destination: backup => [h('div.address', backup.destination), h('div.faint', backup.id)],
+    '#Newest state': backup => [backup.backedUp ? ago(backup.backedUp) : 'none', backup.overdue && ' (overdue)'],
+    '#Deletions held from': backup => ago(backup.holdsDeletionsSince),
+  })];
+}
+
+async function versions() {
+  const kinds = d3.flatGroup((await api('versions')).daemons,
+    daemon => daemon.role, daemon => `${daemon.lowest} to ${daemon.highest}`, daemon => daemon.active);
+  return [h('h2', 'Cluster versions'), table(kinds, 'Not asked yet.', {
+    Daemon: ([role]) => role,
+    Supports: ([, range]) => range,
+    '#Active': ([, , active]) => number(active),
+    '#Count': ([, , , daemons]) => number(daemons.length),
+  })];
+}
+
+async function members() {
   return (await api('groups')).map(({ name, members }) => [h('h2', name), table(members, 'Not asked yet.', {
     Member: member => [member.id, member.id !== member.address && h('div.faint.address', member.address)],
     Role: member => [badge(member.state), h('div.faint', member.failure)],

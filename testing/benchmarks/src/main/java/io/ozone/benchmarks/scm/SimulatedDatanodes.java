@@ -1,5 +1,6 @@
 package io.ozone.benchmarks.scm;
 
+import io.ozone.common.version.ClusterVersion;
 import io.grpc.stub.StreamObserver;
 import io.ozone.scm.service.DatanodeService;
 import io.ozone.wire.ContainerState;
@@ -82,7 +83,7 @@ final class SimulatedDatanodes {
     }
 
     void register(int node, DatanodeService service, String clusterId) throws Exception {
-        RegisterRequest request = RegisterRequest.newBuilder()
+        RegisterRequest request = RegisterRequest.newBuilder().setVersions(ClusterVersion.report(ClusterVersion.LATEST))
                 .setDatanode(datanode(node))
                 .setClusterId(clusterId)
                 .setNode(disks())
@@ -96,7 +97,7 @@ final class SimulatedDatanodes {
     /** @param full whether all replicas are reported, or only the pipelines */
     Heartbeat heartbeat(int node, boolean full) {
         Heartbeat.Builder heartbeat =
-                Heartbeat.newBuilder().setDatanodeUuid(uuids.get(node)).setTerm(1);
+                Heartbeat.newBuilder().setActiveVersion(ClusterVersion.LATEST).setDatanodeUuid(uuids.get(node)).setTerm(1);
         pipelines
                 .get(node)
                 .values()

@@ -1,4 +1,4 @@
-package io.ozone.cli.freon;
+package io.ozone.common.s3;
 
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -16,8 +16,8 @@ import javax.crypto.spec.SecretKeySpec;
  * Signs S3 requests with AWS Signature Version 4. The signature covers the payload only when its hash is given, because
  * hashing costs the client as much as sending. Used by one thread.
  */
-final class S3Signer {
-    static final String UNSIGNED_PAYLOAD = "UNSIGNED-PAYLOAD";
+public final class S3Signer {
+    public static final String UNSIGNED_PAYLOAD = "UNSIGNED-PAYLOAD";
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
@@ -33,9 +33,9 @@ final class S3Signer {
     /** The signing key of a day, derived once. */
     private String keyDay = "";
 
-    private byte[] dayKey;
+    private byte[] dayKey = new byte[0];
 
-    S3Signer(String accessId, String secret, String region) {
+    public S3Signer(String accessId, String secret, String region) {
         this.accessId = accessId;
         this.secret = secret;
         this.region = region;
@@ -55,7 +55,7 @@ final class S3Signer {
      * @param headers that are to be signed, by their names in lower case, with host
      * @param payloadHash in hex, or {@link #UNSIGNED_PAYLOAD}
      */
-    Map<String, String> sign(
+    public Map<String, String> sign(
             String method, String path, String query, Map<String, String> headers, String payloadHash, Instant now) {
         String time = TIME.format(now);
         String day = time.substring(0, 8);

@@ -1,4 +1,4 @@
-package io.ozone.cli.freon;
+package io.ozone.common.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,161 @@
+package io.ozone.backup;
+
+import java.util.concurrent.atomic.AtomicBoolean;
+import io.ozone.common.settings.Settings;
+import java.util.Set;
+import io.ozone.server.PeriodicTasks;
+import io.ozone.common.error.OzoneException;
+import java.util.Optional;
+import io.ozone.server.OpenParts;
+import io.ozone.om.OmSettings;
+import io.ozone.server.Metrics;
+import java.util.Map;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
+import java.util.List;
+import io.ozone.common.error.ErrorCode;
+import java.util.EnumSet;
+import java.util.EnumMap;
+import java.time.Duration;
+import java.util.concurrent.ConcurrentHashMap;
+import io.ozone.common.time.Clock;
+import com.google.protobuf.ByteString;
+import io.ozone.wire.om.BackupStatus;
+import io.ozone.wire.backup.BackupInfo;
+import io.ozone.server.Ages;
+/**
+ * Writes a backup of OM and SCM. The constructor wires its components in reading order.
+ *
+ * <p>Each log has its own thread, and so has the hold, so that copying a large checkpoint causes no gap.
+ */
+public final class Backup implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Backup.class);
+    private static final int THREADS = 4;
+    private static final int INTERVALS_PER_RENEWAL = 10;
+    private static final int RENEWALS_PER_LEASE = 3;
+    private static final String CHECKPOINTS = "checkpoints";
+
+    private final OpenParts parts = new OpenParts();
+    private final Map<Group, LogCopier> logs = new EnumMap<>(Group.class);
+    private final Map<Group, CheckpointCopier> checkpoints = new EnumMap<>(Group.class);
+    private final Set<Group> toExpire = EnumSet.allOf(Group.class);
+    private final Map<String, String> lastFailures = new ConcurrentHashMap<>();
+    private final Duration interval;
+    private final Duration checkpointInterval;
+    private final Hold hold;
+    private final Expiry expiry;
+    private final PeriodicTasks tasks;
+
+    /** Returns when this process has the backup's hold, and copies the logs. */
+    public Backup(Settings settings, Archive archive, Steps steps) throws InterruptedException {
+        settings.check(BackupSettings.ALL);
+        interval = settings.get(BackupSettings.INTERVAL);
+        checkpointInterval = settings.get(BackupSettings.CHECKPOINT_INTERVAL);
+        if (interval.isZero()) {
+            throw ErrorCode.CONFIGURATION.failure("%s must be longer than 0", BackupSettings.INTERVAL.name());
+        }
+        Duration renewal = interval.multipliedBy(INTERVALS_PER_RENEWAL);
+        try {
+            ClusterCalls cluster = parts.add(new ClusterCalls(settings));
+            Map<Group, List<History>> histories = new EnumMap<>(Map.of(Group.OM, archive.histories(Group.OM), Group.SCM, archive.histories(Group.SCM)));
+            Optional<BackupInfo> stored = histories.values().stream().flatMap(ofGroup -> archive.findInfo(ofGroup).stream()).findFirst();
+            hold = new Hold(cluster, info(settings, archive, stored, cluster.status()), archive.toString(), settings.get(BackupSettings.OVERDUE_AFTER), renewal.multipliedBy(RENEWALS_PER_LEASE));
+            parts.add(hold::finish);
+            expiry = new Expiry(archive, hold);
+            tasks = parts.add(new PeriodicTasks("backup", THREADS, Clock.SYSTEM, parts.add(new Metrics())));
+            histories.forEach((group, ofGroup) -> {
+                LogCopier log = new LogCopier(group, cluster, archive, hold, ofGroup);
+                logs.put(group, log);
+                checkpoints.put(group, new CheckpointCopier(group, cluster, archive, hold, log, steps));
+                repeat("log of " + group, interval, log::copy);
+            });
+            hold.acquire(steps);
+            repeat("hold", renewal, this::report);
+            checkpoints.values().forEach(CheckpointCopier::load);
+        } catch (RuntimeException | InterruptedException e) {
+            parts.close();
+            throw e;
+        }
+    }
+
+    private BackupInfo info(Settings settings, Archive archive, Optional<BackupInfo> stored, BackupStatus status) {
+        BackupInfo.Builder info = stored.map(BackupInfo::toBuilder).orElseGet(() -> BackupInfo.newBuilder()
+            // The same after a crash before the first file, which would otherwise leave a second hold.
+            .setId(archive.hash(ByteString.copyFromUtf8(status.getClusterId() + archive)).substring(0, 12))
+            .setClusterId(status.getClusterId()).setOmService(status.getService()));
+        Hold.requireSameService(info.build(), status);
+        if (stored.isEmpty() || settings.isSet(BackupSettings.KEEP)) {
+            info.setKeepMillis(settings.get(BackupSettings.KEEP).toMillis());
+        }
+        if (info.getKeepMillis() + checkpointInterval.toMillis() > status.getLongestHoldMillis()) {
+            throw ErrorCode.CONFIGURATION.failure("To keep %s, a backup needs deleted blocks for %s more, but OM holds them for at most %s. Keep less, or raise %s",
+                Ages.of(Duration.ofMillis(info.getKeepMillis())), Ages.of(checkpointInterval), Ages.of(Duration.ofMillis(status.getLongestHoldMillis())), OmSettings.LONGEST_HOLD.name());
+        }
+        return info.setLongestHoldMillis(status.getLongestHoldMillis()).build();
+    }
+
+    /** Keeps adding checkpoints and deleting old ones, until {@link #close}. */
+    public void keepCurrent(boolean beginFull) {
+AtomicBoolean full = new AtomicBoolean(beginFull);
+repeat(CHECKPOINTS, interval.multipliedBy(INTERVALS_PER_RENEWAL), () -> { update(full.get()); full.set(false); });
+        tasks.trigger(CHECKPOINTS);
+    }
+
+    /**
+     * Brings the backup up to date.
+     *
+     * @param full add checkpoints that share no file with the earlier ones
+     * @return the time of the newest state that can be restored, in milliseconds
+     */
+    public synchronized long update(boolean full) {
+        logs.values().forEach(LogCopier::copy);
+        checkpoints.forEach((group, copier) -> {
+            if (full || copier.isDue(checkpointInterval)) {
+                copier.copy(full);
+                toExpire.add(group);
+                LOG.info("The backup has a new checkpoint of {}", group);
+            }
+        });
+        for (Group group : List.copyOf(toExpire)) {
+            expiry.run(group);
+            toExpire.remove(group);
+            report();
+        }
+        long millis = restorableMillis();
+        if (millis == 0) {
+            throw ErrorCode.NOT_READY.failure("A log had a gap just now, so the backup needs another checkpoint; repeat the command");
+        }
+        hold.backedUp(millis);
+        return millis;
+    }
+
+    /** The time up to which both groups can be restored; 0 while one of them waits for a checkpoint. */
+    public long restorableMillis() {
+        return checkpoints.values().stream().mapToLong(CheckpointCopier::restorableMillis).min().orElse(0);
+    }
+
+    private void report() {
+        hold.backedUp(restorableMillis());
+        hold.renew();
+    }
+
+    /** A backup outlives outages of the cluster and of its destination. OM reports when it is overdue. */
+    private void repeat(String name, Duration every, Runnable work) {
+        tasks.add(name, every, () -> {
+            try {
+                work.run();
+                if (lastFailures.remove(name) != null) {
+                    LOG.info("The backup's task '{}' works again", name);
+                }
+            } catch (OzoneException e) {
+                String reason = String.valueOf(e.getMessage());
+                if (!reason.equals(lastFailures.put(name, reason))) {
+                    LOG.warn("The backup's task '{}' has failed, and is repeated: {}", name, reason);
+                }
+            }
+        });
+    }
+
+    @Override
+    public void close() { parts.close(); }
+}

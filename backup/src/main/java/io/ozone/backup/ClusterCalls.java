@@ -1,0 +1,115 @@
+package io.ozone.backup;
+
+import io.ozone.common.settings.Units;
+import io.grpc.StatusRuntimeException;
+import io.ozone.common.settings.Settings;
+import io.ozone.common.settings.ScmEndpoints;
+import io.ozone.wire.scm.ScmAdminGrpc;
+import io.ozone.common.rpc.Rpc;
+import io.ozone.common.rpc.RetryPolicy;
+import io.ozone.common.error.OzoneException;
+import io.ozone.common.settings.OmEndpoints;
+import io.ozone.wire.om.OmBackupsGrpc;
+import io.ozone.wire.raft.NewCheckpointRequest;
+import io.ozone.wire.raft.NewCheckpoint;
+import io.ozone.wire.raft.LogFeedGrpc;
+import io.ozone.wire.datanode.ListBlocksRequest;
+import io.ozone.wire.datanode.ListBlocksReply;
+import java.util.List;
+import io.ozone.common.rpc.LeaderCalls;
+import io.ozone.wire.raft.KeyFilesRequest;
+import io.ozone.wire.raft.KeyFile;
+import java.util.function.Function;
+import io.ozone.common.error.ErrorCode;
+import java.time.Duration;
+import io.ozone.wire.datanode.DatanodeCopiesGrpc;
+import io.ozone.wire.Datanode;
+import io.ozone.common.version.ClusterVersion;
+import io.ozone.common.tls.ClientCredentials;
+import io.ozone.wire.raft.CheckpointRead;
+import io.ozone.wire.raft.CheckpointFiles;
+import io.ozone.wire.raft.CheckpointFile;
+import io.ozone.common.rpc.Channels;
+import com.google.protobuf.ByteString;
+import io.ozone.wire.om.BackupStatusRequest;
+import io.ozone.wire.om.BackupStatus;
+import java.util.ArrayList;
+import io.ozone.wire.om.OmBackupsGrpc.OmBackupsBlockingStub;
+import io.ozone.wire.raft.LogFeedGrpc.LogFeedBlockingStub;
+import io.ozone.wire.scm.ScmAdminGrpc.ScmAdminBlockingStub;
+/** An administrator's calls to the live cluster. */
+public final class ClusterCalls implements AutoCloseable {
+    private static final Duration SEARCH = Duration.ofSeconds(30);
+    private static final Duration ATTEMPT = Duration.ofSeconds(40);
+    private static final Duration PROBE = Duration.ofSeconds(5);
+
+    private final Channels channels;
+    private final List<String> oms;
+    private final List<String> scms;
+    private final LeaderCalls om;
+    private final LeaderCalls scm;
+
+    public ClusterCalls(Settings settings) {
+        List<String> named = OmEndpoints.named(settings);
+        oms = named.isEmpty() ? List.of(OmEndpoints.LOCAL) : named;
+        scms = ScmEndpoints.CLIENT.of(settings);
+        channels = new Channels(ClientCredentials.of(settings));
+        om = new LeaderCalls("OM", channels, oms, RetryPolicy.growing(SEARCH, ATTEMPT), (waited, reason) -> {});
+        scm = new LeaderCalls("SCM", channels, scms, RetryPolicy.growing(SEARCH, ATTEMPT), (waited, reason) -> {});
+    }
+
+    public BackupStatus status() { return om(stub -> stub.getBackupStatus(BackupStatusRequest.getDefaultInstance())); }
+
+    public BackupStatus om(Function<OmBackupsBlockingStub, BackupStatus> call) {
+        try {
+            return om.call((channel, time) -> call.apply(OmBackupsGrpc.newBlockingStub(channel).withDeadlineAfter(time)));
+        } catch (OzoneException e) {
+            if (e.code() == ErrorCode.NOT_IMPLEMENTED) {
+                ClusterVersion.requireActive("A backup", ClusterVersion.BACKUPS, ClusterVersion.OLDEST);
+            }
+            throw e;
+        }
+    }
+
+    <T> T scm(Function<ScmAdminBlockingStub, T> call) {
+        return scm.call((channel, time) -> call.apply(ScmAdminGrpc.newBlockingStub(channel).withDeadlineAfter(time)));
+    }
+
+    <T> T feed(Group group, Function<LogFeedBlockingStub, T> call) {
+        return (group == Group.OM ? om : scm).call((channel, time) -> call.apply(LogFeedGrpc.newBlockingStub(channel).withDeadlineAfter(time)));
+    }
+
+    NewCheckpoint takeCheckpoint(Group group) {
+        return feed(group, stub -> stub.takeCheckpoint(NewCheckpointRequest.getDefaultInstance()));
+    }
+
+    /** The next bytes of a checkpoint's file, at least one. */
+    ByteString read(Group group, CheckpointFiles checkpoint, CheckpointFile file, long offset) {
+        ByteString data = feed(group, stub -> stub.readCheckpoint(CheckpointRead.newBuilder().setId(checkpoint.getId()).setFile(file.getName()).setOffset(offset).build())).getData();
+        if (data.isEmpty()) {
+            throw ErrorCode.IO_ERROR.failure("File %s of %s's checkpoint ends at byte %d", file.getName(), group, offset);
+        }
+        return data;
+    }
+
+    /** From the leader, and from each other member that answers: only some SCMs have the root's key. */
+    List<KeyFile> keyFiles(Group group, Steps steps) {
+        KeyFilesRequest request = KeyFilesRequest.getDefaultInstance();
+        List<KeyFile> files = new ArrayList<>(feed(group, stub -> stub.getKeyFiles(request)).getFilesList());
+        for (String member : files.isEmpty() ? List.<String>of() : group == Group.OM ? oms : scms) {
+            try {
+                files.addAll(LogFeedGrpc.newBlockingStub(channels.to(member)).withDeadlineAfter(PROBE).getKeyFiles(request).getFilesList());
+            } catch (StatusRuntimeException e) {
+                steps.warn("The keys of %s %s are not backed up this time: %s".formatted(group, member, Rpc.fromStatus(e).getMessage()));
+            }
+        }
+        return files;
+    }
+
+    ListBlocksReply listBlocks(Datanode datanode, ListBlocksRequest request) {
+        return DatanodeCopiesGrpc.newBlockingStub(channels.to(Units.format(datanode.getHost(), datanode.getReplicationPort()))).withDeadlineAfter(ATTEMPT).listBlocks(request);
+    }
+
+    @Override
+    public void close() { channels.close(); }
+}

@@ -1,0 +1,61 @@
+package io.ozone.backup;
+
+import java.util.Set;
+import java.util.Optional;
+import java.util.List;
+import java.util.HashSet;
+import io.ozone.common.time.Clock;
+import com.google.common.collect.Lists;
+import io.ozone.backup.History.CheckpointName;
+import io.ozone.wire.backup.Manifest;
+/** Deletes the files that no restore within the retention needs, and then lets OM free the blocks. */
+final class Expiry {
+    /** SCM is restored only to its newest state. The second checkpoint stands in for a damaged one. */
+    private static final int SCM_CHECKPOINTS = 2;
+
+    private final Archive archive;
+    private final Hold hold;
+
+    Expiry(Archive archive, Hold hold) {
+        this.archive = archive;
+        this.hold = hold;
+    }
+
+    void run(Group group) {
+        Archive.Listing listing = archive.list(group);
+        // After the listing, so that it has no file of a process that has taken over. One wrong clock deletes nothing.
+        long now = Math.min(hold.requireCurrent().getTimeMillis(), Clock.SYSTEM.millis());
+        List<CheckpointName> all = listing.histories().stream().flatMap(history -> history.checkpoints().stream()).toList();
+        Set<String> needed = new HashSet<>();
+        boolean knowsAllPieces = true;
+        int intact = 0;
+        for (CheckpointName name : Lists.reverse(all)) {
+            Optional<Manifest> manifest = Archive.unlessDamaged(() -> archive.read(name));
+            knowsAllPieces &= manifest.isPresent();
+            List<String> pieces = manifest.stream().flatMap(found -> found.getFilesList().stream()).flatMap(file -> file.getPiecesList().stream()).toList();
+            needed.addAll(pieces);
+            if (manifest.isEmpty() || !listing.pieces().containsAll(pieces)) {
+                continue;
+            }
+            intact++;
+            if (group == Group.OM ? name.millis() <= now - hold.info().getKeepMillis() : intact == SCM_CHECKPOINTS) {
+                deleteBefore(name, all, listing.histories());
+                if (group == Group.OM) {
+                    hold.advanceTo(manifest.get().getNeedsHoldMillis());
+                }
+                break;
+            }
+        }
+        if (knowsAllPieces) {
+            listing.pieces().stream().filter(piece -> !needed.contains(piece)).forEach(archive::delete);
+        }
+    }
+
+    /** Manifests first, so that every listed checkpoint is complete after a crash. */
+    private void deleteBefore(CheckpointName oldest, List<CheckpointName> all, List<History> histories) {
+        all.subList(0, all.indexOf(oldest)).forEach(archive::delete);
+        histories.stream().flatMap(history -> history.segments().stream())
+            .filter(segment -> segment.history() < oldest.history() || (segment.history() == oldest.history() && segment.last() < oldest.index()))
+            .forEach(archive::delete);
+    }
+}

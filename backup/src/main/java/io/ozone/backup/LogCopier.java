@@ -1,0 +1,111 @@
+package io.ozone.backup;
+
+import io.ozone.wire.raft.UpdatesRequest;
+import io.ozone.wire.raft.Updates;
+import java.util.Optional;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
+import java.util.List;
+import io.ozone.common.error.ErrorCode;
+import java.time.Duration;
+import io.ozone.wire.raft.CommittedEntry;
+import io.ozone.common.version.ClusterVersion;
+import io.ozone.backup.History.SegmentName;
+import io.ozone.wire.backup.Segment;
+/** Copies the log of one group into segments. Its position advances only when a segment is stored. */
+final class LogCopier {
+    private static final Logger LOG = LoggerFactory.getLogger(LogCopier.class);
+    /** An idle group gets an empty segment this often, so that the backup shows how current it is. */
+    private static final long IDLE_MILLIS = Duration.ofMinutes(10).toMillis();
+
+    /**
+     * @param history 0 = there is none yet
+     * @param next the request for the entries after the stored ones
+     * @param millis the stored log has every command that was acknowledged before this time
+     */
+    record Position(long history, UpdatesRequest next, long millis) {}
+
+    private final Group group;
+    private final ClusterCalls cluster;
+    private final Archive archive;
+    private final Hold hold;
+    private volatile Position position;
+    private long storedMillis;
+
+    LogCopier(Group group, ClusterCalls cluster, Archive archive, Hold hold, List<History> histories) {
+        this.group = group;
+        this.cluster = cluster;
+        this.archive = archive;
+        this.hold = hold;
+        Optional<History> last = histories.stream().reduce((older, newer) -> newer);
+        UpdatesRequest none = UpdatesRequest.newBuilder().setAfterIndex(-1).setSkipGap(true).build();
+        position = new Position(last.map(History::id).orElse(0L), last.flatMap(archive::findLastSegment).map(found -> found.getValue().getNext()).orElse(none), 0);
+    }
+
+    Position position() { return position; }
+
+    /** Returns when the backup has every entry that the group had applied at the call. */
+    synchronized Position copy() {
+        Segment.Builder segment = Segment.newBuilder().setNext(position.next);
+        long goal = -1;
+        int bytes = 0;
+        while (true) {
+            UpdatesRequest request = segment.getNext();
+            Updates updates = cluster.feed(group, stub -> stub.dBUpdates(request));
+            if (!updates.getClusterId().equals(hold.info().getClusterId())) {
+                throw ErrorCode.WRONG_CLUSTER.failure("%s is of cluster %s, but the backup of %s", group, updates.getClusterId(), hold.info().getClusterId());
+            }
+            if (updates.getGap()) {
+                if (segment.getEntriesCount() > 0) {
+                    store(segment, lastMillis(segment));
+                }
+                beginHistory(updates);
+                return position;
+            }
+            goal = goal < 0 ? updates.getAppliedIndex() : goal;
+            if (updates.getEntriesCount() > 0) {
+                segment.addAllEntries(updates.getEntriesList()).setNext(updates.getNext());
+                bytes += updates.getSerializedSize();
+            }
+            long reached = segment.getNext().getAfterIndex();
+            if (reached >= goal || bytes >= Archive.PIECE_BYTES) {
+                store(segment, Math.max(lastMillis(segment), reached >= updates.getAppliedIndex() ? updates.getTimeMillis() : 0));
+                bytes = 0;
+            }
+            if (reached >= goal) {
+                return position;
+            }
+        }
+    }
+
+    private long lastMillis(Segment.Builder segment) {
+        return segment.getEntriesList().stream().mapToLong(CommittedEntry::getTimeMillis).reduce(position.millis, Math::max);
+    }
+
+    private void beginHistory(Updates gap) {
+        if (!gap.hasNext()) {
+            ClusterVersion.requireActive("A backup", ClusterVersion.BACKUPS, ClusterVersion.OLDEST);
+        }
+        hold.requireCurrent();
+        if (position.history > 0) {
+            LOG.warn("The log of {} does not continue the backup. The times from its end to the next checkpoint can't be restored", group);
+        }
+        write(Math.max(position.history + 1, gap.getTimeMillis()), Segment.newBuilder().setNext(gap.getNext()), gap.getTimeMillis());
+    }
+
+    private void store(Segment.Builder segment, long millis) {
+        if (segment.getEntriesCount() > 0 || millis - storedMillis >= IDLE_MILLIS) {
+            write(position.history, segment, millis);
+            segment.clearEntries();
+        } else {
+            position = new Position(position.history, position.next, millis);
+        }
+    }
+
+    private void write(long history, Segment.Builder segment, long millis) {
+        long last = segment.getNext().getAfterIndex();
+        archive.write(new SegmentName(group, history, last + 1 - segment.getEntriesCount(), last, millis), segment.setInfo(hold.info()).build().toByteString());
+        position = new Position(history, segment.getNext(), millis);
+        storedMillis = millis;
+    }
+}

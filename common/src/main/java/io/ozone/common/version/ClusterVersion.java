@@ -1,0 +1,57 @@
+package io.ozone.common.version;
+
+import io.ozone.wire.VersionRange;
+import io.ozone.common.error.ErrorCode;
+/** The cluster versions that this release supports. A daemon behaves as the active version of its cluster. */
+public final class ClusterVersion {
+    /** Also the version of all data and daemons that record none. */
+    public static final int OLDEST = 2;
+    /** Adds backups, and the rules for concurrent writers of files. */
+    public static final int BACKUPS = 3;
+
+    public static final int LATEST = BACKUPS;
+
+    private static final VersionRange UNREPORTED = VersionRange.newBuilder().setLowest(OLDEST).setHighest(OLDEST).setActive(OLDEST).build();
+
+    private ClusterVersion() {}
+
+    /** What a daemon of this release reports. */
+    public static VersionRange report(int active) {
+        return VersionRange.newBuilder().setLowest(OLDEST).setHighest(LATEST).setActive(active).build();
+    }
+
+    /** Fills in the report of a release that sends none. */
+    public static VersionRange of(VersionRange reported) {
+        return reported.getHighest() == 0 ? UNREPORTED : reported;
+    }
+
+    public static boolean supports(VersionRange reported, int version) {
+        return of(reported).getLowest() <= version && version <= of(reported).getHighest();
+    }
+
+    /** Such as "2" or "2-3". */
+    public static String range(VersionRange reported) {
+        VersionRange known = of(reported);
+        return known.getLowest() == known.getHighest() ? Integer.toString(known.getLowest()) : known.getLowest() + "-" + known.getHighest();
+    }
+
+    /** @param what has the version, such as a file */
+    public static void requireSupported(Object what, int version) {
+        if (version > LATEST) {
+            throw ErrorCode.CONFIGURATION.failure(
+                    "%s has cluster version %d, but this release supports only %d to %d: start a newer release, whose"
+                            + " 'ozone version' includes cluster version %d",
+                    what, version, OLDEST, LATEST, version);
+        }
+    }
+
+    /** @param feature begins the message, such as "A backup" */
+    public static void requireActive(String feature, int needed, int active) {
+        if (active < needed) {
+            throw ErrorCode.NOT_FINALIZED.failure(
+                    "%s needs cluster version %d, but the active version is %d. Upgrade all daemons, and run"
+                            + " 'ozone admin upgrade finalize'",
+                    feature, needed, active);
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package io.ozone.om;
+
+import io.ozone.server.VersionFile;
+import io.ozone.kv.Table;
+import io.ozone.common.settings.Settings;
+import java.nio.file.Path;
+import io.ozone.om.state.OmTables;
+import io.ozone.om.command.OmStateMachine;
+import io.ozone.wire.om.OmReply;
+import io.ozone.wire.om.OmCommand;
+import io.ozone.raft.OfflineReplica;
+import java.util.List;
+import io.ozone.raft.GroupFiles;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.wire.om.EndBlockLeasesCommand;
+import io.ozone.om.state.DeletionHolds;
+import io.ozone.wire.om.DeletionHold;
+import io.ozone.wire.om.DeleteOpenKeysCommand;
+import io.ozone.kv.Cursor;
+import java.util.Collection;
+import java.util.ArrayList;
+import com.google.common.collect.Lists;
+/** OM's part in a restore: where its files belong, and how the restored rows must change. */
+public final class OmRestore {
+    private static final int ROWS_IN_COMMAND = 1_000;
+
+    private final OmIdentity identity;
+    private final Settings settings;
+
+    /** @param service the id of the OM service in the backup */
+    public OmRestore(Settings settings, String clusterId, String service) {
+        settings.check(OmSettings.ALL);
+        this.settings = settings;
+        String own = OmPeers.of(settings).serviceId();
+        if (!own.equals(service)) {
+            // SCM would take the restored OM for a second service, which may delete the blocks of the first.
+            throw ErrorCode.CONFIGURATION.failure("The backup is of OM service '%s', but the settings name '%s'. Restore it with its own service id", service, own);
+        }
+        identity = OmIdentity.restored(settings, clusterId);
+    }
+
+    public static OfflineReplica<OmCommand, OmReply> open(Path store) {
+        return new OfflineReplica<>(store, OmCommand.parser(), OmReply.parser(), new OmStateMachine(), OmTables.SCHEMA);
+    }
+
+    public GroupFiles files() { return identity.files(settings); }
+
+    public VersionFile version() { return identity.version(); }
+
+    /**
+     * Ends all write sessions and block leases, whose clients have continued in another history.
+     *
+     * @param laterHolds of backups that began after the restored time. They refer to blocks of the restored keys too
+     */
+    public static void prepare(OfflineReplica<OmCommand, OmReply> replica, Collection<DeletionHold> laterHolds, long restoredMillis, long nowMillis) {
+        for (List<String> rows : Lists.partition(keys(replica, OmTables.OPEN_KEYS), ROWS_IN_COMMAND)) {
+            submit(replica, nowMillis, OmCommand.newBuilder().setDeleteOpenKeys(DeleteOpenKeysCommand.newBuilder().addAllRows(rows)));
+        }
+        for (List<Long> leases : Lists.partition(keys(replica, OmTables.BLOCK_LEASES), ROWS_IN_COMMAND)) {
+            submit(replica, nowMillis, OmCommand.newBuilder().setEndBlockLeases(EndBlockLeasesCommand.newBuilder().addAllLeases(leases)));
+        }
+        replica.write(tx -> {
+            tx.put(OmTables.META, OmTables.RESTORED, restoredMillis);
+            DeletionHolds.all(tx).forEach(hold -> tx.put(OmTables.DELETION_HOLDS, hold.getId(), hold.toBuilder().clearWriterUntilMillis().build()));
+            laterHolds.stream().filter(hold -> !tx.contains(OmTables.DELETION_HOLDS, hold.getId()))
+                .forEach(hold -> tx.put(OmTables.DELETION_HOLDS, hold.getId(), hold.toBuilder().setFromMillis(restoredMillis).setCreatedMillis(restoredMillis).build()));
+        });
+    }
+
+    private static void submit(OfflineReplica<OmCommand, OmReply> replica, long nowMillis, OmCommand.Builder command) {
+        OmReply reply = replica.submit(nowMillis, command.build());
+        if (!reply.getError().isEmpty()) {
+            throw ErrorCode.INTERNAL_ERROR.failure("%s was refused: %s", command.getCommandCase(), reply.getMessage());
+        }
+    }
+
+    private static <K> List<K> keys(OfflineReplica<?, ?> replica, Table<K, ?> table) {
+        List<K> keys = new ArrayList<>();
+        try (Cursor<K, ?> rows = replica.store().reader().scan(table, null, null)) {
+            while (rows.next()) {
+                keys.add(rows.key());
+            }
+        }
+        return keys;
+    }
+}

@@ -1,0 +1,84 @@
+package io.ozone.om.block;
+
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import io.ozone.wire.raft.SetVersionCommand;
+import io.ozone.raft.RaftNode;
+import io.ozone.om.background.Proposals;
+import io.ozone.common.error.OzoneException;
+import java.util.Optional;
+import io.ozone.om.state.OmTables;
+import io.ozone.wire.om.OmReply;
+import io.ozone.wire.om.OmCommand;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
+import java.util.List;
+import io.ozone.wire.raft.GroupStatus;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.kv.Cursor;
+import io.ozone.wire.scm.ClusterVersionReply;
+import io.ozone.common.version.ClusterVersion;
+/** Activates SCM's cluster version in this OM group, once the datanodes have it and all members support it. */
+public final class VersionFollower {
+    private static final Logger LOG = LoggerFactory.getLogger(VersionFollower.class);
+
+    private final RaftNode<OmCommand, OmReply> node;
+    private final Supplier<List<GroupStatus>> others;
+    private final ScmCalls scm;
+    private volatile boolean hasAsked;
+
+    /** @param others the statuses of the other OMs that answer */
+    public VersionFollower(RaftNode<OmCommand, OmReply> node, Supplier<List<GroupStatus>> others, ScmCalls scm) {
+        this.node = node;
+        this.others = others;
+        this.scm = scm;
+    }
+
+    /** A new group takes its first command at SCM's version. */
+    public Optional<OzoneException> obstacle() {
+        try {
+            return !hasAsked && node.version() < ClusterVersion.LATEST && isUnused()
+                ? Optional.of(ErrorCode.NOT_READY.failure("OM asks SCM for the cluster version"))
+                : Optional.empty();
+        } catch (OzoneException e) {
+            return Optional.of(e); // the store is closed
+        }
+    }
+
+    public void run() throws InterruptedException {
+        if (node.version() == ClusterVersion.LATEST || !node.isLeader()) {
+            return;
+        }
+        try {
+            ClusterVersionReply reply = scm.clusterVersion();
+            // An empty namespace has nothing to roll back, so it waits for no absent member or datanode.
+            boolean unused = isUnused();
+            int version = Math.min(ClusterVersion.LATEST, unused ? reply.getOfScm() : reply.getOfDatanodes());
+            if (version > node.version() && isSupported(version, unused)) {
+                new Proposals(node).propose(OmCommand.newBuilder().setSetVersion(SetVersionCommand.newBuilder().setVersion(version)).build());
+                LOG.info("Cluster version {} is active", version);
+            }
+            hasAsked = true;
+        } catch (OzoneException e) {
+            if (e.code().retry() == ErrorCode.Retry.NEVER) {
+                throw e;
+            }
+            LOG.debug("The cluster version of SCM is not known: {}", e.getMessage());
+        }
+    }
+
+    private boolean isSupported(int version, boolean unused) {
+        List<GroupStatus> statuses = others.get();
+        return unused
+            ? statuses.stream().allMatch(status -> ClusterVersion.supports(status.getVersions(), version))
+            : node.findMemberWithout(version, statuses).isEmpty();
+    }
+
+    private boolean isUnused() {
+        return Stream.of(OmTables.VOLUMES, OmTables.S3_SECRETS).allMatch(table -> {
+            try (Cursor<String, ?> rows = node.store().reader().scan(table, null, null)) {
+                return !rows.next();
+            }
+        });
+    }
+}

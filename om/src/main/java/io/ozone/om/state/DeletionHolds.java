@@ -1,0 +1,39 @@
+package io.ozone.om.state;
+
+import io.ozone.kv.Reader;
+import java.util.List;
+import io.ozone.wire.om.DeletionHold;
+import io.ozone.kv.Cursor;
+import java.util.ArrayList;
+/** Reads what keeps OM from freeing deleted blocks: the holds of backups, and a restore that is not confirmed. */
+public final class DeletionHolds {
+    /** The result of {@link #heldFromMillis} when nothing is held. */
+    public static final long NONE = Long.MAX_VALUE;
+
+    private DeletionHolds() {}
+
+    public static List<DeletionHold> all(Reader rows) {
+        List<DeletionHold> holds = new ArrayList<>();
+        try (Cursor<String, DeletionHold> cursor = rows.scan(OmTables.DELETION_HOLDS, null, null)) {
+            while (cursor.next()) {
+                holds.add(cursor.value());
+            }
+        }
+        return holds;
+    }
+
+    /** The time of the restored state; 0 = no restore waits for its confirmation. */
+    public static long restoredMillis(Reader rows) { return rows.get(OmTables.META, OmTables.RESTORED).orElse(0L); }
+
+    /** Blocks that were deleted at this time or later must be kept. Until a confirmation, any time may be restored. */
+    public static long heldFromMillis(Reader rows) {
+        return restoredMillis(rows) > 0 ? 0 : all(rows).stream().mapToLong(DeletionHold::getFromMillis).min().orElse(NONE);
+    }
+
+    /** The age of the backup's newest state; for a backup without one, the time since it began. */
+    public static long ageMillis(DeletionHold hold, long nowMillis) {
+        return Math.max(0, nowMillis - (hold.getBackedUpMillis() > 0 ? hold.getBackedUpMillis() : hold.getCreatedMillis()));
+    }
+
+    public static boolean isOverdue(DeletionHold hold, long nowMillis) { return ageMillis(hold, nowMillis) > hold.getOverdueAfterMillis(); }
+}
