@@ -1,32 +1,33 @@
 package io.ozone.backup;
 
-import com.google.protobuf.UnsafeByteOperations;
-import java.util.TreeSet;
-import java.util.function.Supplier;
-import java.nio.charset.StandardCharsets;
-import io.ozone.common.settings.Settings;
-import java.util.Set;
-import io.ozone.common.token.SealingKeys;
-import java.util.regex.Pattern;
-import com.google.protobuf.Parser;
-import io.ozone.common.error.OzoneException;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import com.google.protobuf.InvalidProtocolBufferException;
-import java.util.function.Function;
-import io.ozone.common.error.ErrorCode;
-import io.ozone.common.settings.Environment;
-import java.util.stream.Collectors;
-import com.google.protobuf.ByteString;
-import io.ozone.wire.backup.BackupInfo;
 import com.google.common.collect.Lists;
 import com.google.common.hash.HashFunction;
 import com.google.common.hash.Hashing;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Parser;
+import com.google.protobuf.UnsafeByteOperations;
 import io.ozone.backup.History.CheckpointName;
 import io.ozone.backup.History.SegmentName;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
+import io.ozone.common.settings.Environment;
+import io.ozone.common.settings.Settings;
+import io.ozone.common.token.SealingKeys;
+import io.ozone.wire.backup.BackupInfo;
 import io.ozone.wire.backup.Manifest;
 import io.ozone.wire.backup.Segment;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
 /**
  * The encrypted files of one backup. Each is sealed with AES-GCM for its name, so a file that is damaged, cut or renamed
  * can't be read. Only this class and {@link History} know the names.
@@ -48,25 +49,33 @@ public final class Archive {
 
     Archive(Destination destination, String key) {
         if (key.length() < SHORTEST_KEY || key.chars().distinct().count() < FEWEST_DIFFERENT) {
-            throw ErrorCode.CONFIGURATION.failure("The backup key must have at least %d random characters; 'openssl rand -hex 32' creates one", SHORTEST_KEY);
+            throw ErrorCode.CONFIGURATION.failure(
+                    "The backup key must have at least %d random characters; 'openssl rand -hex 32' creates one",
+                    SHORTEST_KEY);
         }
         this.destination = destination;
         HashFunction derivation = Hashing.hmacSha256(key.getBytes(StandardCharsets.UTF_8));
-        keys.replace(derivation.hashString("backup content", StandardCharsets.UTF_8).asBytes());
-        names = Hashing.hmacSha256(derivation.hashString("backup names", StandardCharsets.UTF_8).asBytes());
+        keys.replace(
+                derivation.hashString("backup content", StandardCharsets.UTF_8).asBytes());
+        names = Hashing.hmacSha256(
+                derivation.hashString("backup names", StandardCharsets.UTF_8).asBytes());
     }
 
     /** Opens the destination of the settings. */
     public static Archive open(Settings settings, Environment environment) {
         String where = settings.get(BackupSettings.DESTINATION).strip();
         if (where.isEmpty()) {
-            throw ErrorCode.INVALID_ARGUMENT.failure("Name the backup's directory or S3 URL, or set %s", BackupSettings.DESTINATION.name());
+            throw ErrorCode.INVALID_ARGUMENT.failure(
+                    "Name the backup's directory or S3 URL, or set %s", BackupSettings.DESTINATION.name());
         }
-        String key = settings.get(BackupSettings.KEY_FILE).stream().findFirst()
-            .map(file -> Environment.readSecret(BackupSettings.KEY_FILE.name(), file))
-            .or(() -> environment.secret(KEY_VARIABLE))
-            .orElseThrow(() -> ErrorCode.CONFIGURATION.failure(
-                "A backup needs its key in %s or %1$s_FILE. For a new backup, create one with 'openssl rand -hex 32'," + " and keep it outside of the cluster", KEY_VARIABLE));
+        String key = settings.get(BackupSettings.KEY_FILE).stream()
+                .findFirst()
+                .map(file -> Environment.readSecret(BackupSettings.KEY_FILE.name(), file))
+                .or(() -> environment.secret(KEY_VARIABLE))
+                .orElseThrow(() -> ErrorCode.CONFIGURATION.failure(
+                        "A backup needs its key in %s or %1$s_FILE. For a new backup, create one with 'openssl rand -hex 32',"
+                                + " and keep it outside of the cluster",
+                        KEY_VARIABLE));
         return new Archive(Destination.of(where, settings.get(BackupSettings.S3_REGION), environment), key);
     }
 
@@ -75,11 +84,15 @@ public final class Archive {
 
     Listing list(Group group) {
         List<String> all = destination.list(group.directory());
-        return new Listing(History.of(group, all), all.stream().filter(PIECE.asMatchPredicate()).collect(Collectors.toCollection(TreeSet::new)));
+        return new Listing(
+                History.of(group, all),
+                all.stream().filter(PIECE.asMatchPredicate()).collect(Collectors.toCollection(TreeSet::new)));
     }
 
     /** The oldest first. */
-    public List<History> histories(Group group) { return list(group).histories(); }
+    public List<History> histories(Group group) {
+        return list(group).histories();
+    }
 
     /**
      * What the newest readable file says about the backup; empty when there are no files.
@@ -88,26 +101,34 @@ public final class Archive {
      */
     public Optional<BackupInfo> findInfo(List<History> histories) {
         for (History history : Lists.reverse(histories)) {
-            Optional<BackupInfo> info = findLastSegment(history).map(found -> found.getValue().getInfo())
-                .or(() -> findLastManifest(history).map(found -> found.getValue().getInfo()));
+            Optional<BackupInfo> info = findLastSegment(history)
+                    .map(found -> found.getValue().getInfo())
+                    .or(() -> findLastManifest(history)
+                            .map(found -> found.getValue().getInfo()));
             if (info.isPresent()) {
                 return info;
             }
         }
         if (!histories.isEmpty()) {
-            throw ErrorCode.PERMISSION_DENIED.failure("The key opens no file of the backup in %s: give the key with which it was written", this);
+            throw ErrorCode.PERMISSION_DENIED.failure(
+                    "The key opens no file of the backup in %s: give the key with which it was written", this);
         }
         return Optional.empty();
     }
 
     /** As {@link #findInfo}, for a backup that must exist. */
     public BackupInfo info(List<History> histories) {
-        return findInfo(histories).orElseThrow(() -> ErrorCode.INVALID_ARGUMENT.failure("There is no backup in %s", this));
+        return findInfo(histories)
+                .orElseThrow(() -> ErrorCode.INVALID_ARGUMENT.failure("There is no backup in %s", this));
     }
 
-    Optional<Map.Entry<SegmentName, Segment>> findLastSegment(History history) { return findLast(history.segments(), this::read); }
+    Optional<Map.Entry<SegmentName, Segment>> findLastSegment(History history) {
+        return findLast(history.segments(), this::read);
+    }
 
-    Optional<Map.Entry<CheckpointName, Manifest>> findLastManifest(History history) { return findLast(history.checkpoints(), this::read); }
+    Optional<Map.Entry<CheckpointName, Manifest>> findLastManifest(History history) {
+        return findLast(history.checkpoints(), this::read);
+    }
 
     private static <N, F> Optional<Map.Entry<N, F>> findLast(List<N> names, Function<N, F> reader) {
         for (N name : Lists.reverse(names.subList(Math.max(0, names.size() - FILES_TRIED), names.size()))) {
@@ -131,9 +152,13 @@ public final class Archive {
         }
     }
 
-    Manifest read(CheckpointName name) { return parse(name, Manifest.parser()); }
+    Manifest read(CheckpointName name) {
+        return parse(name, Manifest.parser());
+    }
 
-    Segment read(SegmentName name) { return parse(name, Segment.parser()); }
+    Segment read(SegmentName name) {
+        return parse(name, Segment.parser());
+    }
 
     private <M> M parse(Object name, Parser<M> parser) {
         try {
@@ -145,16 +170,20 @@ public final class Archive {
 
     /** @throws OzoneException CORRUPT when the file is missing or damaged */
     ByteString readFile(String name) {
-        byte[] sealed = destination.get(name).orElseThrow(() -> ErrorCode.CORRUPT.failure("The file %s of the backup is missing", name));
+        byte[] sealed = destination
+                .get(name)
+                .orElseThrow(() -> ErrorCode.CORRUPT.failure("The file %s of the backup is missing", name));
         return unlessDamaged(() -> keys.open(name, UnsafeByteOperations.unsafeWrap(sealed)))
-            .orElseThrow(() -> ErrorCode.CORRUPT.failure("The file %s of the backup is damaged", name));
+                .orElseThrow(() -> ErrorCode.CORRUPT.failure("The file %s of the backup is damaged", name));
     }
 
     void write(Object name, ByteString content) {
         destination.put(name.toString(), keys.seal(name.toString(), content).toByteArray());
     }
 
-    void delete(Object name) { destination.delete(name.toString()); }
+    void delete(Object name) {
+        destination.delete(name.toString());
+    }
 
     /** A keyed hash, so that names tell nothing about the content. */
     String hash(ByteString content) {
@@ -165,10 +194,16 @@ public final class Archive {
      * A piece has the time of its first checkpoint in its name. So a piece that no manifest refers to is never used
      * again, and can be deleted.
      */
-    static String pieceName(Group group, String hash, long millis) { return group.directory() + "pieces/" + hash + "-" + millis; }
+    static String pieceName(Group group, String hash, long millis) {
+        return group.directory() + "pieces/" + hash + "-" + millis;
+    }
 
-    static String hashOfPiece(String name) { return PIECE.matcher(name).replaceFirst("$1"); }
+    static String hashOfPiece(String name) {
+        return PIECE.matcher(name).replaceFirst("$1");
+    }
 
     @Override
-    public String toString() { return destination.toString(); }
+    public String toString() {
+        return destination.toString();
+    }
 }

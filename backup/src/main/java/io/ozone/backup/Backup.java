@@ -1,28 +1,29 @@
 package io.ozone.backup;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import io.ozone.common.settings.Settings;
-import java.util.Set;
-import io.ozone.server.PeriodicTasks;
-import io.ozone.common.error.OzoneException;
-import java.util.Optional;
-import io.ozone.server.OpenParts;
-import io.ozone.om.OmSettings;
-import io.ozone.server.Metrics;
-import java.util.Map;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import java.util.List;
-import io.ozone.common.error.ErrorCode;
-import java.util.EnumSet;
-import java.util.EnumMap;
-import java.time.Duration;
-import java.util.concurrent.ConcurrentHashMap;
-import io.ozone.common.time.Clock;
 import com.google.protobuf.ByteString;
-import io.ozone.wire.om.BackupStatus;
-import io.ozone.wire.backup.BackupInfo;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
+import io.ozone.common.settings.Settings;
+import io.ozone.common.time.Clock;
+import io.ozone.om.OmSettings;
 import io.ozone.server.Ages;
+import io.ozone.server.Metrics;
+import io.ozone.server.OpenParts;
+import io.ozone.server.PeriodicTasks;
+import io.ozone.wire.backup.BackupInfo;
+import io.ozone.wire.om.BackupStatus;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * Writes a backup of OM and SCM. The constructor wires its components in reading order.
  *
@@ -57,9 +58,17 @@ public final class Backup implements AutoCloseable {
         Duration renewal = interval.multipliedBy(INTERVALS_PER_RENEWAL);
         try {
             ClusterCalls cluster = parts.add(new ClusterCalls(settings));
-            Map<Group, List<History>> histories = new EnumMap<>(Map.of(Group.OM, archive.histories(Group.OM), Group.SCM, archive.histories(Group.SCM)));
-            Optional<BackupInfo> stored = histories.values().stream().flatMap(ofGroup -> archive.findInfo(ofGroup).stream()).findFirst();
-            hold = new Hold(cluster, info(settings, archive, stored, cluster.status()), archive.toString(), settings.get(BackupSettings.OVERDUE_AFTER), renewal.multipliedBy(RENEWALS_PER_LEASE));
+            Map<Group, List<History>> histories = new EnumMap<>(
+                    Map.of(Group.OM, archive.histories(Group.OM), Group.SCM, archive.histories(Group.SCM)));
+            Optional<BackupInfo> stored = histories.values().stream()
+                    .flatMap(ofGroup -> archive.findInfo(ofGroup).stream())
+                    .findFirst();
+            hold = new Hold(
+                    cluster,
+                    info(settings, archive, stored, cluster.status()),
+                    archive.toString(),
+                    settings.get(BackupSettings.OVERDUE_AFTER),
+                    renewal.multipliedBy(RENEWALS_PER_LEASE));
             parts.add(hold::finish);
             expiry = new Expiry(archive, hold);
             tasks = parts.add(new PeriodicTasks("backup", THREADS, Clock.SYSTEM, parts.add(new Metrics())));
@@ -79,25 +88,35 @@ public final class Backup implements AutoCloseable {
     }
 
     private BackupInfo info(Settings settings, Archive archive, Optional<BackupInfo> stored, BackupStatus status) {
-        BackupInfo.Builder info = stored.map(BackupInfo::toBuilder).orElseGet(() -> BackupInfo.newBuilder()
-            // The same after a crash before the first file, which would otherwise leave a second hold.
-            .setId(archive.hash(ByteString.copyFromUtf8(status.getClusterId() + archive)).substring(0, 12))
-            .setClusterId(status.getClusterId()).setOmService(status.getService()));
+        BackupInfo.Builder info = stored.map(BackupInfo::toBuilder)
+                .orElseGet(() -> BackupInfo.newBuilder()
+                        // The same after a crash before the first file, which would otherwise leave a second hold.
+                        .setId(archive.hash(ByteString.copyFromUtf8(status.getClusterId() + archive))
+                                .substring(0, 12))
+                        .setClusterId(status.getClusterId())
+                        .setOmService(status.getService()));
         Hold.requireSameService(info.build(), status);
         if (stored.isEmpty() || settings.isSet(BackupSettings.KEEP)) {
             info.setKeepMillis(settings.get(BackupSettings.KEEP).toMillis());
         }
         if (info.getKeepMillis() + checkpointInterval.toMillis() > status.getLongestHoldMillis()) {
-            throw ErrorCode.CONFIGURATION.failure("To keep %s, a backup needs deleted blocks for %s more, but OM holds them for at most %s. Keep less, or raise %s",
-                Ages.of(Duration.ofMillis(info.getKeepMillis())), Ages.of(checkpointInterval), Ages.of(Duration.ofMillis(status.getLongestHoldMillis())), OmSettings.LONGEST_HOLD.name());
+            throw ErrorCode.CONFIGURATION.failure(
+                    "To keep %s, a backup needs deleted blocks for %s more, but OM holds them for at most %s. Keep less, or raise %s",
+                    Ages.of(Duration.ofMillis(info.getKeepMillis())),
+                    Ages.of(checkpointInterval),
+                    Ages.of(Duration.ofMillis(status.getLongestHoldMillis())),
+                    OmSettings.LONGEST_HOLD.name());
         }
         return info.setLongestHoldMillis(status.getLongestHoldMillis()).build();
     }
 
     /** Keeps adding checkpoints and deleting old ones, until {@link #close}. */
     public void keepCurrent(boolean beginFull) {
-AtomicBoolean full = new AtomicBoolean(beginFull);
-repeat(CHECKPOINTS, interval.multipliedBy(INTERVALS_PER_RENEWAL), () -> { update(full.get()); full.set(false); });
+        AtomicBoolean full = new AtomicBoolean(beginFull);
+        repeat(CHECKPOINTS, interval.multipliedBy(INTERVALS_PER_RENEWAL), () -> {
+            update(full.get());
+            full.set(false);
+        });
         tasks.trigger(CHECKPOINTS);
     }
 
@@ -123,7 +142,8 @@ repeat(CHECKPOINTS, interval.multipliedBy(INTERVALS_PER_RENEWAL), () -> { update
         }
         long millis = restorableMillis();
         if (millis == 0) {
-            throw ErrorCode.NOT_READY.failure("A log had a gap just now, so the backup needs another checkpoint; repeat the command");
+            throw ErrorCode.NOT_READY.failure(
+                    "A log had a gap just now, so the backup needs another checkpoint; repeat the command");
         }
         hold.backedUp(millis);
         return millis;
@@ -131,7 +151,10 @@ repeat(CHECKPOINTS, interval.multipliedBy(INTERVALS_PER_RENEWAL), () -> { update
 
     /** The time up to which both groups can be restored; 0 while one of them waits for a checkpoint. */
     public long restorableMillis() {
-        return checkpoints.values().stream().mapToLong(CheckpointCopier::restorableMillis).min().orElse(0);
+        return checkpoints.values().stream()
+                .mapToLong(CheckpointCopier::restorableMillis)
+                .min()
+                .orElse(0);
     }
 
     private void report() {
@@ -157,5 +180,7 @@ repeat(CHECKPOINTS, interval.multipliedBy(INTERVALS_PER_RENEWAL), () -> { update
     }
 
     @Override
-    public void close() { parts.close(); }
+    public void close() {
+        parts.close();
+    }
 }

@@ -1,45 +1,42 @@
 package io.ozone.backup;
 
-import java.util.TreeSet;
-import io.ozone.om.tree.TreeReader;
-import io.ozone.common.settings.Settings;
-import java.util.Set;
-import io.ozone.wire.scm.ScmInfoRequest;
-import io.ozone.wire.scm.RestoreStatusRequest;
-import io.ozone.kv.ReplicatedStore;
-import java.nio.file.Path;
-import java.io.OutputStream;
-import java.util.Optional;
-import io.ozone.om.state.OmTables;
-import io.ozone.wire.scm.OmServiceRow;
-import io.ozone.om.OmRestore;
-import io.ozone.wire.om.OmReply;
-import io.ozone.wire.om.OmCommand;
-import io.ozone.raft.OfflineReplica;
-import org.jspecify.annotations.Nullable;
-import io.ozone.wire.raft.NewCheckpoint;
-import java.util.List;
-import java.io.IOException;
-import io.ozone.wire.om.FreeOrphansRequest;
-import java.nio.file.Files;
-import io.ozone.common.error.ErrorCode;
-import io.ozone.wire.raft.Epoch;
-import io.ozone.server.DurableFiles;
-import io.ozone.kv.Cursor;
-import io.ozone.wire.raft.CheckpointFiles;
-import io.ozone.wire.raft.CheckpointFile;
 import com.google.protobuf.ByteString;
-import io.ozone.wire.BlockId;
-import io.ozone.wire.Block;
-import java.util.function.BiConsumer;
-import io.ozone.wire.om.BackupStatus;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.settings.Settings;
+import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
+import io.ozone.kv.ReplicatedStore;
 import io.ozone.kv.Table;
+import io.ozone.om.OmRestore;
+import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
-import io.ozone.wire.om.Key;
-import io.ozone.wire.om.Part;
-import io.ozone.wire.om.DeletedBlocks;
-import io.ozone.wire.om.BlockLease;
+import io.ozone.om.tree.TreeReader;
+import io.ozone.raft.OfflineReplica;
+import io.ozone.server.DurableFiles;
+import io.ozone.wire.Block;
+import io.ozone.wire.BlockId;
+import io.ozone.wire.om.BackupStatus;
+import io.ozone.wire.om.FreeOrphansRequest;
+import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.OmReply;
+import io.ozone.wire.raft.CheckpointFile;
+import io.ozone.wire.raft.CheckpointFiles;
+import io.ozone.wire.raft.Epoch;
+import io.ozone.wire.raft.NewCheckpoint;
+import io.ozone.wire.scm.OmServiceRow;
+import io.ozone.wire.scm.RestoreStatusRequest;
+import io.ozone.wire.scm.ScmInfoRequest;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Compares the blocks that OM's rows refer to with those that datanodes have.
  *
@@ -84,21 +81,27 @@ public final class BlockCheck {
         if (free && status.getRestoredMillis() > 0) {
             throw ErrorCode.READ_ONLY.failure("Orphans are freed only after 'ozone admin restore confirm'");
         }
-        if (!cluster.scm(stub -> stub.getScmInfo(ScmInfoRequest.getDefaultInstance())).getClusterId().equals(status.getClusterId())) {
+        if (!cluster.scm(stub -> stub.getScmInfo(ScmInfoRequest.getDefaultInstance()))
+                .getClusterId()
+                .equals(status.getClusterId())) {
             throw ErrorCode.WRONG_CLUSTER.failure("The OM and the SCM of the settings belong to different clusters");
         }
         try (StoredBlocks blocks = new StoredBlocks(cluster, directory.resolve("blocks"), steps)) {
             blocks.fetch();
             NewCheckpoint checkpoint = cluster.takeCheckpoint(Group.OM);
             blocks.noteNewContainers();
-            try (OfflineReplica<OmCommand, OmReply> om = OmRestore.open(download(checkpoint.getFiles(), directory.resolve("om.db")))) {
+            try (OfflineReplica<OmCommand, OmReply> om =
+                    OmRestore.open(download(checkpoint.getFiles(), directory.resolve("om.db")))) {
                 Optional<String> doubt = findDoubt(om.epoch());
                 if (doubt.isPresent() && free) {
                     throw ErrorCode.INVALID_STATE.failure("No block is freed: %s", doubt.get());
                 }
                 compare(om.store(), blocks);
-                FreeOrphansRequest.Builder request = FreeOrphansRequest.newBuilder().setGroupId(checkpoint.getGroupId()).setIncarnation(om.epoch().getIncarnation());
-                doubt.ifPresentOrElse(reason -> steps.warn("Orphans are not listed: " + reason), () -> sweep(blocks, request, free));
+                FreeOrphansRequest.Builder request = FreeOrphansRequest.newBuilder()
+                        .setGroupId(checkpoint.getGroupId())
+                        .setIncarnation(om.epoch().getIncarnation());
+                doubt.ifPresentOrElse(
+                        reason -> steps.warn("Orphans are not listed: " + reason), () -> sweep(blocks, request, free));
             }
             return new Result(keys, unreadable, orphans, blocks.uncheckedContainers());
         }
@@ -106,7 +109,9 @@ public final class BlockCheck {
 
     private Path download(CheckpointFiles checkpoint, Path directory) throws IOException {
         DurableFiles.createDirectories(directory);
-        long total = checkpoint.getFilesList().stream().mapToLong(CheckpointFile::getLength).sum();
+        long total = checkpoint.getFilesList().stream()
+                .mapToLong(CheckpointFile::getLength)
+                .sum();
         Replay.requireSpace(directory, total);
         long done = 0;
         for (CheckpointFile file : checkpoint.getFilesList()) {
@@ -125,8 +130,13 @@ public final class BlockCheck {
 
     /** Why these rows may not be all that refer to the cluster's blocks. */
     private Optional<String> findDoubt(Epoch epoch) {
-        List<OmServiceRow> services = cluster.scm(stub -> stub.getRestoreStatus(RestoreStatusRequest.getDefaultInstance())).getOmServicesList();
-        if (services.size() > 1 || settings.text("ozone.om.service.ids").filter(ids -> ids.contains(",")).isPresent()) {
+        List<OmServiceRow> services = cluster.scm(
+                        stub -> stub.getRestoreStatus(RestoreStatusRequest.getDefaultInstance()))
+                .getOmServicesList();
+        if (services.size() > 1
+                || settings.text("ozone.om.service.ids")
+                        .filter(ids -> ids.contains(","))
+                        .isPresent()) {
             return Optional.of("several OM services share the cluster, and the check reads only one");
         }
         boolean current = services.stream().anyMatch(row -> row.getEpoch().getIncarnation() == epoch.getIncarnation());
@@ -147,10 +157,25 @@ public final class BlockCheck {
         });
         // The stored row of a file has the id of its directory in place of the path.
         for (String bucket : damagedBuckets) {
-            forEach(new TreeReader(rows), OmTables.KEYS, bucket + "/", (path, key) -> report(path, blocks, key.getBlocksList()));
+            forEach(
+                    new TreeReader(rows),
+                    OmTables.KEYS,
+                    bucket + "/",
+                    (path, key) -> report(path, blocks, key.getBlocksList()));
         }
-        forEach(rows, OmTables.VERSIONS, null, (row, key) -> report(row.substring(0, row.indexOf(0)) + " version " + key.getVersion(), blocks, key.getBlocksList()));
-        forEach(rows, OmTables.PARTS, null, (row, part) -> report(row.replace("\0", " upload "), blocks, part.getBlocksList()));
+        forEach(
+                rows,
+                OmTables.VERSIONS,
+                null,
+                (row, key) -> report(
+                        row.substring(0, row.indexOf(0)) + " version " + key.getVersion(),
+                        blocks,
+                        key.getBlocksList()));
+        forEach(
+                rows,
+                OmTables.PARTS,
+                null,
+                (row, part) -> report(row.replace("\0", " upload "), blocks, part.getBlocksList()));
         forEach(rows, OmTables.OPEN_KEYS, null, (row, key) -> use(blocks, key.getBlocksList()));
         forEach(rows, OmTables.BLOCK_LEASES, null, (row, lease) -> use(blocks, lease.getBlocksList()));
         forEach(rows, OmTables.DELETED, null, (row, deleted) -> use(blocks, deleted.getBlocksList()));
@@ -159,7 +184,11 @@ public final class BlockCheck {
     /** Marks the blocks as used, and returns the first one that can't be read. */
     private static Optional<BlockId> use(StoredBlocks stored, List<Block> blocks) {
         blocks.forEach(block -> stored.markUsed(block.getId()));
-        return blocks.stream().filter(block -> block.getLength() > 0).map(Block::getId).filter(stored::isUnreadable).findFirst();
+        return blocks.stream()
+                .filter(block -> block.getLength() > 0)
+                .map(Block::getId)
+                .filter(stored::isUnreadable)
+                .findFirst();
     }
 
     private void report(String name, StoredBlocks stored, List<Block> blocks) {

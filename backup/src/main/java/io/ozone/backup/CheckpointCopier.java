@@ -1,26 +1,28 @@
 package io.ozone.backup;
 
-import java.util.TreeMap;
-import io.ozone.wire.backup.StoredFile;
-import java.util.Set;
-import io.ozone.server.security.ServerSecurity;
-import io.ozone.wire.raft.NewCheckpoint;
-import java.util.Map;
-import io.ozone.wire.raft.KeyFile;
-import java.util.HashMap;
-import io.ozone.common.error.ErrorCode;
-import java.time.Duration;
-import java.util.Collection;
-import io.ozone.wire.raft.CheckpointFile;
-import com.google.protobuf.ByteString;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
+import com.google.protobuf.ByteString;
 import io.ozone.backup.History.CheckpointName;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.server.security.ServerSecurity;
 import io.ozone.wire.backup.Manifest;
+import io.ozone.wire.backup.StoredFile;
+import io.ozone.wire.raft.CheckpointFile;
+import io.ozone.wire.raft.KeyFile;
+import io.ozone.wire.raft.NewCheckpoint;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
 /** Adds checkpoints of one group to the backup. Pieces that the previous checkpoint has are not stored again. */
 final class CheckpointCopier {
     /** A restore replays at most about this many entries, or as many as take as long as reading the checkpoint. */
     private static final long LONGEST_LOG = 1_000_000;
+
     private static final long BYTES_PER_ENTRY = 1_000;
 
     private final Group group;
@@ -44,10 +46,13 @@ final class CheckpointCopier {
 
     /** Finds the newest checkpoint. Called when no other process can add or delete one any more. */
     void load() {
-        Lists.reverse(archive.histories(group)).stream().flatMap(history -> archive.findLastManifest(history).stream()).findFirst().ifPresent(found -> {
-            lastName = found.getKey();
-            last = found.getValue();
-        });
+        Lists.reverse(archive.histories(group)).stream()
+                .flatMap(history -> archive.findLastManifest(history).stream())
+                .findFirst()
+                .ifPresent(found -> {
+                    lastName = found.getKey();
+                    last = found.getValue();
+                });
     }
 
     /** The time of the newest state that can be restored; 0 when the log's history has no checkpoint yet. */
@@ -58,10 +63,11 @@ final class CheckpointCopier {
 
     boolean isDue(Duration interval) {
         LogCopier.Position position = log.position();
-        long bytes = last.getFilesList().stream().mapToLong(StoredFile::getLength).sum();
+        long bytes =
+                last.getFilesList().stream().mapToLong(StoredFile::getLength).sum();
         return position.history() != lastName.history()
-            || position.millis() - lastName.millis() >= interval.toMillis()
-            || position.next().getAfterIndex() - lastName.index() > Math.max(LONGEST_LOG, bytes / BYTES_PER_ENTRY);
+                || position.millis() - lastName.millis() >= interval.toMillis()
+                || position.next().getAfterIndex() - lastName.index() > Math.max(LONGEST_LOG, bytes / BYTES_PER_ENTRY);
     }
 
     /** @param full store all pieces again, as after damage */
@@ -70,13 +76,19 @@ final class CheckpointCopier {
         hold.requireCurrent();
         Set<String> present = full ? Set.of() : archive.list(group).pieces();
         NewCheckpoint checkpoint = cluster.takeCheckpoint(group);
-        Manifest.Builder manifest = Manifest.newBuilder().setTerm(checkpoint.getFiles().getTerm()).setIndex(checkpoint.getFiles().getIndex())
-            .setNeedsHoldMillis(checkpoint.getBeforeMillis()).addAllKeyFiles(keyFiles());
+        Manifest.Builder manifest = Manifest.newBuilder()
+                .setTerm(checkpoint.getFiles().getTerm())
+                .setIndex(checkpoint.getFiles().getIndex())
+                .setNeedsHoldMillis(checkpoint.getBeforeMillis())
+                .addAllKeyFiles(keyFiles());
         copyFiles(checkpoint, present, manifest);
 
         LogCopier.Position position = log.copy();
-        if (position.history() != history || !position.next().getGroupId().equals(checkpoint.getGroupId()) || position.next().getAfterIndex() < manifest.getIndex()) {
-            throw ErrorCode.NOT_READY.failure("The log of %s had a gap while its checkpoint was copied; the next attempt begins anew", group);
+        if (position.history() != history
+                || !position.next().getGroupId().equals(checkpoint.getGroupId())
+                || position.next().getAfterIndex() < manifest.getIndex()) {
+            throw ErrorCode.NOT_READY.failure(
+                    "The log of %s had a gap while its checkpoint was copied; the next attempt begins anew", group);
         }
         // If another process has taken over meanwhile, it may have deleted the new pieces.
         hold.requireCurrent();
@@ -91,12 +103,16 @@ final class CheckpointCopier {
         Map<Long, StoredFile> unchanged = new HashMap<>();
         Map<String, String> byHash = new HashMap<>();
         for (StoredFile file : last.getFilesList()) {
-            file.getPiecesList().stream().filter(present::contains).forEach(piece -> byHash.put(Archive.hashOfPiece(piece), piece));
+            file.getPiecesList().stream()
+                    .filter(present::contains)
+                    .forEach(piece -> byHash.put(Archive.hashOfPiece(piece), piece));
             if (file.getIdentity() != 0 && present.containsAll(file.getPiecesList())) {
                 unchanged.put(file.getIdentity(), file);
             }
         }
-        long total = checkpoint.getFiles().getFilesList().stream().mapToLong(CheckpointFile::getLength).sum();
+        long total = checkpoint.getFiles().getFilesList().stream()
+                .mapToLong(CheckpointFile::getLength)
+                .sum();
         long done = 0;
         for (CheckpointFile file : checkpoint.getFiles().getFilesList()) {
             StoredFile known = unchanged.get(file.getIdentity());
@@ -107,7 +123,10 @@ final class CheckpointCopier {
     }
 
     private StoredFile copyFile(NewCheckpoint checkpoint, CheckpointFile file, Map<String, String> byHash) {
-        StoredFile.Builder stored = StoredFile.newBuilder().setName(file.getName()).setLength(file.getLength()).setIdentity(file.getIdentity());
+        StoredFile.Builder stored = StoredFile.newBuilder()
+                .setName(file.getName())
+                .setLength(file.getLength())
+                .setIdentity(file.getIdentity());
         for (long offset = 0; offset < file.getLength(); ) {
             ByteString piece = ByteString.EMPTY;
             while (piece.size() < Archive.PIECE_BYTES && offset + piece.size() < file.getLength()) {
@@ -129,8 +148,14 @@ final class CheckpointCopier {
     private Collection<KeyFile> keyFiles() {
         Map<String, KeyFile> byPath = new TreeMap<>();
         for (KeyFile file : Iterables.concat(cluster.keyFiles(group, steps), last.getKeyFilesList())) {
-            byPath.merge(file.getPath(), file, (first, other) ->
-                file.getPath().equals(ServerSecurity.SEALING_KEYS) && other.getContent().size() > first.getContent().size() ? other : first);
+            byPath.merge(
+                    file.getPath(),
+                    file,
+                    (first, other) -> file.getPath().equals(ServerSecurity.SEALING_KEYS)
+                                    && other.getContent().size()
+                                            > first.getContent().size()
+                            ? other
+                            : first);
         }
         return byPath.values();
     }

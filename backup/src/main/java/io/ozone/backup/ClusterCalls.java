@@ -1,42 +1,43 @@
 package io.ozone.backup;
 
-import io.ozone.common.settings.Units;
-import io.grpc.StatusRuntimeException;
-import io.ozone.common.settings.Settings;
-import io.ozone.common.settings.ScmEndpoints;
-import io.ozone.wire.scm.ScmAdminGrpc;
-import io.ozone.common.rpc.Rpc;
-import io.ozone.common.rpc.RetryPolicy;
-import io.ozone.common.error.OzoneException;
-import io.ozone.common.settings.OmEndpoints;
-import io.ozone.wire.om.OmBackupsGrpc;
-import io.ozone.wire.raft.NewCheckpointRequest;
-import io.ozone.wire.raft.NewCheckpoint;
-import io.ozone.wire.raft.LogFeedGrpc;
-import io.ozone.wire.datanode.ListBlocksRequest;
-import io.ozone.wire.datanode.ListBlocksReply;
-import java.util.List;
-import io.ozone.common.rpc.LeaderCalls;
-import io.ozone.wire.raft.KeyFilesRequest;
-import io.ozone.wire.raft.KeyFile;
-import java.util.function.Function;
-import io.ozone.common.error.ErrorCode;
-import java.time.Duration;
-import io.ozone.wire.datanode.DatanodeCopiesGrpc;
-import io.ozone.wire.Datanode;
-import io.ozone.common.version.ClusterVersion;
-import io.ozone.common.tls.ClientCredentials;
-import io.ozone.wire.raft.CheckpointRead;
-import io.ozone.wire.raft.CheckpointFiles;
-import io.ozone.wire.raft.CheckpointFile;
-import io.ozone.common.rpc.Channels;
 import com.google.protobuf.ByteString;
-import io.ozone.wire.om.BackupStatusRequest;
+import io.grpc.StatusRuntimeException;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
+import io.ozone.common.rpc.Channels;
+import io.ozone.common.rpc.LeaderCalls;
+import io.ozone.common.rpc.RetryPolicy;
+import io.ozone.common.rpc.Rpc;
+import io.ozone.common.settings.OmEndpoints;
+import io.ozone.common.settings.ScmEndpoints;
+import io.ozone.common.settings.Settings;
+import io.ozone.common.settings.Units;
+import io.ozone.common.tls.ClientCredentials;
+import io.ozone.common.version.ClusterVersion;
+import io.ozone.wire.Datanode;
+import io.ozone.wire.datanode.DatanodeCopiesGrpc;
+import io.ozone.wire.datanode.ListBlocksReply;
+import io.ozone.wire.datanode.ListBlocksRequest;
 import io.ozone.wire.om.BackupStatus;
-import java.util.ArrayList;
+import io.ozone.wire.om.BackupStatusRequest;
+import io.ozone.wire.om.OmBackupsGrpc;
 import io.ozone.wire.om.OmBackupsGrpc.OmBackupsBlockingStub;
+import io.ozone.wire.raft.CheckpointFile;
+import io.ozone.wire.raft.CheckpointFiles;
+import io.ozone.wire.raft.CheckpointRead;
+import io.ozone.wire.raft.KeyFile;
+import io.ozone.wire.raft.KeyFilesRequest;
+import io.ozone.wire.raft.LogFeedGrpc;
 import io.ozone.wire.raft.LogFeedGrpc.LogFeedBlockingStub;
+import io.ozone.wire.raft.NewCheckpoint;
+import io.ozone.wire.raft.NewCheckpointRequest;
+import io.ozone.wire.scm.ScmAdminGrpc;
 import io.ozone.wire.scm.ScmAdminGrpc.ScmAdminBlockingStub;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
 /** An administrator's calls to the live cluster. */
 public final class ClusterCalls implements AutoCloseable {
     private static final Duration SEARCH = Duration.ofSeconds(30);
@@ -58,11 +59,14 @@ public final class ClusterCalls implements AutoCloseable {
         scm = new LeaderCalls("SCM", channels, scms, RetryPolicy.growing(SEARCH, ATTEMPT), (waited, reason) -> {});
     }
 
-    public BackupStatus status() { return om(stub -> stub.getBackupStatus(BackupStatusRequest.getDefaultInstance())); }
+    public BackupStatus status() {
+        return om(stub -> stub.getBackupStatus(BackupStatusRequest.getDefaultInstance()));
+    }
 
     public BackupStatus om(Function<OmBackupsBlockingStub, BackupStatus> call) {
         try {
-            return om.call((channel, time) -> call.apply(OmBackupsGrpc.newBlockingStub(channel).withDeadlineAfter(time)));
+            return om.call((channel, time) ->
+                    call.apply(OmBackupsGrpc.newBlockingStub(channel).withDeadlineAfter(time)));
         } catch (OzoneException e) {
             if (e.code() == ErrorCode.NOT_IMPLEMENTED) {
                 ClusterVersion.requireActive("A backup", ClusterVersion.BACKUPS, ClusterVersion.OLDEST);
@@ -72,11 +76,14 @@ public final class ClusterCalls implements AutoCloseable {
     }
 
     <T> T scm(Function<ScmAdminBlockingStub, T> call) {
-        return scm.call((channel, time) -> call.apply(ScmAdminGrpc.newBlockingStub(channel).withDeadlineAfter(time)));
+        return scm.call((channel, time) ->
+                call.apply(ScmAdminGrpc.newBlockingStub(channel).withDeadlineAfter(time)));
     }
 
     <T> T feed(Group group, Function<LogFeedBlockingStub, T> call) {
-        return (group == Group.OM ? om : scm).call((channel, time) -> call.apply(LogFeedGrpc.newBlockingStub(channel).withDeadlineAfter(time)));
+        return (group == Group.OM ? om : scm)
+                .call((channel, time) ->
+                        call.apply(LogFeedGrpc.newBlockingStub(channel).withDeadlineAfter(time)));
     }
 
     NewCheckpoint takeCheckpoint(Group group) {
@@ -85,9 +92,17 @@ public final class ClusterCalls implements AutoCloseable {
 
     /** The next bytes of a checkpoint's file, at least one. */
     ByteString read(Group group, CheckpointFiles checkpoint, CheckpointFile file, long offset) {
-        ByteString data = feed(group, stub -> stub.readCheckpoint(CheckpointRead.newBuilder().setId(checkpoint.getId()).setFile(file.getName()).setOffset(offset).build())).getData();
+        ByteString data = feed(
+                        group,
+                        stub -> stub.readCheckpoint(CheckpointRead.newBuilder()
+                                .setId(checkpoint.getId())
+                                .setFile(file.getName())
+                                .setOffset(offset)
+                                .build()))
+                .getData();
         if (data.isEmpty()) {
-            throw ErrorCode.IO_ERROR.failure("File %s of %s's checkpoint ends at byte %d", file.getName(), group, offset);
+            throw ErrorCode.IO_ERROR.failure(
+                    "File %s of %s's checkpoint ends at byte %d", file.getName(), group, offset);
         }
         return data;
     }
@@ -95,21 +110,31 @@ public final class ClusterCalls implements AutoCloseable {
     /** From the leader, and from each other member that answers: only some SCMs have the root's key. */
     List<KeyFile> keyFiles(Group group, Steps steps) {
         KeyFilesRequest request = KeyFilesRequest.getDefaultInstance();
-        List<KeyFile> files = new ArrayList<>(feed(group, stub -> stub.getKeyFiles(request)).getFilesList());
+        List<KeyFile> files =
+                new ArrayList<>(feed(group, stub -> stub.getKeyFiles(request)).getFilesList());
         for (String member : files.isEmpty() ? List.<String>of() : group == Group.OM ? oms : scms) {
             try {
-                files.addAll(LogFeedGrpc.newBlockingStub(channels.to(member)).withDeadlineAfter(PROBE).getKeyFiles(request).getFilesList());
+                files.addAll(LogFeedGrpc.newBlockingStub(channels.to(member))
+                        .withDeadlineAfter(PROBE)
+                        .getKeyFiles(request)
+                        .getFilesList());
             } catch (StatusRuntimeException e) {
-                steps.warn("The keys of %s %s are not backed up this time: %s".formatted(group, member, Rpc.fromStatus(e).getMessage()));
+                steps.warn("The keys of %s %s are not backed up this time: %s"
+                        .formatted(group, member, Rpc.fromStatus(e).getMessage()));
             }
         }
         return files;
     }
 
     ListBlocksReply listBlocks(Datanode datanode, ListBlocksRequest request) {
-        return DatanodeCopiesGrpc.newBlockingStub(channels.to(Units.format(datanode.getHost(), datanode.getReplicationPort()))).withDeadlineAfter(ATTEMPT).listBlocks(request);
+        return DatanodeCopiesGrpc.newBlockingStub(
+                        channels.to(Units.format(datanode.getHost(), datanode.getReplicationPort())))
+                .withDeadlineAfter(ATTEMPT)
+                .listBlocks(request);
     }
 
     @Override
-    public void close() { channels.close(); }
+    public void close() {
+        channels.close();
+    }
 }

@@ -1,10 +1,11 @@
 package io.ozone.backup;
 
-import io.ozone.common.settings.Units;
-import java.util.Optional;
-import java.util.List;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Environment;
+import io.ozone.common.settings.Units;
+import java.util.List;
+import java.util.Optional;
+
 /** Where a backup's files are stored. All methods throw IO_ERROR when the storage fails. */
 interface Destination {
     /** Stores the file durably, completely or not at all. */
@@ -24,7 +25,8 @@ interface Destination {
             return new S3Destination(text, region, environment);
         }
         if (text.isBlank() || text.matches("(?i)(?!file:)\\w+://.*")) {
-            throw ErrorCode.INVALID_ARGUMENT.failure("'%s' is no place for a backup: name a directory, or https://HOST/BUCKET/PREFIX for S3", text);
+            throw ErrorCode.INVALID_ARGUMENT.failure(
+                    "'%s' is no place for a backup: name a directory, or https://HOST/BUCKET/PREFIX for S3", text);
         }
         return new DirectoryDestination(Units.parsePath(text).toAbsolutePath().normalize());
     }

@@ -1,19 +1,20 @@
 package io.ozone.backup;
 
-import java.io.UncheckedIOException;
-import java.util.stream.Stream;
-import java.nio.file.Path;
-import io.ozone.common.error.OzoneException;
-import java.util.Optional;
-import java.nio.file.NoSuchFileException;
-import java.util.List;
-import io.ozone.common.error.IoReason;
-import java.io.InputStream;
-import java.io.IOException;
-import java.nio.file.Files;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.IoReason;
+import io.ozone.common.error.OzoneException;
 import io.ozone.server.DurableFiles;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /** A backup in a directory. */
 record DirectoryDestination(Path root) implements Destination {
     @Override
@@ -50,7 +51,9 @@ record DirectoryDestination(Path root) implements Destination {
 
     private List<String> children(String directory) {
         try (Stream<Path> files = Files.list(root.resolve(directory))) {
-            return files.map(file -> String.valueOf(file.getFileName())).sorted().toList();
+            return files.map(file -> String.valueOf(file.getFileName()))
+                    .sorted()
+                    .toList();
         } catch (NoSuchFileException e) {
             return List.of();
         } catch (IOException e) {
@@ -65,7 +68,9 @@ record DirectoryDestination(Path root) implements Destination {
         try {
             Files.deleteIfExists(root.resolve(name));
             // The folder of a history disappears with its last file. A folder with files can't be deleted.
-            boolean unused = root.resolve(name.substring(0, name.lastIndexOf('/'))).toFile().delete();
+            boolean unused = root.resolve(name.substring(0, name.lastIndexOf('/')))
+                    .toFile()
+                    .delete();
         } catch (IOException e) {
             throw failure(name, "deleted", e);
         }
@@ -76,5 +81,7 @@ record DirectoryDestination(Path root) implements Destination {
     }
 
     @Override
-    public String toString() { return root.toString(); }
+    public String toString() {
+        return root.toString();
+    }
 }

@@ -1,13 +1,14 @@
 package io.ozone.backup;
 
-import java.util.Set;
-import java.util.Optional;
-import java.util.List;
-import java.util.HashSet;
-import io.ozone.common.time.Clock;
 import com.google.common.collect.Lists;
 import io.ozone.backup.History.CheckpointName;
+import io.ozone.common.time.Clock;
 import io.ozone.wire.backup.Manifest;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
 /** Deletes the files that no restore within the retention needs, and then lets OM free the blocks. */
 final class Expiry {
     /** SCM is restored only to its newest state. The second checkpoint stands in for a damaged one. */
@@ -25,14 +26,19 @@ final class Expiry {
         Archive.Listing listing = archive.list(group);
         // After the listing, so that it has no file of a process that has taken over. One wrong clock deletes nothing.
         long now = Math.min(hold.requireCurrent().getTimeMillis(), Clock.SYSTEM.millis());
-        List<CheckpointName> all = listing.histories().stream().flatMap(history -> history.checkpoints().stream()).toList();
+        List<CheckpointName> all = listing.histories().stream()
+                .flatMap(history -> history.checkpoints().stream())
+                .toList();
         Set<String> needed = new HashSet<>();
         boolean knowsAllPieces = true;
         int intact = 0;
         for (CheckpointName name : Lists.reverse(all)) {
             Optional<Manifest> manifest = Archive.unlessDamaged(() -> archive.read(name));
             knowsAllPieces &= manifest.isPresent();
-            List<String> pieces = manifest.stream().flatMap(found -> found.getFilesList().stream()).flatMap(file -> file.getPiecesList().stream()).toList();
+            List<String> pieces = manifest.stream()
+                    .flatMap(found -> found.getFilesList().stream())
+                    .flatMap(file -> file.getPiecesList().stream())
+                    .toList();
             needed.addAll(pieces);
             if (manifest.isEmpty() || !listing.pieces().containsAll(pieces)) {
                 continue;
@@ -54,8 +60,10 @@ final class Expiry {
     /** Manifests first, so that every listed checkpoint is complete after a crash. */
     private void deleteBefore(CheckpointName oldest, List<CheckpointName> all, List<History> histories) {
         all.subList(0, all.indexOf(oldest)).forEach(archive::delete);
-        histories.stream().flatMap(history -> history.segments().stream())
-            .filter(segment -> segment.history() < oldest.history() || (segment.history() == oldest.history() && segment.last() < oldest.index()))
-            .forEach(archive::delete);
+        histories.stream()
+                .flatMap(history -> history.segments().stream())
+                .filter(segment -> segment.history() < oldest.history()
+                        || (segment.history() == oldest.history() && segment.last() < oldest.index()))
+                .forEach(archive::delete);
     }
 }

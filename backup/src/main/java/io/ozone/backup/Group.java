@@ -1,10 +1,14 @@
 package io.ozone.backup;
 
 import java.util.Locale;
+
 /** The two Raft groups that a backup has. */
 public enum Group {
-    OM, SCM;
+    OM,
+    SCM;
 
     /** The directory of its files. */
-    String directory() { return name().toLowerCase(Locale.ROOT) + "/"; }
+    String directory() {
+        return name().toLowerCase(Locale.ROOT) + "/";
+    }
 }

@@ -1,16 +1,17 @@
 package io.ozone.backup;
 
-import java.util.concurrent.TimeUnit;
-import java.security.SecureRandom;
-import io.ozone.common.error.OzoneException;
-import java.util.Optional;
-import io.ozone.wire.om.HoldDeletionsCommand;
 import io.ozone.common.error.ErrorCode;
-import java.time.Duration;
-import io.ozone.wire.om.DeletionHold;
-import io.ozone.wire.om.BackupStatus;
+import io.ozone.common.error.OzoneException;
 import io.ozone.wire.backup.BackupInfo;
+import io.ozone.wire.om.BackupStatus;
+import io.ozone.wire.om.DeletionHold;
+import io.ozone.wire.om.HoldDeletionsCommand;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+
 /**
  * This backup's deletion hold at OM. The hold also names the one process that may begin histories, add checkpoints and
  * delete files.
@@ -29,12 +30,18 @@ final class Hold {
         this.cluster = cluster;
         this.info = info;
         this.lease = lease;
-        own = DeletionHold.newBuilder().setId(info.getId()).setDestination(destination).setOverdueAfterMillis(overdueAfter.toMillis())
-            .setWriter(new SecureRandom().nextLong() | 1).build();
+        own = DeletionHold.newBuilder()
+                .setId(info.getId())
+                .setDestination(destination)
+                .setOverdueAfterMillis(overdueAfter.toMillis())
+                .setWriter(new SecureRandom().nextLong() | 1)
+                .build();
     }
 
     /** For the next file. */
-    BackupInfo info() { return info; }
+    BackupInfo info() {
+        return info;
+    }
 
     /** Waits until the lease of a killed process has expired. Fails when that process turns out to be alive. */
     void acquire(Steps steps) throws InterruptedException {
@@ -44,7 +51,8 @@ final class Hold {
             if (seenUntil == 0) {
                 steps.warn("Another process has written this backup lately; waiting to see whether it has stopped");
             } else if (other.getWriterUntilMillis() > seenUntil) {
-                throw ErrorCode.INVALID_STATE.failure("Another process writes the backup in %s", other.getDestination());
+                throw ErrorCode.INVALID_STATE.failure(
+                        "Another process writes the backup in %s", other.getDestination());
             }
             seenUntil = other.getWriterUntilMillis();
             TimeUnit.NANOSECONDS.sleep(lease.toNanos() / 30);
@@ -63,22 +71,29 @@ final class Hold {
         }
     }
 
-    BackupStatus renew() { return send(lease); }
+    BackupStatus renew() {
+        return send(lease);
+    }
 
     /** Proves that this process may change the backup, and that OM has the cluster's current state. */
     BackupStatus requireCurrent() {
         BackupStatus status = renew();
         if (status.getRestoredMillis() > 0) {
             // The restore may be given up for one of another time, and must not become the backup's newest state.
-            throw ErrorCode.READ_ONLY.failure("The backup waits until the restore is confirmed: 'ozone admin restore confirm'");
+            throw ErrorCode.READ_ONLY.failure(
+                    "The backup waits until the restore is confirmed: 'ozone admin restore confirm'");
         }
         return status;
     }
 
     /** Lets OM free the blocks that were deleted earlier, from the next renewal on. */
-    void advanceTo(long millis) { wantedFromMillis.accumulateAndGet(millis, Math::max); }
+    void advanceTo(long millis) {
+        wantedFromMillis.accumulateAndGet(millis, Math::max);
+    }
 
-    void backedUp(long millis) { backedUpMillis.accumulateAndGet(millis, Math::max); }
+    void backedUp(long millis) {
+        backedUpMillis.accumulateAndGet(millis, Math::max);
+    }
 
     /** Keeps the blocks held, and lets the next process begin at once. */
     void finish() {
@@ -91,21 +106,30 @@ final class Hold {
         // A restored OM has an older hold, and does not know that the blocks before the backup's were freed.
         long from = Math.max(wantedFromMillis.get(), info.getHeldFromMillis());
         BackupStatus status = cluster.om(stub -> stub.holdDeletions(HoldDeletionsCommand.newBuilder()
-            .setHold(own.toBuilder().setFromMillis(from).setBackedUpMillis(backedUpMillis.get())).setWriterMillis(writerTime.toMillis()).build()));
+                .setHold(own.toBuilder().setFromMillis(from).setBackedUpMillis(backedUpMillis.get()))
+                .setWriterMillis(writerTime.toMillis())
+                .build()));
         requireSameService(info, status);
         acquired = true;
-        info = info.toBuilder().setHeldFromMillis(find(status).orElseThrow().getFromMillis()).setLongestHoldMillis(status.getLongestHoldMillis()).build();
+        info = info.toBuilder()
+                .setHeldFromMillis(find(status).orElseThrow().getFromMillis())
+                .setLongestHoldMillis(status.getLongestHoldMillis())
+                .build();
         return status;
     }
 
     static void requireSameService(BackupInfo info, BackupStatus status) {
-        if (!info.getClusterId().equals(status.getClusterId()) || !info.getOmService().equals(status.getService())) {
-            throw ErrorCode.WRONG_CLUSTER.failure("The backup is of OM service '%s' of cluster %s, but this is service '%s' of %s. Give each its own destination",
-                info.getOmService(), info.getClusterId(), status.getService(), status.getClusterId());
+        if (!info.getClusterId().equals(status.getClusterId())
+                || !info.getOmService().equals(status.getService())) {
+            throw ErrorCode.WRONG_CLUSTER.failure(
+                    "The backup is of OM service '%s' of cluster %s, but this is service '%s' of %s. Give each its own destination",
+                    info.getOmService(), info.getClusterId(), status.getService(), status.getClusterId());
         }
     }
 
     private Optional<DeletionHold> find(BackupStatus status) {
-        return status.getHoldsList().stream().filter(hold -> hold.getId().equals(own.getId())).findAny();
+        return status.getHoldsList().stream()
+                .filter(hold -> hold.getId().equals(own.getId()))
+                .findAny();
     }
 }

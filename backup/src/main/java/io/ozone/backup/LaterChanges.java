@@ -1,18 +1,19 @@
 package io.ozone.backup;
 
-import java.util.TreeMap;
-import io.ozone.wire.om.SetKeyLockCommand;
-import io.ozone.wire.om.OmCommand;
-import java.util.Map;
-import java.util.List;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.ozone.backup.History.SegmentName;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.om.state.Rows;
+import io.ozone.wire.backup.Segment;
 import io.ozone.wire.om.DeletionHold;
+import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.SetKeyLockCommand;
 import io.ozone.wire.raft.CommittedEntry;
 import java.util.Collection;
-import io.ozone.om.state.Rows;
-import io.ozone.backup.History.SegmentName;
-import io.ozone.wire.backup.Segment;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
 /** The commands after the restored time whose loss an operator must know of, because they protected something. */
 final class LaterChanges {
     private static final int MOST_NAMED = 100;
@@ -24,13 +25,20 @@ final class LaterChanges {
     /** Warns of each such command. */
     LaterChanges(Archive archive, List<History> histories, long history, long index, Steps steps) {
         this.steps = steps;
-        List<SegmentName> later = histories.stream().flatMap(one -> one.segments().stream())
-            .filter(name -> name.history() > history || (name.history() == history && name.last() > index)).toList();
+        List<SegmentName> later = histories.stream()
+                .flatMap(one -> one.segments().stream())
+                .filter(name -> name.history() > history || (name.history() == history && name.last() > index))
+                .toList();
         int done = 0;
         for (SegmentName name : later) {
-            Archive.unlessDamaged(() -> archive.read(name)).map(Segment::getEntriesList).ifPresentOrElse(
-                entries -> entries.stream().filter(entry -> name.history() > history || entry.getIndex() > index).forEach(this::note),
-                () -> steps.warn("The later changes in " + name + " can't be listed, because the file is damaged"));
+            Archive.unlessDamaged(() -> archive.read(name))
+                    .map(Segment::getEntriesList)
+                    .ifPresentOrElse(
+                            entries -> entries.stream()
+                                    .filter(entry -> name.history() > history || entry.getIndex() > index)
+                                    .forEach(this::note),
+                            () -> steps.warn(
+                                    "The later changes in " + name + " can't be listed, because the file is damaged"));
             steps.progress("Reading later changes", ++done, later.size());
         }
         if (undone > MOST_NAMED) {
@@ -38,25 +46,36 @@ final class LaterChanges {
         }
     }
 
-    Collection<DeletionHold> holds() { return holds.values(); }
+    Collection<DeletionHold> holds() {
+        return holds.values();
+    }
 
     private void note(CommittedEntry entry) {
         OmCommand command;
         try {
             command = OmCommand.parseFrom(entry.getCommand());
         } catch (InvalidProtocolBufferException e) {
-            throw ErrorCode.CORRUPT.failure("Entry %d of OM's log holds no command: %s", entry.getIndex(), e.getMessage());
+            throw ErrorCode.CORRUPT.failure(
+                    "Entry %d of OM's log holds no command: %s", entry.getIndex(), e.getMessage());
         }
         SetKeyLockCommand lock = command.getSetKeyLock();
         switch (command.getCommandCase()) {
-            case HOLD_DELETIONS -> holds.put(command.getHoldDeletions().getHold().getId(), command.getHoldDeletions().getHold());
+            case HOLD_DELETIONS ->
+                holds.put(
+                        command.getHoldDeletions().getHold().getId(),
+                        command.getHoldDeletions().getHold());
             case RELEASE_HOLD -> holds.remove(command.getReleaseHold().getId());
-            case REVOKE_S3_SECRET -> warn("the revocation of the S3 secret of '" + command.getRevokeS3Secret().getAccessId() + "'");
-            case SET_S3_SECRET -> warn("a new S3 secret of '" + command.getSetS3Secret().getAccessId() + "'");
-            case SET_KEY_LOCK -> warn("a change of the object lock of " + Rows.key(lock.getVolume(), lock.getBucket(), lock.getKey()));
+            case REVOKE_S3_SECRET ->
+                warn("the revocation of the S3 secret of '"
+                        + command.getRevokeS3Secret().getAccessId() + "'");
+            case SET_S3_SECRET ->
+                warn("a new S3 secret of '" + command.getSetS3Secret().getAccessId() + "'");
+            case SET_KEY_LOCK ->
+                warn("a change of the object lock of " + Rows.key(lock.getVolume(), lock.getBucket(), lock.getKey()));
             case DELETE_DELEGATION_TOKENS -> {
                 if (!command.getDeleteDelegationTokens().getExpired()) {
-                    warn("the cancellation of the tokens " + command.getDeleteDelegationTokens().getIdsList());
+                    warn("the cancellation of the tokens "
+                            + command.getDeleteDelegationTokens().getIdsList());
                 }
             }
             default -> {

@@ -1,17 +1,18 @@
 package io.ozone.backup;
 
-import io.ozone.wire.raft.UpdatesRequest;
-import io.ozone.wire.raft.Updates;
-import java.util.Optional;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import java.util.List;
-import io.ozone.common.error.ErrorCode;
-import java.time.Duration;
-import io.ozone.wire.raft.CommittedEntry;
-import io.ozone.common.version.ClusterVersion;
 import io.ozone.backup.History.SegmentName;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.wire.backup.Segment;
+import io.ozone.wire.raft.CommittedEntry;
+import io.ozone.wire.raft.Updates;
+import io.ozone.wire.raft.UpdatesRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /** Copies the log of one group into segments. Its position advances only when a segment is stored. */
 final class LogCopier {
     private static final Logger LOG = LoggerFactory.getLogger(LogCopier.class);
@@ -38,11 +39,19 @@ final class LogCopier {
         this.archive = archive;
         this.hold = hold;
         Optional<History> last = histories.stream().reduce((older, newer) -> newer);
-        UpdatesRequest none = UpdatesRequest.newBuilder().setAfterIndex(-1).setSkipGap(true).build();
-        position = new Position(last.map(History::id).orElse(0L), last.flatMap(archive::findLastSegment).map(found -> found.getValue().getNext()).orElse(none), 0);
+        UpdatesRequest none =
+                UpdatesRequest.newBuilder().setAfterIndex(-1).setSkipGap(true).build();
+        position = new Position(
+                last.map(History::id).orElse(0L),
+                last.flatMap(archive::findLastSegment)
+                        .map(found -> found.getValue().getNext())
+                        .orElse(none),
+                0);
     }
 
-    Position position() { return position; }
+    Position position() {
+        return position;
+    }
 
     /** Returns when the backup has every entry that the group had applied at the call. */
     synchronized Position copy() {
@@ -53,7 +62,9 @@ final class LogCopier {
             UpdatesRequest request = segment.getNext();
             Updates updates = cluster.feed(group, stub -> stub.dBUpdates(request));
             if (!updates.getClusterId().equals(hold.info().getClusterId())) {
-                throw ErrorCode.WRONG_CLUSTER.failure("%s is of cluster %s, but the backup of %s", group, updates.getClusterId(), hold.info().getClusterId());
+                throw ErrorCode.WRONG_CLUSTER.failure(
+                        "%s is of cluster %s, but the backup of %s",
+                        group, updates.getClusterId(), hold.info().getClusterId());
             }
             if (updates.getGap()) {
                 if (segment.getEntriesCount() > 0) {
@@ -69,7 +80,11 @@ final class LogCopier {
             }
             long reached = segment.getNext().getAfterIndex();
             if (reached >= goal || bytes >= Archive.PIECE_BYTES) {
-                store(segment, Math.max(lastMillis(segment), reached >= updates.getAppliedIndex() ? updates.getTimeMillis() : 0));
+                store(
+                        segment,
+                        Math.max(
+                                lastMillis(segment),
+                                reached >= updates.getAppliedIndex() ? updates.getTimeMillis() : 0));
                 bytes = 0;
             }
             if (reached >= goal) {
@@ -79,7 +94,9 @@ final class LogCopier {
     }
 
     private long lastMillis(Segment.Builder segment) {
-        return segment.getEntriesList().stream().mapToLong(CommittedEntry::getTimeMillis).reduce(position.millis, Math::max);
+        return segment.getEntriesList().stream()
+                .mapToLong(CommittedEntry::getTimeMillis)
+                .reduce(position.millis, Math::max);
     }
 
     private void beginHistory(Updates gap) {
@@ -88,9 +105,14 @@ final class LogCopier {
         }
         hold.requireCurrent();
         if (position.history > 0) {
-            LOG.warn("The log of {} does not continue the backup. The times from its end to the next checkpoint can't be restored", group);
+            LOG.warn(
+                    "The log of {} does not continue the backup. The times from its end to the next checkpoint can't be restored",
+                    group);
         }
-        write(Math.max(position.history + 1, gap.getTimeMillis()), Segment.newBuilder().setNext(gap.getNext()), gap.getTimeMillis());
+        write(
+                Math.max(position.history + 1, gap.getTimeMillis()),
+                Segment.newBuilder().setNext(gap.getNext()),
+                gap.getTimeMillis());
     }
 
     private void store(Segment.Builder segment, long millis) {
@@ -104,7 +126,9 @@ final class LogCopier {
 
     private void write(long history, Segment.Builder segment, long millis) {
         long last = segment.getNext().getAfterIndex();
-        archive.write(new SegmentName(group, history, last + 1 - segment.getEntriesCount(), last, millis), segment.setInfo(hold.info()).build().toByteString());
+        archive.write(
+                new SegmentName(group, history, last + 1 - segment.getEntriesCount(), last, millis),
+                segment.setInfo(hold.info()).build().toByteString());
         position = new Position(history, segment.getNext(), millis);
         storedMillis = millis;
     }

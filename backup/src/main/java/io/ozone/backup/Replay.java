@@ -1,32 +1,33 @@
 package io.ozone.backup;
 
-import io.ozone.common.settings.Units;
-import io.ozone.wire.backup.StoredFile;
-import io.ozone.raft.StoreFiles;
-import java.util.regex.Pattern;
-import java.nio.file.Path;
-import io.ozone.common.error.OzoneException;
-import java.util.Optional;
-import io.ozone.raft.OfflineReplica;
-import com.google.protobuf.MessageLite;
-import java.util.List;
-import io.ozone.wire.raft.KeyFile;
-import java.time.Instant;
-import java.io.IOException;
-import java.util.function.Function;
-import io.ozone.common.error.ErrorCode;
-import io.ozone.server.DurableFiles;
-import io.ozone.wire.raft.CommittedEntry;
-import io.ozone.common.time.Clock;
-import com.google.protobuf.ByteString;
-import io.ozone.wire.backup.BackupInfo;
-import io.ozone.kv.Applied;
 import com.google.common.collect.Lists;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
 import io.ozone.backup.History.CheckpointName;
 import io.ozone.backup.History.SegmentName;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
+import io.ozone.common.settings.Units;
+import io.ozone.common.time.Clock;
+import io.ozone.kv.Applied;
+import io.ozone.raft.OfflineReplica;
+import io.ozone.raft.StoreFiles;
+import io.ozone.server.DurableFiles;
+import io.ozone.wire.backup.BackupInfo;
 import io.ozone.wire.backup.Manifest;
 import io.ozone.wire.backup.Segment;
+import io.ozone.wire.backup.StoredFile;
+import io.ozone.wire.raft.CommittedEntry;
+import io.ozone.wire.raft.KeyFile;
 import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
 /** Rebuilds a group's store as of one time: fetches a checkpoint, and applies the log that follows it. */
 public final class Replay {
     /** For the newest state. */
@@ -46,7 +47,8 @@ public final class Replay {
      * @param history of the checkpoint that was used
      * @param millis the time of the state
      */
-    public record Result<C extends MessageLite, R extends MessageLite>(OfflineReplica<C, R> replica, long history, long millis, List<KeyFile> keyFiles) {}
+    public record Result<C extends MessageLite, R extends MessageLite>(
+            OfflineReplica<C, R> replica, long history, long millis, List<KeyFile> keyFiles) {}
 
     /** @param force accept an earlier state when files are damaged, and a state whose blocks may have been freed */
     public Replay(Archive archive, Group group, long untilMillis, boolean force, Steps steps) {
@@ -57,23 +59,33 @@ public final class Replay {
         this.steps = steps;
         histories = archive.histories(group);
         info = archive.info(histories);
-        List<CheckpointName> all = histories.stream().flatMap(history -> history.checkpoints().stream()).toList();
+        List<CheckpointName> all = histories.stream()
+                .flatMap(history -> history.checkpoints().stream())
+                .toList();
         if (all.isEmpty()) {
             throw ErrorCode.INVALID_STATE.failure("The backup in %s has no complete checkpoint of %s", archive, group);
         }
         if (all.stream().allMatch(name -> name.millis() > untilMillis)) {
-            throw ErrorCode.INVALID_ARGUMENT.failure("The backup begins at %s, after %s", time(all.get(0).millis()), time(untilMillis));
+            throw ErrorCode.INVALID_ARGUMENT.failure(
+                    "The backup begins at %s, after %s", time(all.get(0).millis()), time(untilMillis));
         }
     }
 
-    public BackupInfo info() { return info; }
+    public BackupInfo info() {
+        return info;
+    }
 
-    List<History> histories() { return histories; }
+    List<History> histories() {
+        return histories;
+    }
 
     /** @param directory for the store; its content is replaced */
-    public <C extends MessageLite, R extends MessageLite> Result<C, R> into(Path directory, Function<Path, OfflineReplica<C, R>> open) throws IOException {
+    public <C extends MessageLite, R extends MessageLite> Result<C, R> into(
+            Path directory, Function<Path, OfflineReplica<C, R>> open) throws IOException {
         for (History history : Lists.reverse(histories)) {
-            List<CheckpointName> candidates = history.checkpoints().stream().filter(name -> name.millis() <= untilMillis).toList();
+            List<CheckpointName> candidates = history.checkpoints().stream()
+                    .filter(name -> name.millis() <= untilMillis)
+                    .toList();
             for (CheckpointName name : Lists.reverse(candidates)) {
                 Optional<Manifest> manifest = tryFetch(name, directory);
                 if (manifest.isPresent()) {
@@ -81,18 +93,26 @@ public final class Replay {
                 }
             }
             if (!candidates.isEmpty()) {
-                refuse(ErrorCode.CORRUPT, "No checkpoint since " + time(history.id()) + " is intact", "restores an earlier state, if there is one");
+                refuse(
+                        ErrorCode.CORRUPT,
+                        "No checkpoint since " + time(history.id()) + " is intact",
+                        "restores an earlier state, if there is one");
             } else if (history.id() <= untilMillis) {
-                steps.warn("The log of %s had a gap before %s, and the backup has no checkpoint from then to the wanted time".formatted(group, time(history.id())));
+                steps.warn(
+                        "The log of %s had a gap before %s, and the backup has no checkpoint from then to the wanted time"
+                                .formatted(group, time(history.id())));
             }
         }
-        throw ErrorCode.CORRUPT.failure("The backup in %s has no intact checkpoint of %s for that time", archive, group);
+        throw ErrorCode.CORRUPT.failure(
+                "The backup in %s has no intact checkpoint of %s for that time", archive, group);
     }
 
-    private <C extends MessageLite, R extends MessageLite> Result<C, R> complete(History history, CheckpointName name, Manifest manifest, OfflineReplica<C, R> replica) {
+    private <C extends MessageLite, R extends MessageLite> Result<C, R> complete(
+            History history, CheckpointName name, Manifest manifest, OfflineReplica<C, R> replica) {
         try {
             if (!replica.store().applied().equals(new Applied(manifest.getTerm(), manifest.getIndex()))) {
-                throw ErrorCode.CORRUPT.failure("%s has the state at %s", name, replica.store().applied());
+                throw ErrorCode.CORRUPT.failure(
+                        "%s has the state at %s", name, replica.store().applied());
             }
             long millis = applyLog(history, name, replica);
             if (group == Group.OM) {
@@ -122,11 +142,14 @@ public final class Replay {
     }
 
     private void fetch(Manifest manifest, Path directory) throws IOException {
-        long total = manifest.getFilesList().stream().mapToLong(StoredFile::getLength).sum();
+        long total = manifest.getFilesList().stream()
+                .mapToLong(StoredFile::getLength)
+                .sum();
         requireSpace(directory, total);
         long done = 0;
         for (StoredFile file : manifest.getFilesList()) {
-            try (FileOutputStream out = new FileOutputStream(fileIn(directory, file.getName()).toFile())) {
+            try (FileOutputStream out =
+                    new FileOutputStream(fileIn(directory, file.getName()).toFile())) {
                 for (String name : file.getPiecesList()) {
                     ByteString piece = archive.readFile(name);
                     piece.writeTo(out);
@@ -149,13 +172,16 @@ public final class Replay {
     static void requireSpace(Path directory, long bytes) {
         long free = directory.toFile().getUsableSpace();
         if (free < bytes) {
-            throw ErrorCode.DISK_OUT_OF_SPACE.failure("The checkpoint needs %s in %s, where %s are free", Units.formatSize(bytes), directory, Units.formatSize(free));
+            throw ErrorCode.DISK_OUT_OF_SPACE.failure(
+                    "The checkpoint needs %s in %s, where %s are free",
+                    Units.formatSize(bytes), directory, Units.formatSize(free));
         }
     }
 
     /** Returns the time of the state. Segments may overlap, so one can stand in for a damaged other. */
     private long applyLog(History history, CheckpointName checkpoint, OfflineReplica<?, ?> replica) {
-        long end = history.segments().stream().mapToLong(SegmentName::last).max().orElse(-1);
+        long end =
+                history.segments().stream().mapToLong(SegmentName::last).max().orElse(-1);
         long millis = 0;
         String damage = "A file of the backup's log is missing";
         for (SegmentName name : history.segments()) {
@@ -167,7 +193,10 @@ public final class Replay {
                 } else if (!apply(segment.get(), replica)) {
                     return untilMillis;
                 }
-                steps.progress("Applying the log", replica.store().applied().index() - checkpoint.index(), end - checkpoint.index());
+                steps.progress(
+                        "Applying the log",
+                        replica.store().applied().index() - checkpoint.index(),
+                        end - checkpoint.index());
             }
             if (name.last() <= replica.store().applied().index()) {
                 millis = Math.max(millis, name.millis());
@@ -180,7 +209,8 @@ public final class Replay {
         if (replica.store().applied().index() < end) {
             refuse(ErrorCode.CORRUPT, damage, "restores the state of " + time(reached));
         } else if (untilMillis != NEWEST && reached < untilMillis) {
-            steps.warn("The backup has no state of %s; the last one before is of %s".formatted(time(untilMillis), time(reached)));
+            steps.warn("The backup has no state of %s; the last one before is of %s"
+                    .formatted(time(untilMillis), time(reached)));
         }
         return reached;
     }
@@ -201,8 +231,11 @@ public final class Replay {
     private void requireHeld(long millis) {
         long heldFrom = heldFromMillis(info);
         if (millis < heldFrom) {
-            refuse(ErrorCode.INVALID_STATE, "OM may have freed the blocks of keys that were deleted or overwritten between %s and %s".formatted(time(millis), time(heldFrom)),
-                "continues, and 'ozone backup check' then lists the unreadable keys");
+            refuse(
+                    ErrorCode.INVALID_STATE,
+                    "OM may have freed the blocks of keys that were deleted or overwritten between %s and %s"
+                            .formatted(time(millis), time(heldFrom)),
+                    "continues, and 'ozone backup check' then lists the unreadable keys");
         }
     }
 
@@ -219,5 +252,7 @@ public final class Replay {
         steps.warn(reason);
     }
 
-    private static Instant time(long millis) { return Instant.ofEpochMilli(millis); }
+    private static Instant time(long millis) {
+        return Instant.ofEpochMilli(millis);
+    }
 }

@@ -1,43 +1,45 @@
 package io.ozone.backup;
 
-import io.ozone.server.VersionFile;
-import java.util.UUID;
-import java.util.stream.Stream;
-import io.ozone.raft.StoreFiles;
-import io.ozone.common.settings.Settings;
-import java.util.Set;
-import io.ozone.server.security.ServerSecurity;
-import io.ozone.scm.ScmRestore;
-import java.util.regex.Pattern;
-import java.nio.file.Path;
-import java.util.Optional;
-import io.ozone.om.OmRestore;
-import io.ozone.raft.OfflineReplica;
 import com.google.protobuf.MessageLite;
-import java.util.function.LongSupplier;
-import java.util.List;
-import io.ozone.wire.raft.KeyFile;
-import io.ozone.common.error.IoReason;
-import java.time.Instant;
-import java.io.IOException;
-import io.ozone.raft.GroupFiles;
-import java.util.function.Function;
-import java.nio.file.Files;
-import io.ozone.common.error.ErrorCode;
-import java.time.Duration;
-import io.ozone.server.DurableFiles;
-import io.ozone.common.version.ClusterVersion;
-import io.ozone.common.time.Clock;
-import io.ozone.scm.certificate.AuthorityFiles;
-import io.ozone.kv.Applied;
 import io.ozone.backup.History.SegmentName;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.IoReason;
+import io.ozone.common.settings.Settings;
+import io.ozone.common.time.Clock;
+import io.ozone.common.version.ClusterVersion;
+import io.ozone.kv.Applied;
+import io.ozone.om.OmRestore;
+import io.ozone.raft.GroupFiles;
+import io.ozone.raft.OfflineReplica;
+import io.ozone.raft.StoreFiles;
+import io.ozone.scm.ScmRestore;
+import io.ozone.scm.certificate.AuthorityFiles;
+import io.ozone.server.DurableFiles;
+import io.ozone.server.VersionFile;
+import io.ozone.server.security.ServerSecurity;
+import io.ozone.wire.raft.KeyFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
 /**
  * Creates the directories of an OM or SCM from a backup. The daemon then founds a new group of one, which the others
  * join. The VERSION file marks the directories as unfinished until all else is on stable storage.
  */
 public final class Restore {
     private static final Pattern OF_RAFT = Pattern.compile("member|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
-    private static final Set<String> KEY_FILES = Set.of(ServerSecurity.SEALING_KEYS, AuthorityFiles.ROOT_FILE, AuthorityFiles.AUTHORITY_FILE);
+    private static final Set<String> KEY_FILES =
+            Set.of(ServerSecurity.SEALING_KEYS, AuthorityFiles.ROOT_FILE, AuthorityFiles.AUTHORITY_FILE);
     private static final long CLOCK_TOLERANCE_MILLIS = Duration.ofMinutes(1).toMillis();
 
     private final Settings settings;
@@ -56,9 +58,15 @@ public final class Restore {
     /** Returns the time of the restored state, in milliseconds. */
     public long om(long untilMillis) {
         Replay replay = new Replay(archive, Group.OM, untilMillis, force, steps);
-        OmRestore om = new OmRestore(settings, replay.info().getClusterId(), replay.info().getOmService());
+        OmRestore om = new OmRestore(
+                settings, replay.info().getClusterId(), replay.info().getOmService());
         return run(replay, om.files(), om.version(), OmRestore::open, (result, leap) -> {
-            LaterChanges later = new LaterChanges(archive, replay.histories(), result.history(), result.replica().store().applied().index(), steps);
+            LaterChanges later = new LaterChanges(
+                    archive,
+                    replay.histories(),
+                    result.history(),
+                    result.replica().store().applied().index(),
+                    steps);
             OmRestore.prepare(result.replica(), later.holds(), result.millis(), leap.getAsLong());
             return result.keyFiles();
         });
@@ -72,7 +80,8 @@ public final class Restore {
             ScmRestore.prepare(result.replica(), result.millis(), leap.getAsLong());
             List<KeyFile> chosen = scm.choose(result.keyFiles());
             if (chosen.stream().anyMatch(file -> file.getPath().equals(AuthorityFiles.AUTHORITY_FILE))) {
-                steps.warn("The backup lacks the cluster's root key. Put it into " + AuthorityFiles.ROOT_FILE + " before other SCMs join");
+                steps.warn("The backup lacks the cluster's root key. Put it into " + AuthorityFiles.ROOT_FILE
+                        + " before other SCMs join");
             }
             return chosen;
         });
@@ -87,10 +96,20 @@ public final class Restore {
         List<KeyFile> run(Replay.Result<C, R> result, LongSupplier leap);
     }
 
-    private <C extends MessageLite, R extends MessageLite> long run(Replay replay, GroupFiles files, VersionFile version, Function<Path, OfflineReplica<C, R>> open, Preparation<C, R> preparation) {
-        long newest = replay.histories().stream().mapToLong(History::endMillis).max().orElseThrow();
+    private <C extends MessageLite, R extends MessageLite> long run(
+            Replay replay,
+            GroupFiles files,
+            VersionFile version,
+            Function<Path, OfflineReplica<C, R>> open,
+            Preparation<C, R> preparation) {
+        long newest =
+                replay.histories().stream().mapToLong(History::endMillis).max().orElseThrow();
         if (Clock.SYSTEM.millis() < newest - CLOCK_TOLERANCE_MILLIS) {
-            replay.refuse(ErrorCode.CONFIGURATION, "This host's clock is behind the backup, which ends at " + Instant.ofEpochMilli(newest) + ". New ids come from the clock", "trusts the clock");
+            replay.refuse(
+                    ErrorCode.CONFIGURATION,
+                    "This host's clock is behind the backup, which ends at " + Instant.ofEpochMilli(newest)
+                            + ". New ids come from the clock",
+                    "trusts the clock");
         }
         try {
             begin(files, version);
@@ -102,11 +121,15 @@ public final class Restore {
                 UUID group = UUID.randomUUID();
                 DurableFiles.createDirectories(files.raftDirectory());
                 replica.found(files.raftDirectory(), group);
-                version.withRaftGroup(group).withClusterVersion(replica.version()).withRestore(true).write(files.versionFile());
+                version.withRaftGroup(group)
+                        .withClusterVersion(replica.version())
+                        .withRestore(true)
+                        .write(files.versionFile());
             }
             return result.millis();
         } catch (IOException e) {
-            throw ErrorCode.IO_ERROR.failure("The restore into %s has failed: %s", files.metadataDirectory(), IoReason.of(e));
+            throw ErrorCode.IO_ERROR.failure(
+                    "The restore into %s has failed: %s", files.metadataDirectory(), IoReason.of(e));
         }
     }
 
@@ -114,13 +137,19 @@ public final class Restore {
     private static void begin(GroupFiles files, VersionFile version) throws IOException {
         String store = String.valueOf(files.storeDirectory().getFileName());
         List<Path> found = Stream.concat(
-            StoreFiles.children(files.metadataDirectory()).stream().filter(path -> String.valueOf(path.getFileName()).matches(Pattern.quote(store) + "(\\.(checkpoints|old|receiving))?")),
-            StoreFiles.children(files.raftDirectory()).stream().filter(path -> OF_RAFT.matcher(String.valueOf(path.getFileName())).matches())).toList();
+                        StoreFiles.children(files.metadataDirectory()).stream()
+                                .filter(path -> String.valueOf(path.getFileName())
+                                        .matches(Pattern.quote(store) + "(\\.(checkpoints|old|receiving))?")),
+                        StoreFiles.children(files.raftDirectory()).stream()
+                                .filter(path -> OF_RAFT.matcher(String.valueOf(path.getFileName()))
+                                        .matches()))
+                .toList();
         Optional<VersionFile> stored = VersionFile.find(files.versionFile(), version.nodeType());
         if (stored.map(earlier -> !earlier.isRestoreUnfinished()).orElse(!found.isEmpty())) {
             throw ErrorCode.CONFIGURATION.failure(
-                "A restore needs empty directories, but there is %s. Stop the daemon, and move its directories aside:" + " docs/operating/restoring.md#the-directories-of-a-daemon",
-                found.stream().findFirst().orElse(files.versionFile()));
+                    "A restore needs empty directories, but there is %s. Stop the daemon, and move its directories aside:"
+                            + " docs/operating/restoring.md#the-directories-of-a-daemon",
+                    found.stream().findFirst().orElse(files.versionFile()));
         }
         // With the newest layout, because earlier releases don't know the mark.
         version.withClusterVersion(ClusterVersion.BACKUPS).withRestore(false).write(files.versionFile());
@@ -131,9 +160,14 @@ public final class Restore {
 
     private long leap(OfflineReplica<?, ?> replica, List<History> histories) {
         Applied own = replica.store().applied();
-        long index = histories.stream().flatMap(history -> history.segments().stream()).mapToLong(SegmentName::last).reduce(own.index(), Math::max);
-        long term = histories.stream().flatMap(history -> archive.findLastSegment(history).stream())
-            .mapToLong(last -> last.getValue().getNext().getAfterTerm()).reduce(own.term(), Math::max);
+        long index = histories.stream()
+                .flatMap(history -> history.segments().stream())
+                .mapToLong(SegmentName::last)
+                .reduce(own.index(), Math::max);
+        long term = histories.stream()
+                .flatMap(history -> archive.findLastSegment(history).stream())
+                .mapToLong(last -> last.getValue().getNext().getAfterTerm())
+                .reduce(own.term(), Math::max);
         long now = Clock.SYSTEM.millis();
         replica.leap(new Applied(term, index), now);
         return now;
@@ -142,7 +176,8 @@ public final class Restore {
     /** A file that the host still has is at least as new. */
     private static void write(Path directory, KeyFile key) throws IOException {
         if (KEY_FILES.contains(key.getPath()) && Files.notExists(directory.resolve(key.getPath()))) {
-            DurableFiles.replaceSecret(directory.resolve(key.getPath()), key.getContent().toByteArray());
+            DurableFiles.replaceSecret(
+                    directory.resolve(key.getPath()), key.getContent().toByteArray());
         }
     }
 }

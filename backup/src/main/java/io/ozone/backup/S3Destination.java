@@ -1,44 +1,48 @@
 package io.ozone.backup;
 
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.TimeUnit;
-import java.nio.charset.StandardCharsets;
-import io.ozone.common.s3.S3Signer;
-import io.ozone.common.rpc.Rpc;
-import java.util.regex.Pattern;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
-import java.util.Locale;
-import java.util.List;
-import java.time.Instant;
-import java.util.HashMap;
-import java.util.concurrent.ExecutionException;
+import com.google.common.hash.Hashing;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.rpc.Rpc;
+import io.ozone.common.s3.S3Signer;
 import io.ozone.common.settings.Environment;
-import java.time.Duration;
 import io.ozone.common.time.Clock;
-import java.util.ArrayList;
+import java.io.ByteArrayInputStream;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
-import com.google.common.hash.Hashing;
+
 /** A backup below a prefix of an S3 bucket, which is addressed by path. */
 final class S3Destination implements Destination {
-    private static final Pattern URL = Pattern.compile("(?i)(https?)://([\\w.:\\[\\]-]+)/([\\w.-]+)((?:/[\\w.~-]+)*)/?");
+    private static final Pattern URL =
+            Pattern.compile("(?i)(https?)://([\\w.:\\[\\]-]+)/([\\w.-]+)((?:/[\\w.~-]+)*)/?");
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int ATTEMPTS = 5;
     private static final int SHOWN_CHARS = 300;
 
-    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(10)).build();
+    private final HttpClient http = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(Duration.ofSeconds(10))
+            .build();
     private final S3Signer signer;
     private final Optional<String> sessionToken;
     private final String origin;
@@ -51,7 +55,8 @@ final class S3Destination implements Destination {
         Matcher parts = URL.matcher(url);
         if (!parts.matches()) {
             // The URL is not repeated, because it may have a password.
-            throw ErrorCode.INVALID_ARGUMENT.failure("An S3 destination must be https://HOST/BUCKET/PREFIX, with only letters, digits and . _ ~ - in the names");
+            throw ErrorCode.INVALID_ARGUMENT.failure(
+                    "An S3 destination must be https://HOST/BUCKET/PREFIX, with only letters, digits and . _ ~ - in the names");
         }
         String scheme = parts.group(1).toLowerCase(Locale.ROOT);
         // The signature covers the Host header, in which the JDK omits the default port.
@@ -59,25 +64,35 @@ final class S3Destination implements Destination {
         origin = scheme + "://" + host;
         bucket = parts.group(3);
         prefix = parts.group(4).isEmpty() ? "" : parts.group(4).substring(1) + "/";
-        signer = new S3Signer(secret(environment, "AWS_ACCESS_KEY_ID"), secret(environment, "AWS_SECRET_ACCESS_KEY"), region);
+        signer = new S3Signer(
+                secret(environment, "AWS_ACCESS_KEY_ID"), secret(environment, "AWS_SECRET_ACCESS_KEY"), region);
         sessionToken = environment.secret("AWS_SESSION_TOKEN");
     }
 
     private static String secret(Environment environment, String variable) {
-        return environment.secret(variable).orElseThrow(() -> ErrorCode.CONFIGURATION.failure("An S3 destination needs %s or %1$s_FILE", variable));
+        return environment
+                .secret(variable)
+                .orElseThrow(
+                        () -> ErrorCode.CONFIGURATION.failure("An S3 destination needs %s or %1$s_FILE", variable));
     }
 
     @Override
-    public void put(String name, byte[] content) { require(send("PUT", prefix + name, "", content)); }
+    public void put(String name, byte[] content) {
+        require(send("PUT", prefix + name, "", content));
+    }
 
     @Override
     public Optional<byte[]> get(String name) {
         HttpResponse<byte[]> response = send("GET", prefix + name, "", new byte[0]);
-        return response.statusCode() == 404 && text(response).contains("NoSuchKey") ? Optional.empty() : Optional.of(require(response));
+        return response.statusCode() == 404 && text(response).contains("NoSuchKey")
+                ? Optional.empty()
+                : Optional.of(require(response));
     }
 
     @Override
-    public void delete(String name) { require(send("DELETE", prefix + name, "", new byte[0])); }
+    public void delete(String name) {
+        require(send("DELETE", prefix + name, "", new byte[0]));
+    }
 
     @Override
     public List<String> list(String directory) {
@@ -85,7 +100,8 @@ final class S3Destination implements Destination {
         String token = "";
         do {
             // In the order of the names, as the signature needs it. Encoded names keep foreign keys from breaking XML.
-            String query = (token.isEmpty() ? "" : "continuation-token=" + encode(token) + "&") + "encoding-type=url&list-type=2&prefix=" + encode(prefix + directory);
+            String query = (token.isEmpty() ? "" : "continuation-token=" + encode(token) + "&")
+                    + "encoding-type=url&list-type=2&prefix=" + encode(prefix + directory);
             token = parsePage(require(send("GET", "", query, new byte[0])), names);
         } while (!token.isEmpty());
         return names;
@@ -101,7 +117,8 @@ final class S3Destination implements Destination {
             while (xml.hasNext()) {
                 String element = xml.next() == XMLStreamReader.START_ELEMENT ? xml.getLocalName() : "";
                 if (element.equals("Key")) {
-                    names.add(java.net.URLDecoder.decode(xml.getElementText(), StandardCharsets.UTF_8).substring(prefix.length()));
+                    names.add(java.net.URLDecoder.decode(xml.getElementText(), StandardCharsets.UTF_8)
+                            .substring(prefix.length()));
                 } else if (element.equals("IsTruncated") || element.equals("NextContinuationToken")) {
                     fields.put(element, xml.getElementText());
                 }
@@ -121,8 +138,9 @@ final class S3Destination implements Destination {
         for (int attempt = 1; ; attempt++) {
             try {
                 // The timeout of a request would end with the head of its response.
-                HttpResponse<byte[]> response = http.sendAsync(request(method, key, query, body), HttpResponse.BodyHandlers.ofByteArray())
-                    .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+                HttpResponse<byte[]> response = http.sendAsync(
+                                request(method, key, query, body), HttpResponse.BodyHandlers.ofByteArray())
+                        .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
                 if (response.statusCode() < 500 || attempt == ATTEMPTS) {
                     return response;
                 }
@@ -141,22 +159,27 @@ final class S3Destination implements Destination {
     private HttpRequest request(String method, String key, String query, byte[] body) {
         String path = "/" + bucket + (key.isEmpty() ? "" : "/" + key);
         Map<String, String> signed = new HashMap<>(Map.of("host", host));
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(origin + path + (query.isEmpty() ? "" : "?" + query)))
-            .timeout(TIMEOUT).method(method, HttpRequest.BodyPublishers.ofByteArray(body));
+        HttpRequest.Builder request = HttpRequest.newBuilder(
+                        URI.create(origin + path + (query.isEmpty() ? "" : "?" + query)))
+                .timeout(TIMEOUT)
+                .method(method, HttpRequest.BodyPublishers.ofByteArray(body));
         sessionToken.ifPresent(token -> {
             signed.put("x-amz-security-token", token);
             request.header("x-amz-security-token", token);
         });
         String hash = Hashing.sha256().hashBytes(body).toString();
         synchronized (signer) {
-            signer.sign(method, path, query, signed, hash, Instant.ofEpochMilli(Clock.SYSTEM.millis())).forEach(request::header);
+            signer.sign(method, path, query, signed, hash, Instant.ofEpochMilli(Clock.SYSTEM.millis()))
+                    .forEach(request::header);
         }
         return request.build();
     }
 
     private byte[] require(HttpResponse<byte[]> response) {
         if (response.statusCode() / 100 != 2) {
-            throw ErrorCode.IO_ERROR.failure("%s %s was answered with %d: %s", response.request().method(), response.uri(), response.statusCode(), text(response));
+            throw ErrorCode.IO_ERROR.failure(
+                    "%s %s was answered with %d: %s",
+                    response.request().method(), response.uri(), response.statusCode(), text(response));
         }
         return response.body();
     }
@@ -166,9 +189,14 @@ final class S3Destination implements Destination {
     }
 
     private static String encode(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20").replace("*", "%2A").replace("%7E", "~");
+        return URLEncoder.encode(text, StandardCharsets.UTF_8)
+                .replace("+", "%20")
+                .replace("*", "%2A")
+                .replace("%7E", "~");
     }
 
     @Override
-    public String toString() { return origin + "/" + bucket + "/" + prefix; }
+    public String toString() {
+        return origin + "/" + bucket + "/" + prefix;
+    }
 }

@@ -1,6 +1,7 @@
 package io.ozone.backup;
 
 import org.slf4j.LoggerFactory;
+
 /** Hears how a long command proceeds. */
 public interface Steps {
     /** Only logs the warnings. */

@@ -1,37 +1,38 @@
 package io.ozone.backup;
 
 import io.grpc.StatusRuntimeException;
-import java.util.Set;
 import io.ozone.common.erasure.Schemes;
-import io.ozone.common.rpc.Rpc;
-import io.ozone.wire.scm.ReplicaInfo;
-import java.nio.file.Path;
-import io.ozone.common.error.OzoneException;
-import java.util.Map;
-import io.ozone.wire.datanode.ListedBlock;
-import io.ozone.wire.scm.ListContainersRequest;
-import io.ozone.wire.scm.ListContainersReply;
-import io.ozone.wire.datanode.ListBlocksRequest;
-import io.ozone.wire.datanode.ListBlocksReply;
-import java.util.List;
-import java.util.HashSet;
-import java.util.HashMap;
 import io.ozone.common.error.ErrorCode;
-import io.ozone.wire.Datanode;
-import io.ozone.wire.ContainerState;
-import io.ozone.wire.scm.ContainerRow;
-import io.ozone.wire.scm.ContainerReportRequest;
-import io.ozone.wire.scm.ContainerInfo;
-import java.util.function.Consumer;
-import java.nio.ByteBuffer;
-import io.ozone.wire.BlockId;
-import io.ozone.kv.StoreOptions;
-import io.ozone.kv.Cursor;
-import io.ozone.kv.Codec;
-import io.ozone.kv.Table;
-import io.ozone.kv.Schema;
+import io.ozone.common.error.OzoneException;
+import io.ozone.common.rpc.Rpc;
 import io.ozone.kv.Batch;
+import io.ozone.kv.Codec;
+import io.ozone.kv.Cursor;
+import io.ozone.kv.Schema;
 import io.ozone.kv.Store;
+import io.ozone.kv.StoreOptions;
+import io.ozone.kv.Table;
+import io.ozone.wire.BlockId;
+import io.ozone.wire.ContainerState;
+import io.ozone.wire.Datanode;
+import io.ozone.wire.datanode.ListBlocksReply;
+import io.ozone.wire.datanode.ListBlocksRequest;
+import io.ozone.wire.datanode.ListedBlock;
+import io.ozone.wire.scm.ContainerInfo;
+import io.ozone.wire.scm.ContainerReportRequest;
+import io.ozone.wire.scm.ContainerRow;
+import io.ozone.wire.scm.ListContainersReply;
+import io.ozone.wire.scm.ListContainersRequest;
+import io.ozone.wire.scm.ReplicaInfo;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
 /** The blocks that datanodes have in containers that take no more writes. They are kept on disk, since they are many. */
 final class StoredBlocks implements AutoCloseable {
     private static final Table<byte[], Long> BLOCKS = new Table<>("blocks", Codec.BYTES, Codec.LONG);
@@ -53,11 +54,13 @@ final class StoredBlocks implements AutoCloseable {
     }
 
     void fetch() {
-        long total = cluster.scm(stub -> stub.getContainerReport(ContainerReportRequest.getDefaultInstance())).getContainers();
+        long total = cluster.scm(stub -> stub.getContainerReport(ContainerReportRequest.getDefaultInstance()))
+                .getContainers();
         forEachContainer(container -> {
             ContainerRow row = container.getRow();
             known.add(row.getId());
-            if (row.getState() == ContainerState.CONTAINER_OPEN || (row.getState() == ContainerState.CONTAINER_CLOSING && container.getReplicasCount() > 0)) {
+            if (row.getState() == ContainerState.CONTAINER_OPEN
+                    || (row.getState() == ContainerState.CONTAINER_CLOSING && container.getReplicasCount() > 0)) {
                 unchecked.add(row.getId());
             } else {
                 fetch(container);
@@ -78,8 +81,11 @@ final class StoredBlocks implements AutoCloseable {
     private void forEachContainer(Consumer<ContainerInfo> action) {
         ListContainersReply page = ListContainersReply.getDefaultInstance();
         do {
-            long after = page.getContainersCount() == 0 ? 0 : page.getContainers(page.getContainersCount() - 1).getRow().getId();
-            page = cluster.scm(stub -> stub.listContainers(ListContainersRequest.newBuilder().setStartAfter(after).build()));
+            long after = page.getContainersCount() == 0
+                    ? 0
+                    : page.getContainers(page.getContainersCount() - 1).getRow().getId();
+            page = cluster.scm(stub -> stub.listContainers(
+                    ListContainersRequest.newBuilder().setStartAfter(after).build()));
             page.getContainersList().forEach(action);
         } while (page.getTruncated());
     }
@@ -91,26 +97,41 @@ final class StoredBlocks implements AutoCloseable {
         Set<Long> contested = new HashSet<>();
         for (ReplicaInfo replica : container.getReplicasList()) {
             list(replica, block -> {
-                indexes.merge(block.getLocalId(), 1L << replica.getReport().getReplicaIndex(), (some, others) -> some | others);
+                indexes.merge(
+                        block.getLocalId(),
+                        1L << replica.getReport().getReplicaIndex(),
+                        (some, others) -> some | others);
                 if (block.getContested()) {
                     contested.add(block.getLocalId());
                 }
             });
         }
-        int needed = Schemes.isStriped(row.getReplication()) ? row.getReplication().getCode().getData() : 1;
+        int needed = Schemes.isStriped(row.getReplication())
+                ? row.getReplication().getCode().getData()
+                : 1;
         Batch batch = store.batch();
-        indexes.forEach((localId, found) -> batch.put(BLOCKS, key(row.getId(), localId),
-            (Long.bitCount(found) >= needed ? READABLE : 0) | (row.getState() == ContainerState.CONTAINER_CLOSED && !contested.contains(localId) ? ORPHANED : 0)));
+        indexes.forEach((localId, found) -> batch.put(
+                BLOCKS,
+                key(row.getId(), localId),
+                (Long.bitCount(found) >= needed ? READABLE : 0)
+                        | (row.getState() == ContainerState.CONTAINER_CLOSED && !contested.contains(localId)
+                                ? ORPHANED
+                                : 0)));
         store.write(batch);
     }
 
     private void list(ReplicaInfo replica, Consumer<ListedBlock> action) {
         Datanode datanode = replica.getDatanode();
-        ListBlocksRequest.Builder request = ListBlocksRequest.newBuilder().setContainerId(replica.getReport().getContainerId()).setReplicaIndex(replica.getReport().getReplicaIndex()).setAll(true);
+        ListBlocksRequest.Builder request = ListBlocksRequest.newBuilder()
+                .setContainerId(replica.getReport().getContainerId())
+                .setReplicaIndex(replica.getReport().getReplicaIndex())
+                .setAll(true);
         try {
             for (boolean more = !silent.contains(datanode.getUuid()); more; ) {
                 ListBlocksReply page = cluster.listBlocks(datanode, request.build());
-                page.getBlocksList().stream().filter(block -> !block.getDeleted() && !block.getLost()).forEach(action);
+                page.getBlocksList().stream()
+                        .filter(block -> !block.getDeleted() && !block.getLost())
+                        .forEach(action);
                 page.getBlocksList().forEach(block -> request.setFromLocalId(block.getLocalId() + 1));
                 more = page.getTruncated();
             }
@@ -126,7 +147,8 @@ final class StoredBlocks implements AutoCloseable {
             if (failure.code() == ErrorCode.UNREACHABLE || failure.code() == ErrorCode.TIMEOUT) {
                 silent.add(datanode.getUuid());
             }
-            steps.warn("Datanode %s does not list container %d, so its blocks count as absent: %s".formatted(datanode.getHost(), request.getContainerId(), failure.getMessage()));
+            steps.warn("Datanode %s does not list container %d, so its blocks count as absent: %s"
+                    .formatted(datanode.getHost(), request.getContainerId(), failure.getMessage()));
         }
     }
 
@@ -142,25 +164,38 @@ final class StoredBlocks implements AutoCloseable {
 
     /** False also for a block whose container can't be checked. */
     boolean isUnreadable(BlockId id) {
-        return !unchecked.contains(id.getContainerId()) && (store.get(BLOCKS, key(id.getContainerId(), id.getLocalId())).orElse(0L) & READABLE) == 0;
+        return !unchecked.contains(id.getContainerId())
+                && (store.get(BLOCKS, key(id.getContainerId(), id.getLocalId())).orElse(0L) & READABLE) == 0;
     }
 
     /** The number of containers that still take writes. */
-    int uncheckedContainers() { return unchecked.size(); }
+    int uncheckedContainers() {
+        return unchecked.size();
+    }
 
     void forEachOrphan(Consumer<BlockId> action) {
         try (Cursor<byte[], Long> rows = store.scan(BLOCKS, null, null)) {
             while (rows.next()) {
                 if ((rows.value() & ORPHANED) != 0) {
                     ByteBuffer key = ByteBuffer.wrap(rows.key());
-                    action.accept(BlockId.newBuilder().setContainerId(key.getLong()).setLocalId(key.getLong()).build());
+                    action.accept(BlockId.newBuilder()
+                            .setContainerId(key.getLong())
+                            .setLocalId(key.getLong())
+                            .build());
                 }
             }
         }
     }
 
-    private static byte[] key(long container, long localId) { return ByteBuffer.allocate(2 * Long.BYTES).putLong(container).putLong(localId).array(); }
+    private static byte[] key(long container, long localId) {
+        return ByteBuffer.allocate(2 * Long.BYTES)
+                .putLong(container)
+                .putLong(localId)
+                .array();
+    }
 
     @Override
-    public void close() { store.abandon(); }
+    public void close() {
+        store.abandon();
+    }
 }

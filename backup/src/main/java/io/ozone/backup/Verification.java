@@ -1,24 +1,26 @@
 package io.ozone.backup;
 
-import java.util.stream.Stream;
-import java.util.Set;
-import java.util.function.Predicate;
-import io.ozone.common.error.OzoneException;
-import java.util.Map;
-import java.util.List;
-import java.util.LinkedHashMap;
-import java.util.HashSet;
-import java.util.HashMap;
-import io.ozone.common.error.ErrorCode;
-import java.util.ArrayList;
 import io.ozone.backup.History.CheckpointName;
 import io.ozone.backup.History.SegmentName;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
 /** Reads every file that a restore could need. It needs no cluster. */
 public final class Verification {
     private final Archive archive;
     private final Steps steps;
     /** By the file that each concerns. */
     private final Map<String, String> problems = new LinkedHashMap<>();
+
     private final Set<String> read = new HashSet<>();
     private long bytes;
 
@@ -38,22 +40,33 @@ public final class Verification {
 
     private void verify(Group group) {
         Archive.Listing listing = archive.list(group);
-        long total = read.size() + listing.pieces().size() + listing.histories().stream().mapToLong(one -> one.checkpoints().size() + one.segments().size()).sum();
+        long total = read.size()
+                + listing.pieces().size()
+                + listing.histories().stream()
+                        .mapToLong(
+                                one -> one.checkpoints().size() + one.segments().size())
+                        .sum();
         Map<String, Object> owners = new HashMap<>();
         for (History history : listing.histories()) {
             for (CheckpointName name : history.checkpoints()) {
                 List<String> files = new ArrayList<>(List.of(name.toString()));
-                Archive.unlessDamaged(() -> archive.read(name)).ifPresent(manifest -> manifest.getFilesList().forEach(file -> files.addAll(file.getPiecesList())));
+                Archive.unlessDamaged(() -> archive.read(name))
+                        .ifPresent(manifest ->
+                                manifest.getFilesList().forEach(file -> files.addAll(file.getPiecesList())));
                 for (String file : files) {
                     owners.put(file, name);
                     verify(group, file, total);
                 }
             }
-            long reached = history.checkpoints().stream().mapToLong(CheckpointName::index).min().orElse(Long.MAX_VALUE);
+            long reached = history.checkpoints().stream()
+                    .mapToLong(CheckpointName::index)
+                    .min()
+                    .orElse(Long.MAX_VALUE);
             for (SegmentName name : history.segments()) {
                 if (name.last() > reached) {
                     owners.put(name.toString(), name);
-                    if (name.first() > reached + 1 && history.segments().stream().noneMatch(covers(reached + 1))) {
+                    if (name.first() > reached + 1
+                            && history.segments().stream().noneMatch(covers(reached + 1))) {
                         problems.put(name.toString(), "The log before " + name + " is missing");
                     }
                     verify(group, name.toString(), total);
@@ -61,13 +74,16 @@ public final class Verification {
                 }
             }
         }
-        if (listing.histories().stream().allMatch(history -> history.checkpoints().isEmpty())) {
+        if (listing.histories().stream()
+                .allMatch(history -> history.checkpoints().isEmpty())) {
             problems.put(group.name(), "The backup has no complete checkpoint of " + group);
         }
         forgetExpired(group, owners);
     }
 
-    private static Predicate<SegmentName> covers(long index) { return segment -> segment.first() <= index && index <= segment.last(); }
+    private static Predicate<SegmentName> covers(long index) {
+        return segment -> segment.first() <= index && index <= segment.last();
+    }
 
     private void verify(Group group, String file, long total) {
         if (!read.add(file)) {

@@ -1,7 +1,7 @@
 package io.ozone.cli;
 
-import io.ozone.common.version.ClusterVersion;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.version.ClusterVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.LinkedHashMap;
@@ -17,16 +17,20 @@ final class VersionCommand extends Action {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("version", version());
         fields.put("clusterVersions", clusterVersions());
-fields.put("java", System.getProperty("java.version"));
+        fields.put("java", System.getProperty("java.version"));
         fields.put("jvm", System.getProperty("java.vm.name"));
         fields.put("os", System.getProperty("os.name") + " " + System.getProperty("os.arch"));
         output().done(line(), fields);
     }
 
     static String line() {
-        return "Ozone " + version() + " (Java " + System.getProperty("java.version") + "), cluster versions " + clusterVersions(); }
+        return "Ozone " + version() + " (Java " + System.getProperty("java.version") + "), cluster versions "
+                + clusterVersions();
+    }
 
-private static String clusterVersions() { return ClusterVersion.OLDEST + "-" + ClusterVersion.LATEST; }
+    private static String clusterVersions() {
+        return ClusterVersion.OLDEST + "-" + ClusterVersion.LATEST;
+    }
 
     private static String version() {
         Properties properties = new Properties();

@@ -1,33 +1,34 @@
 package io.ozone.cluster;
 
-import io.ozone.backup.Verification;
-import io.ozone.cli.Terminal;
-import io.ozone.cli.Size;
-import io.ozone.common.settings.Settings;
-import io.ozone.backup.Replay;
-import io.ozone.wire.om.ReleaseHoldCommand;
-import picocli.CommandLine.Parameters;
-import java.util.Map;
-import java.util.List;
-import java.util.LinkedHashMap;
-import java.time.Instant;
-import java.io.IOException;
-import io.ozone.common.error.ErrorCode;
-import io.ozone.common.settings.Environment;
-import java.time.Duration;
-import io.ozone.om.state.DeletionHolds;
-import io.ozone.wire.om.DeletionHold;
-import picocli.CommandLine.Command;
-import io.ozone.backup.ClusterCalls;
-import io.ozone.wire.om.BackupStatus;
-import io.ozone.backup.BackupSettings;
-import io.ozone.wire.backup.BackupInfo;
 import io.ozone.backup.Archive;
-import io.ozone.server.Ages;
+import io.ozone.backup.BackupSettings;
+import io.ozone.backup.ClusterCalls;
 import io.ozone.backup.Group;
 import io.ozone.backup.History;
-import io.ozone.cli.Output;
+import io.ozone.backup.Replay;
+import io.ozone.backup.Verification;
 import io.ozone.cli.Action;
+import io.ozone.cli.Output;
+import io.ozone.cli.Size;
+import io.ozone.cli.Terminal;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.settings.Environment;
+import io.ozone.common.settings.Settings;
+import io.ozone.om.state.DeletionHolds;
+import io.ozone.server.Ages;
+import io.ozone.wire.backup.BackupInfo;
+import io.ozone.wire.om.BackupStatus;
+import io.ozone.wire.om.DeletionHold;
+import io.ozone.wire.om.ReleaseHoldCommand;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
 /** The commands of {@code ozone backup} that print a result. */
 final class BackupActions {
     static final String FROM_HELP = "The backup's directory or S3 URL (default: ozone.backup.destination).";
@@ -51,10 +52,16 @@ final class BackupActions {
     }
 
     static Archive open(Settings settings, String from) {
-        return Archive.open(from == null ? settings : settings.with(BackupSettings.DESTINATION, from), Environment.ofProcess());
+        return Archive.open(
+                from == null ? settings : settings.with(BackupSettings.DESTINATION, from), Environment.ofProcess());
     }
 
-    @Command(name = "list", aliases = "ls", description = "List the periods that a backup can restore. It needs no cluster.", footerHeading = "%nExample:%n", footer = "  ozone backup list /backup/ozone")
+    @Command(
+            name = "list",
+            aliases = "ls",
+            description = "List the periods that a backup can restore. It needs no cluster.",
+            footerHeading = "%nExample:%n",
+            footer = "  ozone backup list /backup/ozone")
     static final class ListStates extends BackupAction {
         @Parameters(arity = "0..1", paramLabel = "BACKUP", description = FROM_HELP)
         private String from;
@@ -65,21 +72,34 @@ final class BackupActions {
             List<History> ofOm = archive.histories(Group.OM);
             BackupInfo info = archive.info(ofOm);
             long heldFrom = Replay.heldFromMillis(info);
-            note("Backup %s of cluster %s keeps %s.", info.getId(), info.getClusterId(), Ages.of(Duration.ofMillis(info.getKeepMillis())));
+            note(
+                    "Backup %s of cluster %s keeps %s.",
+                    info.getId(), info.getClusterId(), Ages.of(Duration.ofMillis(info.getKeepMillis())));
             try (Output.Rows rows = output().rows("group", "from", "until", "checkpoints", "remark")) {
                 for (Group group : Group.values()) {
                     for (History history : group == Group.OM ? ofOm : archive.histories(group)) {
                         boolean complete = !history.checkpoints().isEmpty();
                         long first = complete ? history.checkpoints().get(0).millis() : history.id();
-                        String remark = group == Group.OM && first < heldFrom ? "blocks that were deleted before " + Instant.ofEpochMilli(heldFrom) + " may be gone" : null;
-                        rows.add(group.name(), Instant.ofEpochMilli(first), Instant.ofEpochMilli(history.endMillis()), history.checkpoints().size(), complete ? remark : "can't be restored");
+                        String remark = group == Group.OM && first < heldFrom
+                                ? "blocks that were deleted before " + Instant.ofEpochMilli(heldFrom) + " may be gone"
+                                : null;
+                        rows.add(
+                                group.name(),
+                                Instant.ofEpochMilli(first),
+                                Instant.ofEpochMilli(history.endMillis()),
+                                history.checkpoints().size(),
+                                complete ? remark : "can't be restored");
                     }
                 }
             }
         }
     }
 
-    @Command(name = "verify", description = "Read all files of a backup, and report damaged and missing files. It needs no cluster.", footerHeading = "%nExample:%n", footer = "  ozone backup verify /backup/ozone")
+    @Command(
+            name = "verify",
+            description = "Read all files of a backup, and report damaged and missing files. It needs no cluster.",
+            footerHeading = "%nExample:%n",
+            footer = "  ozone backup verify /backup/ozone")
     static final class Verify extends BackupAction {
         @Parameters(arity = "0..1", paramLabel = "BACKUP", description = FROM_HELP)
         private String from;
@@ -94,29 +114,45 @@ final class BackupActions {
             fields.put("problems", result.problems());
             output().record(fields);
             if (!result.problems().isEmpty()) {
-                throw ErrorCode.CORRUPT.failure("The backup is not intact. Stop 'ozone backup', and start it with --full to make new states safe");
+                throw ErrorCode.CORRUPT.failure(
+                        "The backup is not intact. Stop 'ozone backup', and start it with --full to make new states safe");
             }
         }
     }
 
-    @Command(name = "status", description = "List the backups that OM knows, with their ages and their holds on deleted blocks.", footerHeading = "%nExample:%n", footer = "  ozone backup status --json")
+    @Command(
+            name = "status",
+            description = "List the backups that OM knows, with their ages and their holds on deleted blocks.",
+            footerHeading = "%nExample:%n",
+            footer = "  ozone backup status --json")
     static final class Status extends BackupAction {
         @Override
         void run(ShownSteps steps) {
             try (ClusterCalls cluster = new ClusterCalls(settings())) {
                 BackupStatus status = cluster.status();
-                try (Output.Rows rows = output().rows("id", "destination", "backedUp", "overdue", "running", "holdsDeletionsSince")) {
+                try (Output.Rows rows =
+                        output().rows("id", "destination", "backedUp", "overdue", "running", "holdsDeletionsSince")) {
                     for (DeletionHold hold : status.getHoldsList()) {
-                        rows.add(hold.getId(), hold.getDestination(), hold.getBackedUpMillis() == 0 ? null : Instant.ofEpochMilli(hold.getBackedUpMillis()),
-                            DeletionHolds.isOverdue(hold, status.getTimeMillis()), hold.getWriterUntilMillis() > status.getTimeMillis(), Instant.ofEpochMilli(hold.getFromMillis()));
+                        rows.add(
+                                hold.getId(),
+                                hold.getDestination(),
+                                hold.getBackedUpMillis() == 0 ? null : Instant.ofEpochMilli(hold.getBackedUpMillis()),
+                                DeletionHolds.isOverdue(hold, status.getTimeMillis()),
+                                hold.getWriterUntilMillis() > status.getTimeMillis(),
+                                Instant.ofEpochMilli(hold.getFromMillis()));
                     }
                 }
             }
         }
     }
 
-    @Command(name = "release", description = "Give up a stopped backup. OM frees the deleted blocks that it holds for this backup, and the backup" + " can't restore deleted keys any more.",
-        footerHeading = "%nExample:%n", footer = "  ozone backup release 3f9a1c27be04")
+    @Command(
+            name = "release",
+            description =
+                    "Give up a stopped backup. OM frees the deleted blocks that it holds for this backup, and the backup"
+                            + " can't restore deleted keys any more.",
+            footerHeading = "%nExample:%n",
+            footer = "  ozone backup release 3f9a1c27be04")
     static final class Release extends BackupAction {
         @Parameters(paramLabel = "ID", description = "The backup's id, from 'ozone backup status'.")
         private String id;
@@ -124,7 +160,8 @@ final class BackupActions {
         @Override
         void run(ShownSteps steps) {
             try (ClusterCalls cluster = new ClusterCalls(settings())) {
-                cluster.om(stub -> stub.releaseHold(ReleaseHoldCommand.newBuilder().setId(id).build()));
+                cluster.om(stub -> stub.releaseHold(
+                        ReleaseHoldCommand.newBuilder().setId(id).build()));
             }
             output().done("OM holds no blocks for backup " + id + " any more.", Map.of("released", id));
         }

@@ -1,20 +1,27 @@
 package io.ozone.cluster;
 
-import java.nio.file.Path;
-import picocli.CommandLine.Option;
-import java.io.IOException;
-import io.ozone.common.error.ErrorCode;
-import picocli.CommandLine.Command;
-import io.ozone.backup.ClusterCalls;
-import io.ozone.wire.BlockId;
 import io.ozone.backup.BlockCheck;
+import io.ozone.backup.ClusterCalls;
 import io.ozone.cli.Output;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.wire.BlockId;
+import java.io.IOException;
+import java.nio.file.Path;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
 /** {@code ozone backup check}. */
-@Command(name = "check",
-    description = "Compare the live OM's keys with the datanodes' blocks. List the keys that can't be read, and the" + " orphaned blocks, to which nothing refers.",
-    footerHeading = "%nExamples:%n", footer = {"  ozone backup check", "  ozone backup check --free-orphans"})
+@Command(
+        name = "check",
+        description = "Compare the live OM's keys with the datanodes' blocks. List the keys that can't be read, and the"
+                + " orphaned blocks, to which nothing refers.",
+        footerHeading = "%nExamples:%n",
+        footer = {"  ozone backup check", "  ozone backup check --free-orphans"})
 final class CheckBlocks extends BackupActions.BackupAction {
-    @Option(names = "--free-orphans", description = "Delete the orphaned blocks. After a restore, they are the data of the keys that were written later.")
+    @Option(
+            names = "--free-orphans",
+            description =
+                    "Delete the orphaned blocks. After a restore, they are the data of the keys that were written later.")
     private boolean free;
 
     @Option(names = "--work-dir", paramLabel = "DIR", description = WorkDirectory.HELP)
@@ -23,21 +30,33 @@ final class CheckBlocks extends BackupActions.BackupAction {
     @Override
     void run(ShownSteps steps) throws IOException {
         BlockCheck.Result result;
-        try (ClusterCalls cluster = new ClusterCalls(settings()); WorkDirectory directory = new WorkDirectory(work);
+        try (ClusterCalls cluster = new ClusterCalls(settings());
+                WorkDirectory directory = new WorkDirectory(work);
                 Output.Rows rows = output().rows("finding", "container", "localId", "key")) {
             result = new BlockCheck(settings(), cluster, steps, new BlockCheck.Findings() {
-                @Override
-                public void unreadable(String name, BlockId block) { rows.add("UNREADABLE", block.getContainerId(), block.getLocalId(), name); }
+                        @Override
+                        public void unreadable(String name, BlockId block) {
+                            rows.add("UNREADABLE", block.getContainerId(), block.getLocalId(), name);
+                        }
 
-                @Override
-                public void orphaned(BlockId block) { rows.add("ORPHANED", block.getContainerId(), block.getLocalId(), null); }
-            }).run(directory.path(), free);
+                        @Override
+                        public void orphaned(BlockId block) {
+                            rows.add("ORPHANED", block.getContainerId(), block.getLocalId(), null);
+                        }
+                    })
+                    .run(directory.path(), free);
             steps.close();
         }
-        note("Keys: %,d. Unreadable: %,d. Orphaned blocks%s: %,d. Containers that are open, and so not checked: %,d.",
-            result.keys(), result.unreadable(), free ? ", now queued for deletion" : "", result.orphans(), result.uncheckedContainers());
+        note(
+                "Keys: %,d. Unreadable: %,d. Orphaned blocks%s: %,d. Containers that are open, and so not checked: %,d.",
+                result.keys(),
+                result.unreadable(),
+                free ? ", now queued for deletion" : "",
+                result.orphans(),
+                result.uncheckedContainers());
         if (result.unreadable() > 0) {
-            throw ErrorCode.CORRUPT.failure("Some keys can't be read. Check first that all datanodes run, and that SCM knows all containers: 'ozone admin safemode status'");
+            throw ErrorCode.CORRUPT.failure(
+                    "Some keys can't be read. Check first that all datanodes run, and that SCM knows all containers: 'ozone admin safemode status'");
         }
     }
 }

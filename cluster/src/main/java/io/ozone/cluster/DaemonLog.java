@@ -59,7 +59,8 @@ public final class DaemonLog {
             new Audited(AuditLog.S3_GATEWAY, "S3GAudit"),
             "recon",
             new Audited(AuditLog.RECON, "ReconAudit"),
-"backup-open", new Audited(AuditLog.OM, "OMAudit"));
+            "backup-open",
+            new Audited(AuditLog.OM, "OMAudit"));
 
     private record Audited(String logger, String lineName) {}
 
@@ -98,15 +99,15 @@ public final class DaemonLog {
     }
 
     /** For a command that prints its result and ends: no log file, and only errors on the console. */
-static void onlyErrors() {
-    LogManager.getLogManager().reset();
-    context().reset();
-    LibraryLogs.restrict();
-    context().getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).setLevel(Level.ERROR);
-    errorsToConsole();
-}
+    static void onlyErrors() {
+        LogManager.getLogManager().reset();
+        context().reset();
+        LibraryLogs.restrict();
+        context().getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).setLevel(Level.ERROR);
+        errorsToConsole();
+    }
 
-/** Writes requests of the S3 gateway to {@code ozone-s3g-access.log}, one in each line. */
+    /** Writes requests of the S3 gateway to {@code ozone-s3g-access.log}, one in each line. */
     static void requestsToFile(Path directory) {
         if (isOnStandardOutput()) {
             return;

@@ -216,21 +216,21 @@ final class LocalCommand implements Callable<Integer> {
         running.set(cluster);
         cluster.awaitWritable(Units.parseDuration(startupTimeout));
         finalizeUpgrade(cluster);
-Path conf = writeClientSettings(cluster);
+        Path conf = writeClientSettings(cluster);
         greet(cluster, conf, Duration.ofNanos(System.nanoTime() - started));
         DaemonLog.errorsToConsole();
     }
 
     /** All daemons run the same release here. A datanode of an earlier, larger start can delay this until the next. */
-private static void finalizeUpgrade(EmbeddedCluster cluster) {
-    try {
-        cluster.scm().finalizeUpgrade();
-    } catch (OzoneException e) {
-        LoggerFactory.getLogger(LocalCommand.class).warn("The upgrade is not finalized yet: {}", e.getMessage());
+    private static void finalizeUpgrade(EmbeddedCluster cluster) {
+        try {
+            cluster.scm().finalizeUpgrade();
+        } catch (OzoneException e) {
+            LoggerFactory.getLogger(LocalCommand.class).warn("The upgrade is not finalized yet: {}", e.getMessage());
+        }
     }
-}
 
-/** Not its settings: like those of a site file, they may name the directories of this host's real cluster. */
+    /** Not its settings: like those of a site file, they may name the directories of this host's real cluster. */
     private void readEnvironment() {
         Environment environment = Environment.ofProcess();
 

@@ -27,7 +27,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
             RunOm.class,
             RunDatanode.class,
             RunS3Gateway.class,
-            RunRecon.class, RunBackup.class,
+            RunRecon.class,
+            RunBackup.class,
             CommandLine.HelpCommand.class
         },
         synopsisSubcommandLabel = "COMMAND")

@@ -1,30 +1,37 @@
 package io.ozone.cluster;
 
-import io.ozone.common.settings.Units;
-import io.ozone.cli.Terminal;
-import io.ozone.common.settings.Settings;
-import io.ozone.backup.Replay;
-import io.ozone.om.ReadOnlyOm;
-import java.nio.file.Path;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Option;
-import io.ozone.server.OpenParts;
-import io.ozone.om.OmRestore;
-import io.ozone.wire.om.OmReply;
-import io.ozone.wire.om.OmCommand;
-import io.ozone.common.error.IoReason;
-import java.time.Instant;
-import java.net.InetSocketAddress;
-import java.io.IOException;
-import io.ozone.common.error.ErrorCode;
-import picocli.CommandLine.Command;
-import io.ozone.kv.Reader;
 import io.ozone.backup.Group;
+import io.ozone.backup.Replay;
+import io.ozone.cli.Terminal;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.IoReason;
+import io.ozone.common.settings.Settings;
+import io.ozone.common.settings.Units;
+import io.ozone.kv.Reader;
+import io.ozone.om.OmRestore;
+import io.ozone.om.ReadOnlyOm;
+import io.ozone.server.OpenParts;
+import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.OmReply;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Instant;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
 /** {@code ozone backup open}. */
-@Command(name = "open", mixinStandardHelpOptions = true,
-    description = "Serve a backup's namespace read-only beside the live cluster, to fetch single keys. In a secure" + " cluster, run it on the host of an OM.",
-    footerHeading = "%nExample:%n",
-    footer = {"  ozone backup open /backup/ozone --until 1h", "  ozone sh key get o3://127.0.0.1:9864/vol1/bucket1/key1 key1.bin"})
+@Command(
+        name = "open",
+        mixinStandardHelpOptions = true,
+        description = "Serve a backup's namespace read-only beside the live cluster, to fetch single keys. In a secure"
+                + " cluster, run it on the host of an OM.",
+        footerHeading = "%nExample:%n",
+        footer = {
+            "  ozone backup open /backup/ozone --until 1h",
+            "  ozone sh key get o3://127.0.0.1:9864/vol1/bucket1/key1 key1.bin"
+        })
 final class OpenBackup extends DaemonCommand {
     private static final int PORT = 9864;
 
@@ -34,7 +41,10 @@ final class OpenBackup extends DaemonCommand {
     @Option(names = "--until", paramLabel = "TIME", description = PointInTime.HELP)
     private String until;
 
-    @Option(names = "--listen", paramLabel = "HOST:PORT", description = "Serve clients at this address (default: 127.0.0.1:9864).")
+    @Option(
+            names = "--listen",
+            paramLabel = "HOST:PORT",
+            description = "Serve clients at this address (default: 127.0.0.1:9864).")
     private String listen = "";
 
     @Option(names = "--work-dir", paramLabel = "DIR", description = WorkDirectory.HELP)
@@ -46,15 +56,21 @@ final class OpenBackup extends DaemonCommand {
         try (ShownSteps steps = new ShownSteps(Terminal.system())) {
             InetSocketAddress address = address();
             // Reading harms nothing, so damage and freed blocks are only warnings.
-            Replay replay = new Replay(BackupActions.open(settings, from), Group.OM, PointInTime.parse(until), true, steps);
+            Replay replay =
+                    new Replay(BackupActions.open(settings, from), Group.OM, PointInTime.parse(until), true, steps);
             Path directory = parts.add(new WorkDirectory(work)).path();
             Replay.Result<OmCommand, OmReply> state = replay.into(directory.resolve("om.db"), OmRestore::open);
             Reader rows = parts.add(state.replica()).store().reader();
             ReadOnlyOm om = parts.add(new ReadOnlyOm(settings, replay.info().getClusterId(), rows, address, directory));
-            return new Running(parts, om.address(), () -> say("It has the state of %s. Read it with: ozone sh key list o3://%s/VOLUME/BUCKET".formatted(Instant.ofEpochMilli(state.millis()), om.address())));
+            return new Running(
+                    parts,
+                    om.address(),
+                    () -> say("It has the state of %s. Read it with: ozone sh key list o3://%s/VOLUME/BUCKET"
+                            .formatted(Instant.ofEpochMilli(state.millis()), om.address())));
         } catch (IOException e) {
             parts.close();
-            throw ErrorCode.IO_ERROR.failure("The backup can't be unpacked: %s; --work-dir chooses another directory", IoReason.of(e));
+            throw ErrorCode.IO_ERROR.failure(
+                    "The backup can't be unpacked: %s; --work-dir chooses another directory", IoReason.of(e));
         } catch (RuntimeException e) {
             parts.close();
             throw e;

@@ -1,18 +1,20 @@
 package io.ozone.cluster;
 
-import io.ozone.common.settings.Units;
 import io.ozone.backup.Replay;
-import java.util.Locale;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.settings.Units;
 import io.ozone.common.time.Clock;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
+import java.util.Locale;
+
 /** The value of {@code --until}. */
 final class PointInTime {
-    static final String HELP = "Use the state of this time: 2026-05-01T13:00:00Z, '2026-05-01 15:00' in the local time zone,"
-        + " or an age such as 90m (default: the newest state).";
+    static final String HELP =
+            "Use the state of this time: 2026-05-01T13:00:00Z, '2026-05-01 15:00' in the local time zone,"
+                    + " or an age such as 90m (default: the newest state).";
 
     private PointInTime() {}
 
@@ -24,14 +26,26 @@ final class PointInTime {
         String value = text.strip();
         try {
             if (value.matches("(?i)\\d+ ?[a-z]+( ago)?")) {
-                return clock.millis() - Units.parseDuration(value.replaceFirst("(?i) ago$", "")).toMillis();
+                return clock.millis()
+                        - Units.parseDuration(value.replaceFirst("(?i) ago$", ""))
+                                .toMillis();
             }
-            String iso = value.replaceFirst(" ", "T").replace(" ", "").toUpperCase(Locale.ROOT).replace("UTC", "Z");
-            return (iso.matches(".*T.*[Z+-].*") ? OffsetDateTime.parse(iso).toInstant() : LocalDateTime.parse(iso).atZone(zone).toInstant()).toEpochMilli();
+            String iso = value.replaceFirst(" ", "T")
+                    .replace(" ", "")
+                    .toUpperCase(Locale.ROOT)
+                    .replace("UTC", "Z");
+            return (iso.matches(".*T.*[Z+-].*")
+                            ? OffsetDateTime.parse(iso).toInstant()
+                            : LocalDateTime.parse(iso).atZone(zone).toInstant())
+                    .toEpochMilli();
         } catch (DateTimeParseException | IllegalArgumentException | ArithmeticException e) {
-            throw ErrorCode.INVALID_ARGUMENT.failure("--until: '%s' is no time; write 2026-05-01T13:00:00Z, '2026-05-01 15:00', or an age such as 90m", text);
+            throw ErrorCode.INVALID_ARGUMENT.failure(
+                    "--until: '%s' is no time; write 2026-05-01T13:00:00Z, '2026-05-01 15:00', or an age such as 90m",
+                    text);
         }
     }
 
-    static long parse(String text) { return parse(text, Clock.SYSTEM, ZoneId.systemDefault()); }
+    static long parse(String text) {
+        return parse(text, Clock.SYSTEM, ZoneId.systemDefault());
+    }
 }

@@ -1,38 +1,65 @@
 package io.ozone.cluster;
 
-import io.ozone.cli.Terminal;
+import io.ozone.backup.Archive;
+import io.ozone.backup.Backup;
+import io.ozone.backup.BackupSettings;
 import io.ozone.backup.Steps;
-import io.ozone.common.settings.Settings;
-import picocli.CommandLine.Option;
-import java.util.List;
-import java.time.Instant;
+import io.ozone.cli.Terminal;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Environment;
+import io.ozone.common.settings.Settings;
+import java.time.Instant;
+import java.util.List;
 import picocli.CommandLine.Command;
-import io.ozone.backup.BackupSettings;
-import io.ozone.backup.Backup;
-import io.ozone.backup.Archive;
+import picocli.CommandLine.Option;
+
 /** {@code ozone backup}. */
-@Command(name = "backup", mixinStandardHelpOptions = true, synopsisSubcommandLabel = "[COMMAND]",
-    description = {"Keep a continuous, encrypted backup of OM and SCM. OM keeps the blocks of deleted keys while the backup" + " refers to them, so a restore brings deleted and overwritten keys back.",
-        "The key comes from OZONE_BACKUP_KEY. An S3 destination needs AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY." + " With _FILE at the end, each variable names a file."},
-    subcommands = {BackupActions.ListStates.class, BackupActions.Verify.class, BackupActions.Status.class, BackupActions.Release.class, OpenBackup.class, CheckBlocks.class},
-    footerHeading = "%nExamples:%n",
-    footer = {"  export OZONE_BACKUP_KEY=...          # from 'openssl rand -hex 32'", "  ozone --daemon start backup --to /backup/ozone --keep 7d", "  ozone backup --once --to https://s3.example.com/bucket/ozone"})
+@Command(
+        name = "backup",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "[COMMAND]",
+        description = {
+            "Keep a continuous, encrypted backup of OM and SCM. OM keeps the blocks of deleted keys while the backup"
+                    + " refers to them, so a restore brings deleted and overwritten keys back.",
+            "The key comes from OZONE_BACKUP_KEY. An S3 destination needs AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY."
+                    + " With _FILE at the end, each variable names a file."
+        },
+        subcommands = {
+            BackupActions.ListStates.class,
+            BackupActions.Verify.class,
+            BackupActions.Status.class,
+            BackupActions.Release.class,
+            OpenBackup.class,
+            CheckBlocks.class
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  export OZONE_BACKUP_KEY=...          # from 'openssl rand -hex 32'",
+            "  ozone --daemon start backup --to /backup/ozone --keep 7d",
+            "  ozone backup --once --to https://s3.example.com/bucket/ozone"
+        })
 final class RunBackup extends DaemonCommand {
     /** A day, and time for the run. */
     private static final String OVERDUE_AFTER_ONCE = "26h";
 
-    @Option(names = "--to", paramLabel = "BACKUP", description = "A directory, or https://HOST/BUCKET/PREFIX (default: ozone.backup.destination).")
+    @Option(
+            names = "--to",
+            paramLabel = "BACKUP",
+            description = "A directory, or https://HOST/BUCKET/PREFIX (default: ozone.backup.destination).")
     private String destination;
 
-    @Option(names = "--keep", paramLabel = "DURATION", description = "Keep every state up to this age (default: as before; 7d for a new backup).")
+    @Option(
+            names = "--keep",
+            paramLabel = "DURATION",
+            description = "Keep every state up to this age (default: as before; 7d for a new backup).")
     private String keep;
 
     @Option(names = "--once", description = "Bring the backup up to date, and exit.")
     private boolean once;
 
-    @Option(names = "--full", description = "Begin with checkpoints that share no file with earlier ones, as after damage.")
+    @Option(
+            names = "--full",
+            description = "Begin with checkpoints that share no file with earlier ones, as after damage.")
     private boolean full;
 
     @Override
@@ -47,7 +74,8 @@ final class RunBackup extends DaemonCommand {
         }
         Archive archive = Archive.open(settings, Environment.ofProcess());
         long millis;
-        try (ShownSteps steps = new ShownSteps(Terminal.system()); Backup backup = new Backup(settings, archive, steps)) {
+        try (ShownSteps steps = new ShownSteps(Terminal.system());
+                Backup backup = new Backup(settings, archive, steps)) {
             millis = backup.update(full);
         }
         say("The backup in %s has the state of %s.".formatted(archive, Instant.ofEpochMilli(millis)));
@@ -55,10 +83,14 @@ final class RunBackup extends DaemonCommand {
     }
 
     @Override
-    List<String> audited(String name) { return List.of(); }
+    List<String> audited(String name) {
+        return List.of();
+    }
 
     @Override
-    boolean printsResult() { return once; }
+    boolean printsResult() {
+        return once;
+    }
 
     @Override
     Running start(Settings settings) {

@@ -1,11 +1,11 @@
 package io.ozone.cluster;
 
-import picocli.CommandLine.Mixin;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Settings;
 import io.ozone.om.OmServer;
 import java.time.Instant;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code ozone om}. */
@@ -14,7 +14,13 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description = "Run an Ozone Manager (OM). Before the first start, run 'ozone om --init' while SCM is running.",
         footerHeading = "%nExamples:%n",
-        footer = {"  ozone om --init", "  ozone om --bootstrap", "  ozone om --take-over", "  ozone om --restore /backup/ozone --until 1h", "  ozone --daemon start om"})
+        footer = {
+            "  ozone om --init",
+            "  ozone om --bootstrap",
+            "  ozone om --take-over",
+            "  ozone om --restore /backup/ozone --until 1h",
+            "  ozone --daemon start om"
+        })
 final class RunOm extends DaemonCommand {
     @Option(names = "--init", description = "Initialise the metadata directory with the cluster id from SCM, and exit.")
     private boolean init;
@@ -28,13 +34,16 @@ final class RunOm extends DaemonCommand {
 
     @Option(
             names = "--force",
-            description = "With --bootstrap: join even if the leader's settings do not list this OM. With --restore: accept an"
-+ " earlier state if files are damaged, and a state whose deleted blocks may have been freed.") private boolean force;
+            description =
+                    "With --bootstrap: join even if the leader's settings do not list this OM. With --restore: accept an"
+                            + " earlier state if files are damaged, and a state whose deleted blocks may have been freed.")
+    private boolean force;
 
-@Mixin private RestoreOptions restore;
+    @Mixin
+    private RestoreOptions restore;
 
-@Option(names = "--until", paramLabel = "TIME", description = "With --restore: " + PointInTime.HELP)
-private String until;
+    @Option(names = "--until", paramLabel = "TIME", description = "With --restore: " + PointInTime.HELP)
+    private String until;
 
     @Option(
             names = "--take-over",
@@ -54,17 +63,19 @@ private String until;
     @Override
     int run(String name, Settings settings) throws Exception {
         if (absent) {
-            throw ErrorCode.NOT_IMPLEMENTED.failure("OM needs neither --upgrade nor --downgrade; start it without. See docs/operating/upgrades.md");
+            throw ErrorCode.NOT_IMPLEMENTED.failure(
+                    "OM needs neither --upgrade nor --downgrade; start it without. See docs/operating/upgrades.md");
         }
         if (restore.isGiven() ? init || bootstrap || takeOver : until != null) {
-    throw ErrorCode.INVALID_ARGUMENT.failure("--until needs --restore, which replaces --init, --bootstrap and --take-over");
-}
-if (restore.isGiven()) {
-    long untilMillis = PointInTime.parse(until);
-    say(restore.run("OM", settings, force, backup -> backup.om(untilMillis)));
-    return 0;
-}
-if (takeOver && bootstrap) {
+            throw ErrorCode.INVALID_ARGUMENT.failure(
+                    "--until needs --restore, which replaces --init, --bootstrap and --take-over");
+        }
+        if (restore.isGiven()) {
+            long untilMillis = PointInTime.parse(until);
+            say(restore.run("OM", settings, force, backup -> backup.om(untilMillis)));
+            return 0;
+        }
+        if (takeOver && bootstrap) {
             throw ErrorCode.INVALID_ARGUMENT.failure(
                     "--bootstrap joins a group and --take-over replaces one: choose one");
         }

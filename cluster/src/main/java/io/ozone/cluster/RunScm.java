@@ -1,7 +1,6 @@
 package io.ozone.cluster;
 
 import io.ozone.backup.Restore;
-import picocli.CommandLine.Mixin;
 import io.ozone.cluster.node.Node;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Settings;
@@ -13,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code ozone scm}. */
@@ -26,7 +26,8 @@ import picocli.CommandLine.Option;
         footer = {
             "  ozone scm --init",
             "  ozone scm --bootstrap",
-            "  ozone --daemon start scm", "  ozone scm --restore /backup/ozone",
+            "  ozone --daemon start scm",
+            "  ozone scm --restore /backup/ozone",
             "  ozone scm --join-secret --role datanode --valid-for 1h"
         })
 final class RunScm extends DaemonCommand {
@@ -79,10 +80,11 @@ final class RunScm extends DaemonCommand {
     @Option(names = "--genclusterid", description = "Print a new cluster id, and exit.")
     private boolean generate;
 
-@Mixin private RestoreOptions restore;
+    @Mixin
+    private RestoreOptions restore;
 
-@Option(names = "--force", description = "With --restore: accept an earlier state if files are damaged.")
-private boolean force;
+    @Option(names = "--force", description = "With --restore: accept an earlier state if files are damaged.")
+    private boolean force;
 
     @Override
     int run(String name, Settings settings) throws Exception {
@@ -96,13 +98,13 @@ private boolean force;
             throw ErrorCode.INVALID_ARGUMENT.failure("--found-or-join replaces --init and --bootstrap");
         }
         if (restore.isGiven() ? init || bootstrap || foundOrJoin || generate || joinSecret : force) {
-    throw ErrorCode.INVALID_ARGUMENT.failure("--force needs --restore, which goes with no other action");
-}
-if (restore.isGiven()) {
-    say(restore.run("SCM", settings, force, Restore::scm));
-    return 0;
-}
-if (generate) {
+            throw ErrorCode.INVALID_ARGUMENT.failure("--force needs --restore, which goes with no other action");
+        }
+        if (restore.isGiven()) {
+            say(restore.run("SCM", settings, force, Restore::scm));
+            return 0;
+        }
+        if (generate) {
             say(VersionFile.newClusterId());
             return 0;
         }

@@ -62,7 +62,7 @@ public final class SettingsManual {
         declared.put("S3 gateway", S3Settings.ALL);
         declared.put("Recon", ReconSettings.ALL);
         declared.put("Backup", BackupSettings.ALL);
-declared.put("Node", NodeSettings.ALL);
+        declared.put("Node", NodeSettings.ALL);
         declared.put("Client", ClientSettings.ALL);
         declared.put("Command line", CliSettings.ALL);
         Set<String> seen = new HashSet<>();

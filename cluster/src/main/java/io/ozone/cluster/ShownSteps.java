@@ -1,11 +1,12 @@
 package io.ozone.cluster;
 
-import io.ozone.cli.Terminal;
 import io.ozone.backup.Steps;
-import io.ozone.common.text.PrintableText;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
+import io.ozone.cli.Terminal;
 import io.ozone.cli.sh.transfer.Progress;
+import io.ozone.common.text.PrintableText;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /** Shows the steps of a backup or a restore on standard error, each with a progress bar on a terminal. */
 final class ShownSteps implements Steps, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ShownSteps.class);
@@ -16,7 +17,9 @@ final class ShownSteps implements Steps, AutoCloseable {
     private String step = "";
     private long shown;
 
-    ShownSteps(Terminal terminal) { this.terminal = terminal; }
+    ShownSteps(Terminal terminal) {
+        this.terminal = terminal;
+    }
 
     @Override
     public synchronized void warn(String warning) {

@@ -1,15 +1,17 @@
 package io.ozone.cluster;
 
-import io.ozone.raft.StoreFiles;
-import java.nio.file.Path;
-import org.slf4j.LoggerFactory;
+import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
+import io.ozone.raft.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
-import io.ozone.common.error.ErrorCode;
+import java.nio.file.Path;
+import org.slf4j.LoggerFactory;
+
 /** A private directory for a copy of OM's store. It is deleted when the command ends. */
 final class WorkDirectory implements AutoCloseable {
-    static final String HELP = "Keep the copy of OM's store below this directory (default: the directory for temporary files).";
+    static final String HELP =
+            "Keep the copy of OM's store below this directory (default: the directory for temporary files).";
 
     private final Path path;
 
@@ -19,13 +21,16 @@ final class WorkDirectory implements AutoCloseable {
         try {
             path = Files.createTempDirectory(Files.createDirectories(base), "ozone-backup-");
         } catch (IOException e) {
-            throw ErrorCode.IO_ERROR.failure("%s can't be used: %s; --work-dir chooses another directory", base, IoReason.of(e));
+            throw ErrorCode.IO_ERROR.failure(
+                    "%s can't be used: %s; --work-dir chooses another directory", base, IoReason.of(e));
         }
         // The copy has secrets, and may be large.
         Runtime.getRuntime().addShutdownHook(new Thread(this::close, "work-directory"));
     }
 
-    Path path() { return path; }
+    Path path() {
+        return path;
+    }
 
     @Override
     public synchronized void close() {

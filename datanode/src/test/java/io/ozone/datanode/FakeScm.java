@@ -1,9 +1,9 @@
 package io.ozone.datanode;
 
-import io.ozone.common.version.ClusterVersion;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.rpc.Rpc;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.server.DaemonThreads;
 import io.ozone.server.GrpcServer;
 import io.ozone.wire.Datanode;
@@ -171,7 +171,8 @@ final class FakeScm extends ScmDatanodesGrpc.ScmDatanodesImplBase implements Aut
             return;
         }
         HeartbeatReply reply = HeartbeatReply.newBuilder()
-                .setTerm(term).setActiveVersion(ClusterVersion.LATEST)
+                .setTerm(term)
+                .setActiveVersion(ClusterVersion.LATEST)
                 .addAllCommands(seen.commands)
                 .build();
         seen.commands.clear();

@@ -69,7 +69,8 @@ final class RocksConfig {
         natives.add(filter);
         BlockBasedTableConfig tables = new BlockBasedTableConfig()
                 .setBlockCache(cache(options))
-                .setFormatVersion(TABLE_FORMAT).setBlockSize(16L << 10)
+                .setFormatVersion(TABLE_FORMAT)
+                .setBlockSize(16L << 10)
                 .setFilterPolicy(filter)
                 .setIndexType(IndexType.kTwoLevelIndexSearch)
                 .setPartitionFilters(true)

@@ -1,10 +1,5 @@
 package io.ozone.om;
 
-import java.util.function.UnaryOperator;
-import java.util.concurrent.TimeUnit;
-import io.ozone.raft.GroupFiles;
-import java.time.Duration;
-import java.util.function.Consumer;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.common.settings.SecuritySettings;
@@ -14,6 +9,7 @@ import io.ozone.common.settings.Units;
 import io.ozone.common.time.Clock;
 import io.ozone.common.tls.Role;
 import io.ozone.om.block.ScmCalls;
+import io.ozone.raft.GroupFiles;
 import io.ozone.server.ServerSettings;
 import io.ozone.server.VersionFile;
 import io.ozone.server.VersionFile.Entry;
@@ -24,27 +20,31 @@ import io.ozone.wire.scm.OmClaim;
 import io.ozone.wire.scm.OmClaimReply;
 import io.ozone.wire.scm.OmServiceRow;
 import io.ozone.wire.scm.ScmInfo;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** This OM's metadata directory, and the VERSION file with its cluster id. */
 record OmIdentity(Path directory, VersionFile version) {
     private static final Logger LOG = LoggerFactory.getLogger(OmIdentity.class);
-    
+
     private static final String DAEMON = "om";
     private static final String NODE_ID = "nodeId";
     private static final String REPLACES = "replaces";
-private static final String TAKE_OVER = "takeOver";
-private static final String PENDING = "pending";
-/** A leader that runs reports a new epoch to SCM every ten seconds. */
-private static final Duration SILENCE = Duration.ofSeconds(15);
-private static final Duration LEAST_WATCH = Duration.ofSeconds(2);
+    private static final String TAKE_OVER = "takeOver";
+    private static final String PENDING = "pending";
+    /** A leader that runs reports a new epoch to SCM every ten seconds. */
+    private static final Duration SILENCE = Duration.ofSeconds(15);
+
+    private static final Duration LEAST_WATCH = Duration.ofSeconds(2);
 
     /** Initialises the directory with the cluster id that SCM reports. Does nothing when it is initialised. */
     static OmIdentity create(Settings settings, Entry entry) {
@@ -59,8 +59,7 @@ private static final Duration LEAST_WATCH = Duration.ofSeconds(2);
                 ScmCalls calls =
                         new ScmCalls("", scm, settings.get(OmSettings.SCM_INIT_WAIT), security.credentials())) {
             ScmInfo info = calls.info();
-            VersionFile version = VersionFile.create(
-                            Clock.SYSTEM.millis(), info.getClusterId(), NodeType.OM)
+            VersionFile version = VersionFile.create(Clock.SYSTEM.millis(), info.getClusterId(), NodeType.OM)
                     .with(Map.of(NODE_ID, peers.self().nodeId()))
                     .with(entry);
             version.write(file);
@@ -76,62 +75,77 @@ private static final Duration LEAST_WATCH = Duration.ofSeconds(2);
      * @return the group to replace; empty when SCM knows none
      */
     Optional<OmServiceRow> allowTakeOver(Settings settings) {
-    Optional<OmServiceRow> known = askScm(settings);
-    known.ifPresent(row -> update(stored -> replacing(stored, row)));
-    return known;
-}
-
-private static VersionFile replacing(VersionFile version, OmServiceRow row) {
-    return version.with(Map.of(REPLACES, Long.toString(row.getEpoch().getNonce())));
-}
-
-private Optional<OmServiceRow> askScm(Settings settings) {
-    OmPeers peers = OmPeers.of(settings);
-    try (ServerSecurity security = openSecurity(settings, peers);
-            ScmCalls calls = new ScmCalls(version.clusterId(), ScmEndpoints.BLOCK.of(settings), settings.get(OmSettings.SCM_INIT_WAIT), security.credentials())) {
-        return calls.claim(claim(peers)).filter(OmClaimReply::hasKnown).map(OmClaimReply::getKnown);
+        Optional<OmServiceRow> known = askScm(settings);
+        known.ifPresent(row -> update(stored -> replacing(stored, row)));
+        return known;
     }
-}
 
-/** The identity of an OM that a restore creates. It is not written yet. */
-static OmIdentity restored(Settings settings, String clusterId) {
-    return new OmIdentity(directory(settings), VersionFile.create(Clock.SYSTEM.millis(), clusterId, NodeType.OM)
-        .with(Map.of(NODE_ID, OmPeers.of(settings).self().nodeId(), TAKE_OVER, PENDING)).with(Entry.BOOTSTRAP));
-}
-
-/** At the first start after a restore: {@link #allowTakeOver}, provided that the former OMs have stopped. */
-OmIdentity takeOverAfterRestore(Settings settings, Consumer<String> onWait) {
-    if (!PENDING.equals(version.more().get(TAKE_OVER))) {
-        return this;
+    private static VersionFile replacing(VersionFile version, OmServiceRow row) {
+        return version.with(Map.of(REPLACES, Long.toString(row.getEpoch().getNonce())));
     }
-    Optional<OmServiceRow> known = askScm(settings);
-    if (known.isPresent()) {
-        onWait.accept("proof that the OMs that it replaces have stopped");
-        long silentMillis = Math.max(0, Clock.SYSTEM.millis() - known.get().getHeardMillis());
-        pause(Math.max(LEAST_WATCH.toMillis(), SILENCE.toMillis() - silentMillis));
-        Optional<OmServiceRow> later = askScm(settings);
-        if (!later.map(OmServiceRow::getEpoch).equals(known.map(OmServiceRow::getEpoch))) {
-            throw ErrorCode.CONFIGURATION.failure(
-                "This OM was restored from a backup, but OM %s of service %s still runs. Stop all former OMs first."
-                    + " To read a backup beside the live cluster, use 'ozone backup open'",
-                later.orElse(known.get()).getOm(), known.get().getService());
+
+    private Optional<OmServiceRow> askScm(Settings settings) {
+        OmPeers peers = OmPeers.of(settings);
+        try (ServerSecurity security = openSecurity(settings, peers);
+                ScmCalls calls = new ScmCalls(
+                        version.clusterId(),
+                        ScmEndpoints.BLOCK.of(settings),
+                        settings.get(OmSettings.SCM_INIT_WAIT),
+                        security.credentials())) {
+            return calls.claim(claim(peers)).filter(OmClaimReply::hasKnown).map(OmClaimReply::getKnown);
         }
     }
-    return new OmIdentity(directory, update(stored -> known.map(row -> replacing(stored, row)).orElse(stored).with(Map.of(TAKE_OVER, "permitted"))));
-}
 
-private static void pause(long millis) {
-    try {
-        TimeUnit.MILLISECONDS.sleep(millis);
-    } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw ErrorCode.NOT_READY.failure("OM was stopped during its start");
+    /** The identity of an OM that a restore creates. It is not written yet. */
+    static OmIdentity restored(Settings settings, String clusterId) {
+        return new OmIdentity(
+                directory(settings),
+                VersionFile.create(Clock.SYSTEM.millis(), clusterId, NodeType.OM)
+                        .with(Map.of(NODE_ID, OmPeers.of(settings).self().nodeId(), TAKE_OVER, PENDING))
+                        .with(Entry.BOOTSTRAP));
     }
-}
 
-VersionFile update(UnaryOperator<VersionFile> change) { return VersionFile.update(VersionFile.pathIn(directory, DAEMON), NodeType.OM, change); }
+    /** At the first start after a restore: {@link #allowTakeOver}, provided that the former OMs have stopped. */
+    OmIdentity takeOverAfterRestore(Settings settings, Consumer<String> onWait) {
+        if (!PENDING.equals(version.more().get(TAKE_OVER))) {
+            return this;
+        }
+        Optional<OmServiceRow> known = askScm(settings);
+        if (known.isPresent()) {
+            onWait.accept("proof that the OMs that it replaces have stopped");
+            long silentMillis = Math.max(0, Clock.SYSTEM.millis() - known.get().getHeardMillis());
+            pause(Math.max(LEAST_WATCH.toMillis(), SILENCE.toMillis() - silentMillis));
+            Optional<OmServiceRow> later = askScm(settings);
+            if (!later.map(OmServiceRow::getEpoch).equals(known.map(OmServiceRow::getEpoch))) {
+                throw ErrorCode.CONFIGURATION.failure(
+                        "This OM was restored from a backup, but OM %s of service %s still runs. Stop all former OMs first."
+                                + " To read a backup beside the live cluster, use 'ozone backup open'",
+                        later.orElse(known.get()).getOm(), known.get().getService());
+            }
+        }
+        return new OmIdentity(
+                directory,
+                update(stored ->
+                        known.map(row -> replacing(stored, row)).orElse(stored).with(Map.of(TAKE_OVER, "permitted"))));
+    }
 
-GroupFiles files(Settings settings) { return new GroupFiles(directory, VersionFile.pathIn(directory, DAEMON), storeDirectory(), raftDirectory(settings)); }
+    private static void pause(long millis) {
+        try {
+            TimeUnit.MILLISECONDS.sleep(millis);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw ErrorCode.NOT_READY.failure("OM was stopped during its start");
+        }
+    }
+
+    VersionFile update(UnaryOperator<VersionFile> change) {
+        return VersionFile.update(VersionFile.pathIn(directory, DAEMON), NodeType.OM, change);
+    }
+
+    GroupFiles files(Settings settings) {
+        return new GroupFiles(
+                directory, VersionFile.pathIn(directory, DAEMON), storeDirectory(), raftDirectory(settings));
+    }
 
     /** How this OM introduces itself to SCM, without its epoch. */
     OmClaim claim(OmPeers peers) {
@@ -178,7 +192,9 @@ GroupFiles files(Settings settings) { return new GroupFiles(directory, VersionFi
         return new OmIdentity(directory, version);
     }
 
-    UUID raftGroup() { return version.raftGroup(); }
+    UUID raftGroup() {
+        return version.raftGroup();
+    }
 
     Path storeDirectory() {
         return directory.resolve("om.db");

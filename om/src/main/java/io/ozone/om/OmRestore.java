@@ -1,25 +1,26 @@
 package io.ozone.om;
 
-import io.ozone.server.VersionFile;
-import io.ozone.kv.Table;
-import io.ozone.common.settings.Settings;
-import java.nio.file.Path;
-import io.ozone.om.state.OmTables;
-import io.ozone.om.command.OmStateMachine;
-import io.ozone.wire.om.OmReply;
-import io.ozone.wire.om.OmCommand;
-import io.ozone.raft.OfflineReplica;
-import java.util.List;
-import io.ozone.raft.GroupFiles;
-import io.ozone.common.error.ErrorCode;
-import io.ozone.wire.om.EndBlockLeasesCommand;
-import io.ozone.om.state.DeletionHolds;
-import io.ozone.wire.om.DeletionHold;
-import io.ozone.wire.om.DeleteOpenKeysCommand;
-import io.ozone.kv.Cursor;
-import java.util.Collection;
-import java.util.ArrayList;
 import com.google.common.collect.Lists;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.settings.Settings;
+import io.ozone.kv.Cursor;
+import io.ozone.kv.Table;
+import io.ozone.om.command.OmStateMachine;
+import io.ozone.om.state.DeletionHolds;
+import io.ozone.om.state.OmTables;
+import io.ozone.raft.GroupFiles;
+import io.ozone.raft.OfflineReplica;
+import io.ozone.server.VersionFile;
+import io.ozone.wire.om.DeleteOpenKeysCommand;
+import io.ozone.wire.om.DeletionHold;
+import io.ozone.wire.om.EndBlockLeasesCommand;
+import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.OmReply;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
 /** OM's part in a restore: where its files belong, and how the restored rows must change. */
 public final class OmRestore {
     private static final int ROWS_IN_COMMAND = 1_000;
@@ -34,7 +35,9 @@ public final class OmRestore {
         String own = OmPeers.of(settings).serviceId();
         if (!own.equals(service)) {
             // SCM would take the restored OM for a second service, which may delete the blocks of the first.
-            throw ErrorCode.CONFIGURATION.failure("The backup is of OM service '%s', but the settings name '%s'. Restore it with its own service id", service, own);
+            throw ErrorCode.CONFIGURATION.failure(
+                    "The backup is of OM service '%s', but the settings name '%s'. Restore it with its own service id",
+                    service, own);
         }
         identity = OmIdentity.restored(settings, clusterId);
     }
@@ -43,27 +46,56 @@ public final class OmRestore {
         return new OfflineReplica<>(store, OmCommand.parser(), OmReply.parser(), new OmStateMachine(), OmTables.SCHEMA);
     }
 
-    public GroupFiles files() { return identity.files(settings); }
+    public GroupFiles files() {
+        return identity.files(settings);
+    }
 
-    public VersionFile version() { return identity.version(); }
+    public VersionFile version() {
+        return identity.version();
+    }
 
     /**
      * Ends all write sessions and block leases, whose clients have continued in another history.
      *
      * @param laterHolds of backups that began after the restored time. They refer to blocks of the restored keys too
      */
-    public static void prepare(OfflineReplica<OmCommand, OmReply> replica, Collection<DeletionHold> laterHolds, long restoredMillis, long nowMillis) {
+    public static void prepare(
+            OfflineReplica<OmCommand, OmReply> replica,
+            Collection<DeletionHold> laterHolds,
+            long restoredMillis,
+            long nowMillis) {
         for (List<String> rows : Lists.partition(keys(replica, OmTables.OPEN_KEYS), ROWS_IN_COMMAND)) {
-            submit(replica, nowMillis, OmCommand.newBuilder().setDeleteOpenKeys(DeleteOpenKeysCommand.newBuilder().addAllRows(rows)));
+            submit(
+                    replica,
+                    nowMillis,
+                    OmCommand.newBuilder()
+                            .setDeleteOpenKeys(
+                                    DeleteOpenKeysCommand.newBuilder().addAllRows(rows)));
         }
         for (List<Long> leases : Lists.partition(keys(replica, OmTables.BLOCK_LEASES), ROWS_IN_COMMAND)) {
-            submit(replica, nowMillis, OmCommand.newBuilder().setEndBlockLeases(EndBlockLeasesCommand.newBuilder().addAllLeases(leases)));
+            submit(
+                    replica,
+                    nowMillis,
+                    OmCommand.newBuilder()
+                            .setEndBlockLeases(
+                                    EndBlockLeasesCommand.newBuilder().addAllLeases(leases)));
         }
         replica.write(tx -> {
             tx.put(OmTables.META, OmTables.RESTORED, restoredMillis);
-            DeletionHolds.all(tx).forEach(hold -> tx.put(OmTables.DELETION_HOLDS, hold.getId(), hold.toBuilder().clearWriterUntilMillis().build()));
-            laterHolds.stream().filter(hold -> !tx.contains(OmTables.DELETION_HOLDS, hold.getId()))
-                .forEach(hold -> tx.put(OmTables.DELETION_HOLDS, hold.getId(), hold.toBuilder().setFromMillis(restoredMillis).setCreatedMillis(restoredMillis).build()));
+            DeletionHolds.all(tx)
+                    .forEach(hold -> tx.put(
+                            OmTables.DELETION_HOLDS,
+                            hold.getId(),
+                            hold.toBuilder().clearWriterUntilMillis().build()));
+            laterHolds.stream()
+                    .filter(hold -> !tx.contains(OmTables.DELETION_HOLDS, hold.getId()))
+                    .forEach(hold -> tx.put(
+                            OmTables.DELETION_HOLDS,
+                            hold.getId(),
+                            hold.toBuilder()
+                                    .setFromMillis(restoredMillis)
+                                    .setCreatedMillis(restoredMillis)
+                                    .build()));
         });
     }
 

@@ -1,13 +1,8 @@
 package io.ozone.om;
 
-import io.ozone.om.block.VersionFollower;
-import java.util.UUID;
-import io.ozone.common.error.OzoneException;
-import io.ozone.wire.om.OmBackupsGrpc;
-import io.ozone.wire.om.BackupStatus;
-import io.ozone.om.service.BackupService;
 import io.grpc.BindableService;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
@@ -19,6 +14,7 @@ import io.ozone.om.block.ContainerLocations;
 import io.ozone.om.block.Founding;
 import io.ozone.om.block.ScmCalls;
 import io.ozone.om.block.ServiceClaim;
+import io.ozone.om.block.VersionFollower;
 import io.ozone.om.command.OmStateMachine;
 import io.ozone.om.notification.DeliveryOptions;
 import io.ozone.om.notification.Notifier;
@@ -28,6 +24,7 @@ import io.ozone.om.secret.SecretSealing;
 import io.ozone.om.secret.StoredSecrets;
 import io.ozone.om.security.Authorizer;
 import io.ozone.om.service.Admission;
+import io.ozone.om.service.BackupService;
 import io.ozone.om.service.BlockLocator;
 import io.ozone.om.service.BlockTokens;
 import io.ozone.om.service.KeyAdmission;
@@ -60,6 +57,8 @@ import io.ozone.server.audit.AuditedCalls;
 import io.ozone.server.security.ConsolePassService;
 import io.ozone.server.security.ServerSecurity;
 import io.ozone.server.trace.Tracing;
+import io.ozone.wire.om.BackupStatus;
+import io.ozone.wire.om.OmBackupsGrpc;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.OzoneManagerGrpc;
@@ -72,6 +71,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
@@ -88,7 +88,7 @@ public final class OmServer implements AutoCloseable {
     private static final Duration STAMP_TOLERANCE = Duration.ofMinutes(1);
 
     private static final String CLUSTER_VERSION = "cluster-version";
-private static final Duration VERSION_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration VERSION_INTERVAL = Duration.ofSeconds(2);
     private static final Duration SEALING_INTERVAL = Duration.ofSeconds(5);
     static final String SERVICE_CLAIM = "service-claim";
     private static final Duration CLAIM_INTERVAL = Duration.ofSeconds(1);
@@ -111,7 +111,7 @@ private static final Duration VERSION_INTERVAL = Duration.ofSeconds(2);
     private final ScmCalls scm;
     private final ServiceClaim claim;
     private final VersionFollower versions;
-private final BlockSource blocks;
+    private final BlockSource blocks;
     private final ExecutorService listThreads;
     private final GrpcServer server;
     private final PeriodicTasks tasks;
@@ -183,8 +183,8 @@ private final BlockSource blocks;
         List<String> scmAddresses = ScmEndpoints.BLOCK.of(settings);
         this.settings = settings;
         OmIdentity loaded = OmIdentity.load(settings);
-loaded.requireNode(configured.self().nodeId());
-identity = loaded.takeOverAfterRestore(settings, onWait);
+        loaded.requireNode(configured.self().nodeId());
+        identity = loaded.takeOverAfterRestore(settings, onWait);
         security = parts.add(OmIdentity.openSecurity(settings, configured));
         try {
             Authorizer authorizer = parts.add(new Authorization(settings)).authorizer();
@@ -209,14 +209,14 @@ identity = loaded.takeOverAfterRestore(settings, onWait);
             node = parts.add(startNode(
                     settings, configured, firstMembers(settings, configured, group, onWait), group, onFailure));
             node.expect(configured.raftPeers());
-            
+
             admin.serve(node);
 
             // Blocks and their locations, from SCM.
 
             claim = new ServiceClaim(identity.claim(configured), node, group::statuses, scm, founded, Clock.SYSTEM);
             versions = new VersionFollower(node, group::statuses, scm);
-node.refuseCommands(this::obstacle);
+            node.refuseCommands(this::obstacle);
             scm.guardWith(claim);
             ContainerLocations locations = new ContainerLocations(
                     scm, settings.get(OmSettings.LOCATION_CACHE_SIZE), settings.get(OmSettings.LOCATION_CACHE_TTL));
@@ -238,10 +238,9 @@ node.refuseCommands(this::obstacle);
             StoredSecrets secrets = security.isOn()
                     ? new StoredSecrets(security.sealingKeys(), Clock.SYSTEM)
                     : StoredSecrets.plain(Clock.SYSTEM);
-            
+
             OmService service = new OmService(
                     node,
-                    
                     new Admission(authorizer, names, limits, keys, targets),
                     authorizer,
                     new OmQueries(settings.get(OmSettings.LIST_MAX_SIZE), services::list),
@@ -257,9 +256,14 @@ node.refuseCommands(this::obstacle);
                             List.of(
                                     admin,
                                     service,
-                                    new ConsolePassService(security), new BackupService(node, backupConstants(configured), addresses),
+                                    new ConsolePassService(security),
+                                    new BackupService(node, backupConstants(configured), addresses),
                                     new LogFeedService(
-                                            identity.version().clusterId(), node, admin::leaderAddress, listThreads, security::keyFiles)),
+                                            identity.version().clusterId(),
+                                            node,
+                                            admin::leaderAddress,
+                                            listThreads,
+                                            security::keyFiles)),
                             settings,
                             security,
                             node,
@@ -377,7 +381,9 @@ node.refuseCommands(this::obstacle);
     private List<Peer> firstMembers(Settings settings, OmPeers group, GroupCalls calls, Consumer<String> onWait) {
         return FirstMembers.of(
                 identity.raftDirectory(settings),
-                identity.raftGroup(), identity.version().isRestored() ? List.of(group.self().raftPeer()) : group.raftPeers(), calls,
+                identity.raftGroup(),
+                identity.version().isRestored() ? List.of(group.self().raftPeer()) : group.raftPeers(),
+                calls,
                 () -> identity.version().entry() == Entry.FIRST && formsGroup(group, calls, onWait));
     }
 
@@ -388,7 +394,8 @@ node.refuseCommands(this::obstacle);
         Stream<NotServed> later = Stream.of(
                         OzoneManagerGrpc.getServiceDescriptor(),
                         LoginGrpc.getServiceDescriptor(),
-                        ConsolesGrpc.getServiceDescriptor(), OmBackupsGrpc.getServiceDescriptor(),
+                        ConsolesGrpc.getServiceDescriptor(),
+                        OmBackupsGrpc.getServiceDescriptor(),
                         LogFeedGrpc.getServiceDescriptor())
                 .map(service -> new NotServed(service, "This OM waits for its group"));
         List<BindableService> services =
@@ -409,14 +416,18 @@ node.refuseCommands(this::obstacle);
             GroupCalls calls,
             Consumer<Throwable> onFailure) {
         Duration timeout = settings.get(OmSettings.RATIS_MINIMUM_TIMEOUT);
-        UUID id = firstMembers.isEmpty() ? FirstMembers.groupToJoin(identity.raftDirectory(settings), identity.raftGroup(), calls) : identity.raftGroup();
-identity.update(stored -> stored.raftGroup().equals(id) ? stored : stored.withRaftGroup(id));
-RaftOptions options = RaftOptions.of(id,
+        UUID id = firstMembers.isEmpty()
+                ? FirstMembers.groupToJoin(identity.raftDirectory(settings), identity.raftGroup(), calls)
+                : identity.raftGroup();
+        identity.update(stored -> stored.raftGroup().equals(id) ? stored : stored.withRaftGroup(id));
+        RaftOptions options = RaftOptions.of(
+                        id,
                         group.self().raftPeer(),
                         firstMembers,
                         identity.raftDirectory(settings),
                         identity.storeDirectory())
-                .withClock(clock).withVersionListener(active -> identity.update(stored -> stored.withClusterVersion(active)))
+                .withClock(clock)
+                .withVersionListener(active -> identity.update(stored -> stored.withClusterVersion(active)))
                 .withCredentials(security.credentials(), Role.OM)
                 .withPortSetting(OmSettings.RATIS_PORT.name())
                 .withBindHost(settings.get(ServerSettings.BIND_HOST))
@@ -445,15 +456,22 @@ RaftOptions options = RaftOptions.of(id,
     }
 
     private void claimSoon() {
-        tasks.trigger(SERVICE_CLAIM); tasks.trigger(CLUSTER_VERSION); }
+        tasks.trigger(SERVICE_CLAIM);
+        tasks.trigger(CLUSTER_VERSION);
+    }
 
-/** Why this OM takes no commands as the leader; empty = it does. */
-private Optional<OzoneException> obstacle() { return claim.obstacle().or(versions::obstacle); }
+    /** Why this OM takes no commands as the leader; empty = it does. */
+    private Optional<OzoneException> obstacle() {
+        return claim.obstacle().or(versions::obstacle);
+    }
 
-private BackupStatus backupConstants(OmPeers group) {
-    return BackupStatus.newBuilder().setClusterId(identity.version().clusterId()).setService(group.serviceId())
-        .setLongestHoldMillis(settings.get(OmSettings.LONGEST_HOLD).toMillis()).build();
-}
+    private BackupStatus backupConstants(OmPeers group) {
+        return BackupStatus.newBuilder()
+                .setClusterId(identity.version().clusterId())
+                .setService(group.serviceId())
+                .setLongestHoldMillis(settings.get(OmSettings.LONGEST_HOLD).toMillis())
+                .build();
+    }
 
     private static BlockSource newBlockSource(Settings settings, ScmCalls scm, ContainerLocations locations) {
         return new BlockSource(

@@ -114,11 +114,12 @@ public final class OmSettings {
                     + " /dbCheckpoint refuses all requests.");
 
     public static final Setting<Integer> RATIS_KEPT_ENTRIES = Setting.integer(
-            "ozone.om.ratis.log.purge.preservation.log.num", 100_000,
+            "ozone.om.ratis.log.purge.preservation.log.num",
+            100_000,
             0,
             Integer.MAX_VALUE,
             "When OM purges its Raft log, it keeps this many entries before the snapshot. An OM or a backup that"
-+ " lags by fewer entries catches up from the log. If it lags further, it needs a complete snapshot.");
+                    + " lags by fewer entries catches up from the log. If it lags further, it needs a complete snapshot.");
 
     public static final Setting<Integer> RATIS_PENDING_WRITES = Setting.integer(
             "ozone.om.ratis.server.pending.write.element-limit",
@@ -253,10 +254,13 @@ public final class OmSettings {
             "OM waits this long before it deletes blocks that a write allocated but did not commit. A client may"
                     + " still be sending data to these blocks.");
 
-    public static final Setting<Duration> LONGEST_HOLD = Setting.duration("ozone.om.backup.hold.max.age", "30d",
-"OM keeps the blocks of deleted keys for a backup at most this long. The limit protects the disks when a" + " backup has stopped.");
+    public static final Setting<Duration> LONGEST_HOLD = Setting.duration(
+            "ozone.om.backup.hold.max.age",
+            "30d",
+            "OM keeps the blocks of deleted keys for a backup at most this long. The limit protects the disks when a"
+                    + " backup has stopped.");
 
-public static final Setting<Long> LEAST_STRIPED = Setting.size(
+    public static final Setting<Long> LEAST_STRIPED = Setting.size(
             "ozone.om.ec.min.key.size",
             "256KB",
             "Keys smaller than this size are stored as three replicas instead of being erasure-coded. With 0,"
@@ -477,7 +481,8 @@ public static final Setting<Long> LEAST_STRIPED = Setting.size(
             LOCATION_CACHE_TTL,
             KEY_DELETION_INTERVAL,
             KEY_DELETION_LIMIT,
-            UNUSED_BLOCK_DELAY, LONGEST_HOLD,
+            UNUSED_BLOCK_DELAY,
+            LONGEST_HOLD,
             OPEN_KEY_CLEANUP_INTERVAL,
             OPEN_KEY_CLEANUP_LIMIT,
             OPEN_KEY_EXPIRE,

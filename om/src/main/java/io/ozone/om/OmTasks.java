@@ -1,11 +1,11 @@
 package io.ozone.om;
 
-import io.ozone.om.background.HoldExpiry;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.TokenSettings;
 import io.ozone.common.time.Clock;
 import io.ozone.om.background.DirectoryDeletion;
 import io.ozone.om.background.GroupTime;
+import io.ozone.om.background.HoldExpiry;
 import io.ozone.om.background.KeyDeletion;
 import io.ozone.om.background.LeaseCleanup;
 import io.ozone.om.background.LifecycleExpiry;
@@ -30,7 +30,7 @@ import java.util.List;
 final class OmTasks {
     static final String KEY_DELETION = "key-deletion";
     static final String HOLD_EXPIRY = "hold-expiry";
-static final String OPEN_KEY_CLEANUP = "open-key-cleanup";
+    static final String OPEN_KEY_CLEANUP = "open-key-cleanup";
     static final String LEASE_CLEANUP = "lease-cleanup";
     static final String UPLOAD_CLEANUP = "upload-cleanup";
     static final String LIFECYCLE_EXPIRY = "lifecycle-expiry";
@@ -85,9 +85,9 @@ static final String OPEN_KEY_CLEANUP = "open-key-cleanup";
         deletion.describe(metrics);
         tasks.add(KEY_DELETION, settings.get(OmSettings.KEY_DELETION_INTERVAL), deletion);
         HoldExpiry holds = new HoldExpiry(proposals, time, settings.get(OmSettings.LONGEST_HOLD));
-holds.describe(metrics, clock::millis);
-tasks.add(HOLD_EXPIRY, settings.get(OmSettings.KEY_DELETION_INTERVAL), holds);
-Duration lease = settings.get(OmSettings.BLOCK_LEASE_EXPIRE);
+        holds.describe(metrics, clock::millis);
+        tasks.add(HOLD_EXPIRY, settings.get(OmSettings.KEY_DELETION_INTERVAL), holds);
+        Duration lease = settings.get(OmSettings.BLOCK_LEASE_EXPIRE);
         tasks.add(LEASE_CLEANUP, lease, new LeaseCleanup(proposals, clock::millis, lease));
         tasks.add(DIRECTORY_DELETION, DIRECTORY_DELETION_INTERVAL, new DirectoryDeletion(proposals));
         tasks.add(

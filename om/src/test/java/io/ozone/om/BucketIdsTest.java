@@ -4,9 +4,7 @@ import static io.ozone.om.OmCaller.looking;
 import static io.ozone.om.OmCaller.opening;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import io.ozone.common.error.ErrorCode;
-import io.ozone.om.state.Rows;
 import io.ozone.wire.om.BucketName;
 import io.ozone.wire.om.CreateBucketCommand;
 import io.ozone.wire.om.DeleteBucketCommand;
@@ -15,10 +13,8 @@ import io.ozone.wire.om.InfoBucketQuery;
 import io.ozone.wire.om.ListKeysQuery;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmQuery;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A call with a bucket's id reaches only that bucket. */
 class BucketIdsTest extends OneOmTest {
@@ -45,8 +41,6 @@ class BucketIdsTest extends OneOmTest {
                 OmQuery.newBuilder()
                         .setInfoBucket(InfoBucketQuery.newBuilder().setVolume(V).setBucket(bucket)));
     }
-
-    
 
     @Test
     void callsForADeletedBucketDoNotReachItsSuccessorByNameOrByLink() {

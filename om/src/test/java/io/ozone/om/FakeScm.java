@@ -1,12 +1,10 @@
 package io.ozone.om;
 
-import io.ozone.wire.scm.ClusterVersionRequest;
-import io.ozone.wire.scm.ClusterVersionReply;
-import io.ozone.common.version.ClusterVersion;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Rpc;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.server.GrpcServer;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.BlockLocation;
@@ -17,6 +15,8 @@ import io.ozone.wire.PipelineState;
 import io.ozone.wire.Replication;
 import io.ozone.wire.scm.AllocateBlocksReply;
 import io.ozone.wire.scm.AllocateBlocksRequest;
+import io.ozone.wire.scm.ClusterVersionReply;
+import io.ozone.wire.scm.ClusterVersionRequest;
 import io.ozone.wire.scm.ContainerLocation;
 import io.ozone.wire.scm.DeleteBlocksReply;
 import io.ozone.wire.scm.DeleteBlocksRequest;
@@ -108,11 +108,16 @@ public final class FakeScm extends ScmBlocksImplBase implements AutoCloseable {
     }
 
     @Override
-public void getClusterVersion(ClusterVersionRequest request, StreamObserver<ClusterVersionReply> observer) {
-    Rpc.reply(observer, ClusterVersionReply.newBuilder().setOfScm(ClusterVersion.LATEST).setOfDatanodes(ClusterVersion.LATEST).build());
-}
+    public void getClusterVersion(ClusterVersionRequest request, StreamObserver<ClusterVersionReply> observer) {
+        Rpc.reply(
+                observer,
+                ClusterVersionReply.newBuilder()
+                        .setOfScm(ClusterVersion.LATEST)
+                        .setOfDatanodes(ClusterVersion.LATEST)
+                        .build());
+    }
 
-@Override
+    @Override
     public void deleteBlocks(DeleteBlocksRequest request, StreamObserver<DeleteBlocksReply> observer) {
         if (!refuses(observer)) {
             deleted.addAll(request.getBlocksList());

@@ -1,9 +1,9 @@
 package io.ozone.raft;
 
-import io.ozone.common.version.ClusterVersion;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.AppliedStore;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -68,6 +68,8 @@ public interface CommandLog<C extends MessageLite, R extends MessageLite> {
      */
     CompletableFuture<Void> awaitLeaderChange();
 
-/** The active cluster version, as far as this peer has applied the log. */
-default int version() { return ClusterVersion.LATEST; }
+    /** The active cluster version, as far as this peer has applied the log. */
+    default int version() {
+        return ClusterVersion.LATEST;
+    }
 }

@@ -1,8 +1,8 @@
 package io.ozone.raft;
 
+import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
 import java.io.IOException;
-import io.ozone.common.error.ErrorCode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
@@ -45,20 +45,22 @@ public final class FirstMembers {
         return founders;
     }
 
-/**
- * The id with which a peer starts that {@link #of} has given no members. A restore gives a group a new id, so that the
- * former members can't overwrite it. A peer without a log takes that id over.
- */
-public static UUID groupToJoin(Path raftDirectory, UUID own, GroupCalls others) {
-    UUID found = RaftStart.hasLog(raftDirectory, own) ? own : others.findGroupId().orElse(own);
-    try {
-        if (!found.equals(own)) {
-            // Ratis would start a group for each directory.
-            StoreFiles.delete(raftDirectory.resolve(own.toString()));
+    /**
+     * The id with which a peer starts that {@link #of} has given no members. A restore gives a group a new id, so that the
+     * former members can't overwrite it. A peer without a log takes that id over.
+     */
+    public static UUID groupToJoin(Path raftDirectory, UUID own, GroupCalls others) {
+        UUID found = RaftStart.hasLog(raftDirectory, own)
+                ? own
+                : others.findGroupId().orElse(own);
+        try {
+            if (!found.equals(own)) {
+                // Ratis would start a group for each directory.
+                StoreFiles.delete(raftDirectory.resolve(own.toString()));
+            }
+            return found;
+        } catch (IOException e) {
+            throw ErrorCode.IO_ERROR.failure("%s can't be prepared: %s", raftDirectory, IoReason.of(e));
         }
-        return found;
-    } catch (IOException e) {
-        throw ErrorCode.IO_ERROR.failure("%s can't be prepared: %s", raftDirectory, IoReason.of(e));
     }
-}
 }

@@ -1,8 +1,5 @@
 package io.ozone.raft;
 
-import java.util.UUID;
-import java.util.Comparator;
-import io.ozone.common.version.ClusterVersion;
 import com.google.common.util.concurrent.ListenableFuture;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
@@ -14,6 +11,7 @@ import io.ozone.common.rpc.Rpc;
 import io.ozone.common.settings.Units;
 import io.ozone.common.time.Clock;
 import io.ozone.common.tls.Credentials;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.wire.raft.AddPeerRequest;
 import io.ozone.wire.raft.GroupPeer;
 import io.ozone.wire.raft.GroupRequest;
@@ -22,12 +20,14 @@ import io.ozone.wire.raft.RaftAdminGrpc;
 import io.ozone.wire.raft.RemovePeerRequest;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -145,14 +145,14 @@ public final class GroupCalls implements AutoCloseable {
     }
 
     /** The id of the group that the other peers run. A restored group has a later term than the group it replaces. */
-Optional<UUID> findGroupId() {
-    return fetchStatuses().values().stream()
-        .filter(status -> status.getHasLog() && !status.getGroupId().isEmpty())
-        .max(Comparator.comparingLong(GroupStatus::getTerm))
-        .map(status -> UUID.fromString(status.getGroupId()));
-}
+    Optional<UUID> findGroupId() {
+        return fetchStatuses().values().stream()
+                .filter(status -> status.getHasLog() && !status.getGroupId().isEmpty())
+                .max(Comparator.comparingLong(GroupStatus::getTerm))
+                .map(status -> UUID.fromString(status.getGroupId()));
+    }
 
-/** Whether any reachable peer has part of the group's log. */
+    /** Whether any reachable peer has part of the group's log. */
     public boolean groupExists() {
         return fetchStatuses().values().stream().anyMatch(GroupStatus::getHasLog);
     }
@@ -294,7 +294,8 @@ Optional<UUID> findGroupId() {
                 .setPeer(RaftAdminService.toWire(self))
                 .setEmpty(empty)
                 .setForce(force)
-                .setVersions(ClusterVersion.report(0)).setGroupId(group.toString())
+                .setVersions(ClusterVersion.report(0))
+                .setGroupId(group.toString())
                 .build();
         new LeaderCalls(channels, endpoints, RetryPolicy.steady(PROBE, ADDING))
                 .call((channel, deadline) -> RaftAdminGrpc.newBlockingStub(channel)

@@ -1,14 +1,5 @@
 package io.ozone.raft;
 
-import java.nio.charset.StandardCharsets;
-import io.ozone.wire.raft.NewCheckpointRequest;
-import io.ozone.wire.raft.NewCheckpoint;
-import java.util.List;
-import io.ozone.wire.raft.KeyFilesRequest;
-import io.ozone.wire.raft.KeyFiles;
-import io.ozone.wire.raft.KeyFile;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.util.zip.CRC32C;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.stub.StreamObserver;
@@ -21,14 +12,22 @@ import io.ozone.wire.raft.CheckpointBytes;
 import io.ozone.wire.raft.CheckpointFiles;
 import io.ozone.wire.raft.CheckpointRead;
 import io.ozone.wire.raft.CommittedEntry;
+import io.ozone.wire.raft.KeyFile;
+import io.ozone.wire.raft.KeyFiles;
+import io.ozone.wire.raft.KeyFilesRequest;
 import io.ozone.wire.raft.LogFeedGrpc.LogFeedImplBase;
+import io.ozone.wire.raft.NewCheckpoint;
+import io.ozone.wire.raft.NewCheckpointRequest;
 import io.ozone.wire.raft.Updates;
 import io.ozone.wire.raft.UpdatesRequest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -37,6 +36,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -56,7 +56,7 @@ public final class LogFeedService extends LogFeedImplBase {
     private final RaftNode<?, ?> node;
     private final Supplier<Optional<String>> leaderAddress;
     private final Executor threads;
-private final Supplier<List<KeyFile>> keyFiles;
+    private final Supplier<List<KeyFile>> keyFiles;
     /** Members have checkpoints of the same entry with different files, and so has a member after its restart. */
     private final String instance = UUID.randomUUID().toString();
 
@@ -68,8 +68,12 @@ private final Supplier<List<KeyFile>> keyFiles;
      * @param keyFiles what a backup of this member needs besides the store
      */
     public LogFeedService(
-            String clusterId, RaftNode<?, ?> node, Supplier<Optional<String>> leaderAddress, Executor threads, Supplier<List<KeyFile>> keyFiles) {
-this.keyFiles = keyFiles;
+            String clusterId,
+            RaftNode<?, ?> node,
+            Supplier<Optional<String>> leaderAddress,
+            Executor threads,
+            Supplier<List<KeyFile>> keyFiles) {
+        this.keyFiles = keyFiles;
         this.leaderAddress = leaderAddress;
         this.clusterId = clusterId;
         this.node = node;
@@ -80,17 +84,21 @@ this.keyFiles = keyFiles;
     @Override
     public void dBUpdates(UpdatesRequest request, StreamObserver<Updates> observer) {
         long askedMillis = node.timeMillis();
-answer(observer, node.readBarrier().thenApplyAsync(led -> updates(request, askedMillis), threads)); }
+        answer(observer, node.readBarrier().thenApplyAsync(led -> updates(request, askedMillis), threads));
+    }
 
-@Override
-public void takeCheckpoint(NewCheckpointRequest request, StreamObserver<NewCheckpoint> observer) {
-    answer(observer, node.readBarrier().thenApplyAsync(led -> take(), threads));
-}
+    @Override
+    public void takeCheckpoint(NewCheckpointRequest request, StreamObserver<NewCheckpoint> observer) {
+        answer(observer, node.readBarrier().thenApplyAsync(led -> take(), threads));
+    }
 
-@Override
-public void getKeyFiles(KeyFilesRequest request, StreamObserver<KeyFiles> observer) {
-    answer(observer, CompletableFuture.supplyAsync(() -> KeyFiles.newBuilder().addAllFiles(keyFiles.get()).build(), threads));
-}
+    @Override
+    public void getKeyFiles(KeyFilesRequest request, StreamObserver<KeyFiles> observer) {
+        answer(
+                observer,
+                CompletableFuture.supplyAsync(
+                        () -> KeyFiles.newBuilder().addAllFiles(keyFiles.get()).build(), threads));
+    }
 
     @Override
     public void readCheckpoint(CheckpointRead request, StreamObserver<CheckpointBytes> observer) {
@@ -98,34 +106,41 @@ public void getKeyFiles(KeyFilesRequest request, StreamObserver<KeyFiles> observ
     }
 
     private NewCheckpoint take() {
-    long beforeMillis = node.appliedMillis();
-    long applied = node.store().applied().index();
-    node.snapshot();
-    Checkpoint checkpoint = (Checkpoint) node.division().getStateMachine().getLatestSnapshot();
-    if (checkpoint == null || checkpoint.getIndex() < applied) {
-        throw ErrorCode.NOT_READY.failure("An earlier checkpoint was still being taken; ask again");
+        long beforeMillis = node.appliedMillis();
+        long applied = node.store().applied().index();
+        node.snapshot();
+        Checkpoint checkpoint = (Checkpoint) node.division().getStateMachine().getLatestSnapshot();
+        if (checkpoint == null || checkpoint.getIndex() < applied) {
+            throw ErrorCode.NOT_READY.failure("An earlier checkpoint was still being taken; ask again");
+        }
+        try {
+            return NewCheckpoint.newBuilder()
+                    .setFiles(offer(checkpoint))
+                    .setGroupId(node.groupId().toString())
+                    .setBeforeMillis(beforeMillis)
+                    .setAfterMillis(node.timeMillis())
+                    .build();
+        } catch (IOException e) {
+            throw ErrorCode.IO_ERROR.failure("The new checkpoint can't be listed: %s", IoReason.of(e));
+        }
     }
-    try {
-        return NewCheckpoint.newBuilder().setFiles(offer(checkpoint)).setGroupId(node.groupId().toString())
-            .setBeforeMillis(beforeMillis).setAfterMillis(node.timeMillis()).build();
-    } catch (IOException e) {
-        throw ErrorCode.IO_ERROR.failure("The new checkpoint can't be listed: %s", IoReason.of(e));
-    }
-}
 
-private Updates updates(UpdatesRequest request, long askedMillis) {
+    private Updates updates(UpdatesRequest request, long askedMillis) {
         Applied applied = node.store().applied();
-        Updates.Builder reply = Updates.newBuilder().setClusterId(clusterId).setAppliedIndex(applied.index()).setTimeMillis(askedMillis);
+        Updates.Builder reply = Updates.newBuilder()
+                .setClusterId(clusterId)
+                .setAppliedIndex(applied.index())
+                .setTimeMillis(askedMillis);
         Checkpoint checkpoint = (Checkpoint) node.division().getStateMachine().getLatestSnapshot();
         RaftLog log = node.division().getRaftLog();
         try {
             if (!continues(request, log, checkpoint)) {
                 if (request.getSkipGap()) {
-    reply.setNext(after(request, applied.term(), applied.index(), log));
-} else if (checkpoint != null) {
-    reply.setCheckpoint(offer(checkpoint));
-}
-return reply.setGap(true).build();
+                    reply.setNext(after(request, applied.term(), applied.index(), log));
+                } else if (checkpoint != null) {
+                    reply.setCheckpoint(offer(checkpoint));
+                }
+                return reply.setGap(true).build();
             }
             long index = Math.max(request.getAfterIndex(), -1) + 1;
             for (int bytes = 0; index <= applied.index() && bytes < REPLY_BYTES; index++) {
@@ -135,11 +150,13 @@ return reply.setGap(true).build();
                 }
                 CommittedEntry committed = toWire(entry);
                 reply.addEntries(committed);
-                bytes += committed.getCommand().size() + ENTRY_OVERHEAD_BYTES; }
-if (reply.getEntriesCount() > 0) {
-    reply.setNext(after(request, reply.getEntries(reply.getEntriesCount() - 1).getTerm(), index - 1, log));
-}
-return reply.build();
+                bytes += committed.getCommand().size() + ENTRY_OVERHEAD_BYTES;
+            }
+            if (reply.getEntriesCount() > 0) {
+                reply.setNext(after(
+                        request, reply.getEntries(reply.getEntriesCount() - 1).getTerm(), index - 1, log));
+            }
+            return reply.build();
         } catch (IOException e) {
             throw ErrorCode.IO_ERROR.failure(
                     "The log after entry %d can't be read: %s", request.getAfterIndex(), IoReason.of(e));
@@ -147,34 +164,40 @@ return reply.build();
     }
 
     private UpdatesRequest after(UpdatesRequest request, long term, long index, RaftLog log) throws IOException {
-    return request.toBuilder().setAfterTerm(term).setAfterIndex(index).setGroupId(node.groupId().toString()).setAfterChecksum(checksum(log.get(index))).build();
-}
+        return request.toBuilder()
+                .setAfterTerm(term)
+                .setAfterIndex(index)
+                .setGroupId(node.groupId().toString())
+                .setAfterChecksum(checksum(log.get(index)))
+                .build();
+    }
 
-private boolean continues(UpdatesRequest request, RaftLog log, Checkpoint checkpoint) throws IOException {
-    if (request.getAfterIndex() < 0) {
-        return checkpoint == null && !request.getSkipGap();
+    private boolean continues(UpdatesRequest request, RaftLog log, Checkpoint checkpoint) throws IOException {
+        if (request.getAfterIndex() < 0) {
+            return checkpoint == null && !request.getSkipGap();
+        }
+        if (!request.getGroupId().isEmpty()
+                && !request.getGroupId().equals(node.groupId().toString())) {
+            return false;
+        }
+        TermIndex last = TermIndex.valueOf(request.getAfterTerm(), request.getAfterIndex());
+        if (log.contains(last)) {
+            // A group that starts from a copy of its directories uses terms and indexes a second time.
+            return request.getAfterChecksum() == 0 || request.getAfterChecksum() == checksum(log.get(last.getIndex()));
+        }
+        return checkpoint != null && last.equals(checkpoint.getTermIndex());
     }
-    if (!request.getGroupId().isEmpty() && !request.getGroupId().equals(node.groupId().toString())) {
-        return false;
-    }
-    TermIndex last = TermIndex.valueOf(request.getAfterTerm(), request.getAfterIndex());
-    if (log.contains(last)) {
-        // A group that starts from a copy of its directories uses terms and indexes a second time.
-        return request.getAfterChecksum() == 0 || request.getAfterChecksum() == checksum(log.get(last.getIndex()));
-    }
-    return checkpoint != null && last.equals(checkpoint.getTermIndex());
-}
 
-/** 0 for a purged entry. */
-private static int checksum(LogEntryProto entry) {
-    if (entry == null) {
-        return 0;
+    /** 0 for a purged entry. */
+    private static int checksum(LogEntryProto entry) {
+        if (entry == null) {
+            return 0;
+        }
+        CRC32C crc = new CRC32C();
+        crc.update(entry.getStateMachineLogEntry().getClientId().asReadOnlyByteBuffer());
+        crc.update(entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
+        return (int) crc.getValue() | 1;
     }
-    CRC32C crc = new CRC32C();
-    crc.update(entry.getStateMachineLogEntry().getClientId().asReadOnlyByteBuffer());
-    crc.update(entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
-    return (int) crc.getValue() | 1;
-}
 
     private static CommittedEntry toWire(LogEntryProto entry) {
         CommittedEntry.Builder committed =
@@ -202,17 +225,27 @@ private static int checksum(LogEntryProto entry) {
         for (FileInfo file : checkpoint.getFiles()) {
             files.addFilesBuilder()
                     .setName(file.getPath().getFileName().toString())
-                    .setLength(Files.size(file.getPath())).setIdentity(identity(file.getPath())); } return files.build(); }
-
-/** RocksDB never changes a table file, and checkpoints link to it. Its number alone can return with a snapshot. */
-private long identity(Path file) throws IOException {
-    BasicFileAttributes stored = Files.readAttributes(file, BasicFileAttributes.class);
-    if (!file.toString().endsWith(".sst") || stored.fileKey() == null) {
-        return 0;
+                    .setLength(Files.size(file.getPath()))
+                    .setIdentity(identity(file.getPath()));
+        }
+        return files.build();
     }
-    String text = "%s %s %s %s %d".formatted(node.self().id(), file.getFileName(), stored.fileKey(), stored.lastModifiedTime(), stored.size());
-    return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).getLeastSignificantBits();
-}
+
+    /** RocksDB never changes a table file, and checkpoints link to it. Its number alone can return with a snapshot. */
+    private long identity(Path file) throws IOException {
+        BasicFileAttributes stored = Files.readAttributes(file, BasicFileAttributes.class);
+        if (!file.toString().endsWith(".sst") || stored.fileKey() == null) {
+            return 0;
+        }
+        String text = "%s %s %s %s %d"
+                .formatted(
+                        node.self().id(),
+                        file.getFileName(),
+                        stored.fileKey(),
+                        stored.lastModifiedTime(),
+                        stored.size());
+        return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).getLeastSignificantBits();
+    }
 
     /** Only listed files are read, whatever the request names. Asking for the list keeps the checkpoint. */
     private CheckpointBytes read(CheckpointRead request) {

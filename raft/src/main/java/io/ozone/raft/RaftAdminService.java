@@ -1,11 +1,11 @@
 package io.ozone.raft;
 
-import io.ozone.common.version.ClusterVersion;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.common.time.Clock;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.wire.raft.AddPeerRequest;
 import io.ozone.wire.raft.GroupPeer;
 import io.ozone.wire.raft.GroupRequest;
@@ -38,7 +38,6 @@ public final class RaftAdminService extends RaftAdminImplBase implements AutoClo
     private final ThreadPoolExecutor changes;
 
     private volatile RaftNode<?, ?> node;
-    
 
     /**
      * @param endpointOf host:port of this service at a peer; empty when this peer's settings do not list the peer
@@ -64,8 +63,6 @@ public final class RaftAdminService extends RaftAdminImplBase implements AutoClo
     public void serve(RaftNode<?, ?> started) {
         node = started;
     }
-
-    
 
     /** host:port of this service at the leader; empty when the leader is not known. */
     public Optional<String> leaderAddress() {
@@ -109,19 +106,22 @@ public final class RaftAdminService extends RaftAdminImplBase implements AutoClo
     }
 
     private static void requireFit(Peer peer, AddPeerRequest request, RaftNode<?, ?> leader) {
-    if (!ClusterVersion.supports(request.getVersions(), leader.version())) {
-        throw ErrorCode.INVALID_ARGUMENT.failure(
-            "Peer %s at %s supports cluster version %s, but version %d is active: start it with the leader's release",
-            peer.id(), peer.address(), ClusterVersion.range(request.getVersions()), leader.version());
+        if (!ClusterVersion.supports(request.getVersions(), leader.version())) {
+            throw ErrorCode.INVALID_ARGUMENT.failure(
+                    "Peer %s at %s supports cluster version %s, but version %d is active: start it with the leader's release",
+                    peer.id(), peer.address(), ClusterVersion.range(request.getVersions()), leader.version());
+        }
+        if (!request.getGroupId().isEmpty()
+                && !request.getGroupId().equals(leader.groupId().toString())) {
+            throw ErrorCode.INVALID_ARGUMENT.failure(
+                    "Peer %s at %s is of another Raft group than the leader, because of a restore. %s",
+                    peer.id(),
+                    peer.address(),
+                    request.getEmpty() ? "Restart the peer" : "Move the peer's directories aside, and bootstrap it");
+        }
     }
-    if (!request.getGroupId().isEmpty() && !request.getGroupId().equals(leader.groupId().toString())) {
-        throw ErrorCode.INVALID_ARGUMENT.failure(
-            "Peer %s at %s is of another Raft group than the leader, because of a restore. %s", peer.id(), peer.address(),
-            request.getEmpty() ? "Restart the peer" : "Move the peer's directories aside, and bootstrap it");
-    }
-}
 
-@Override
+    @Override
     public void removePeer(RemovePeerRequest request, StreamObserver<GroupStatus> observer) {
         change(observer, () -> {
             leader().removePeer(request.getPeerId());
@@ -179,7 +179,8 @@ public final class RaftAdminService extends RaftAdminImplBase implements AutoClo
                 .setClusterId(clusterId)
                 .setSelf(toWire(self))
                 .setAppliedIndex(-1)
-                .setStoresEpochs(true).setVersions(ClusterVersion.report(0))
+                .setStoresEpochs(true)
+                .setVersions(ClusterVersion.report(0))
                 .setTimeMillis(clock.millis());
         RaftNode<?, ?> current = node;
         if (current != null) {
@@ -187,7 +188,9 @@ public final class RaftAdminService extends RaftAdminImplBase implements AutoClo
                     .setTerm(current.term())
                     .setAppliedIndex(current.store().applied().index())
                     .setEpochNumber(current.epoch().getNumber())
-                    .setHasLog(current.hasLog()).setVersions(ClusterVersion.report(current.version())).setGroupId(current.groupId().toString());
+                    .setHasLog(current.hasLog())
+                    .setVersions(ClusterVersion.report(current.version()))
+                    .setGroupId(current.groupId().toString());
             current.peers().forEach(peer -> status.addPeers(toWire(peer)));
         }
         return status.build();

@@ -1,17 +1,17 @@
 package io.ozone.raft;
 
-import io.ozone.common.version.Since;
-import io.ozone.wire.raft.GroupStatus;
-import io.ozone.common.version.ClusterVersion;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.version.ClusterVersion;
+import io.ozone.common.version.Since;
 import io.ozone.kv.ReplicatedStore;
 import io.ozone.kv.ReplicatedStoreOptions;
 import io.ozone.kv.Schema;
 import io.ozone.wire.raft.Epoch;
+import io.ozone.wire.raft.GroupStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -222,14 +222,16 @@ public final class RaftNode<C extends MessageLite, R extends MessageLite> implem
             return CompletableFuture.failedFuture(ErrorCode.INVALID_ARGUMENT.failure("an empty command"));
         }
         Optional<OzoneException> refused = refusal.get();
-        if (refused.isPresent() && isLeader() && !replica.setsVersion(command)) { return CompletableFuture.failedFuture(refused.get()); }
-if (version() < ClusterVersion.LATEST && isLeader()) {
-    try {
-        Since.require(command, version());
-    } catch (OzoneException e) {
-        return CompletableFuture.failedFuture(e);
-    }
-}
+        if (refused.isPresent() && isLeader() && !replica.setsVersion(command)) {
+            return CompletableFuture.failedFuture(refused.get());
+        }
+        if (version() < ClusterVersion.LATEST && isLeader()) {
+            try {
+                Since.require(command, version());
+            } catch (OzoneException e) {
+                return CompletableFuture.failedFuture(e);
+            }
+        }
         int limit = RatisProperties.MAX_ENTRY_BYTES - RatisProperties.ENTRY_OVERHEAD_BYTES;
         if (command.getSerializedSize()
                 > Math.min(limit, options.segmentBytes() - RatisProperties.ENTRY_OVERHEAD_BYTES)) {
@@ -363,30 +365,41 @@ if (version() < ClusterVersion.LATEST && isLeader()) {
     }
 
     @Override
-public int version() { return replica.version(); }
+    public int version() {
+        return replica.version();
+    }
 
-public UUID groupId() { return options.groupId(); }
+    public UUID groupId() {
+        return options.groupId();
+    }
 
-/** The time with which this peer would stamp a command now. */
-public long timeMillis() { return Math.max(replica.lastTimeMillis(), options.clock().millis()); }
+    /** The time with which this peer would stamp a command now. */
+    public long timeMillis() {
+        return Math.max(replica.lastTimeMillis(), options.clock().millis());
+    }
 
-/** The time of the latest applied command, or an earlier time. */
-long appliedMillis() { return replica.lastTimeMillis(); }
+    /** The time of the latest applied command, or an earlier time. */
+    long appliedMillis() {
+        return replica.lastTimeMillis();
+    }
 
-/**
- * Why the group must not activate a cluster version yet; empty = every member supports it.
- *
- * @param others the statuses of the other peers that answer
- */
-public Optional<String> findMemberWithout(int version, List<GroupStatus> others) {
-    return peers().stream()
-        .filter(peer -> !peer.id().equals(self().id()))
-        .filter(peer -> others.stream().noneMatch(status -> status.getSelf().getId().equals(peer.id()) && ClusterVersion.supports(status.getVersions(), version)))
-        .findFirst()
-        .map(peer -> "member %s at %s does not answer, or does not support cluster version %d".formatted(peer.id(), peer.address(), version));
-}
+    /**
+     * Why the group must not activate a cluster version yet; empty = every member supports it.
+     *
+     * @param others the statuses of the other peers that answer
+     */
+    public Optional<String> findMemberWithout(int version, List<GroupStatus> others) {
+        return peers().stream()
+                .filter(peer -> !peer.id().equals(self().id()))
+                .filter(peer -> others.stream()
+                        .noneMatch(status -> status.getSelf().getId().equals(peer.id())
+                                && ClusterVersion.supports(status.getVersions(), version)))
+                .findFirst()
+                .map(peer -> "member %s at %s does not answer, or does not support cluster version %d"
+                        .formatted(peer.id(), peer.address(), version));
+    }
 
-/** The leader with its address; empty when it is not known. */
+    /** The leader with its address; empty when it is not known. */
     public Optional<Peer> leader() {
         Optional<String> id = leaderId();
         return peers().stream()

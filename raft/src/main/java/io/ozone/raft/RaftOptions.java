@@ -1,16 +1,16 @@
 package io.ozone.raft;
 
-import java.util.function.IntConsumer;
-import java.nio.file.Files;
 import io.ozone.common.time.Clock;
 import io.ozone.common.tls.Credentials;
 import io.ozone.common.tls.Role;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 
 /** Options of a {@link RaftNode}. Immutable: each {@code with} returns a changed copy. */
 public final class RaftOptions implements Cloneable {
@@ -32,7 +32,7 @@ public final class RaftOptions implements Cloneable {
     private Clock clock = Clock.SYSTEM;
     private Consumer<Throwable> failureListener = failure -> {};
     private IntConsumer versionListener = version -> {};
-private Credentials credentials;
+    private Credentials credentials;
     private Role role;
 
     private RaftOptions(UUID groupId, Peer self, List<Peer> firstMembers, Path raftDirectory, Path storeDirectory) {
@@ -150,19 +150,25 @@ private Credentials credentials;
     }
 
     /** @param listener is told the cluster version before the store gets data of that version, and at each start */
-public RaftOptions withVersionListener(IntConsumer listener) { return with(copy -> copy.versionListener = Objects.requireNonNull(listener)); }
+    public RaftOptions withVersionListener(IntConsumer listener) {
+        return with(copy -> copy.versionListener = Objects.requireNonNull(listener));
+    }
 
-IntConsumer versionListener() { return versionListener; }
+    IntConsumer versionListener() {
+        return versionListener;
+    }
 
-/** Whether the group has one peer, which then need not wait for other leaders. */
+    /** Whether the group has one peer, which then need not wait for other leaders. */
     boolean isSinglePeer() {
         return groupSize == 1;
     }
 
     /** Whether this peer has never started in its group. */
-boolean isNewGroup() { return !Files.exists(logDirectory()); }
+    boolean isNewGroup() {
+        return !Files.exists(logDirectory());
+    }
 
-String bindHost() {
+    String bindHost() {
         return bindHost;
     }
 

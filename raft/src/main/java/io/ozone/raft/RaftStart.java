@@ -49,13 +49,17 @@ final class RaftStart {
             waitOutLease(options);
             ShutdownState shutdown = new ShutdownState(id, options.failureListener());
             StoreSnapshots snapshots = new StoreSnapshots(
-                    options.storeDirectory(), replica.schema(), stopOnFailure(storeOptions, shutdown), options.clock()).admitBy(replica::admit);
+                            options.storeDirectory(),
+                            replica.schema(),
+                            stopOnFailure(storeOptions, shutdown),
+                            options.clock())
+                    .admitBy(replica::admit);
             replica.beforeVersion(options.versionListener());
-ReplicatedStore store = snapshots.open();
+            ReplicatedStore store = snapshots.open();
             LeaderEvents leaderEvents = new LeaderEvents(listener, LEADER_CHANGE_WAIT, id + "-leader-events");
             try {
                 replica.use(store);
-OptionalLong last = LogCheck.run(options, store.durable());
+                OptionalLong last = LogCheck.run(options, store.durable());
                 last = LogCheck.dropIfBehind(last, store.durable(), options);
                 StoreStateMachine<C, R> machine =
                         new StoreStateMachine<>(replica, snapshots, options.clock(), leaderEvents, shutdown);

@@ -102,10 +102,13 @@ final class RatisProperties {
         // A starting group has no leader, so a long first timeout only delays it. Pre-votes protect an existing
         // leader.
         boolean singlePeer = options.isSinglePeer();
-        // Founders start at the same moment, and a JVM that has not warmed up needs long for a vote. So they take turns.
-long turn = options.isNewGroup() ? Math.max(0, options.firstMembers().indexOf(options.self())) * min / 2 : 0;
-RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, millis(singlePeer ? 1 : Math.min(min, 200) + turn));
-RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, millis(singlePeer ? 10 : Math.min(max, 600) + turn));
+        // Founders start at the same moment, and a JVM that has not warmed up needs long for a vote. So they take
+        // turns.
+        long turn = options.isNewGroup() ? Math.max(0, options.firstMembers().indexOf(options.self())) * min / 2 : 0;
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(
+                properties, millis(singlePeer ? 1 : Math.min(min, 200) + turn));
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(
+                properties, millis(singlePeer ? 10 : Math.min(max, 600) + turn));
         // Time after which a leader reports that a follower does not answer.
         RaftServerConfigKeys.Rpc.setSlownessTimeout(properties, TimeDuration.valueOf(10, SECONDS));
         // By default Ratis closes its server when the process was suspended for a minute, and the process runs on

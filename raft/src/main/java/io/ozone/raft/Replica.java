@@ -1,24 +1,24 @@
 package io.ozone.raft;
 
-import io.ozone.common.version.Since;
-import io.ozone.kv.Reader;
-import java.util.function.IntConsumer;
-import io.ozone.wire.raft.CommittedEntry;
-import io.ozone.kv.Codec;
-import io.ozone.common.version.ClusterVersion;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.version.ClusterVersion;
+import io.ozone.common.version.Since;
 import io.ozone.kv.Applied;
 import io.ozone.kv.AppliedStore;
+import io.ozone.kv.Codec;
+import io.ozone.kv.Reader;
 import io.ozone.kv.Schema;
 import io.ozone.kv.Table;
 import io.ozone.kv.Tx;
+import io.ozone.wire.raft.CommittedEntry;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 
 /**
  * Applies committed entries, in log order, to rows, and computes the replies. Independent of Ratis, so that a
@@ -37,17 +37,17 @@ import java.util.Optional;
  */
 public final class Replica<C extends MessageLite, R extends MessageLite, S extends AppliedStore> {
     private static final Table<String, Long> VERSION = new Table<>("clusterVersionTable", Codec.TEXT, Codec.LONG);
-private static final String ACTIVE = "active";
+    private static final String ACTIVE = "active";
 
-private final Parser<C> commands;
+    private final Parser<C> commands;
     private final ReplicatedState<C, R> state;
     private final Schema schema;
     private final ReplyCache<R> replyCache;
     private volatile S store;
     private volatile long lastTimeMillis;
-private int firstVersion = ClusterVersion.OLDEST;
-private volatile int version = firstVersion;
-private IntConsumer beforeVersion = version -> {};
+    private int firstVersion = ClusterVersion.OLDEST;
+    private volatile int version = firstVersion;
+    private IntConsumer beforeVersion = version -> {};
 
     public Replica(Parser<C> commands, Parser<R> replies, ReplicatedState<C, R> state, Schema schema) {
         this.commands = commands;
@@ -56,7 +56,7 @@ private IntConsumer beforeVersion = version -> {};
         List<Table<?, ?>> tables = new ArrayList<>(schema.tables());
         tables.add(replyCache.table());
         tables.add(AppliedCalls.TABLE);
-tables.add(VERSION);
+        tables.add(VERSION);
         this.schema = new Schema(schema.name(), tables);
     }
 
@@ -66,29 +66,38 @@ tables.add(VERSION);
     }
 
     /** For a simulated group, which no earlier release has run. Call it before {@link #use}. */
-public Replica<C, R, S> foundedAt(int first) { firstVersion = first; return this; }
+    public Replica<C, R, S> foundedAt(int first) {
+        firstVersion = first;
+        return this;
+    }
 
-/** @param listener is told a cluster version before the store gets data of that version */
-void beforeVersion(IntConsumer listener) { beforeVersion = listener; }
+    /** @param listener is told a cluster version before the store gets data of that version */
+    void beforeVersion(IntConsumer listener) {
+        beforeVersion = listener;
+    }
 
-/** Prepares for the rows of another store, and returns their cluster version. */
-int admit(Reader rows) {
-    return admit(rows.get(VERSION, ACTIVE).map(Math::toIntExact).orElse(firstVersion));
-}
+    /** Prepares for the rows of another store, and returns their cluster version. */
+    int admit(Reader rows) {
+        return admit(rows.get(VERSION, ACTIVE).map(Math::toIntExact).orElse(firstVersion));
+    }
 
-private int admit(int next) {
-    ClusterVersion.requireSupported("The " + schema.name() + " group", next);
-    beforeVersion.accept(next);
-    return next;
-}
+    private int admit(int next) {
+        ClusterVersion.requireSupported("The " + schema.name() + " group", next);
+        beforeVersion.accept(next);
+        return next;
+    }
 
-public int version() { return version; }
+    public int version() {
+        return version;
+    }
 
-boolean setsVersion(C command) { return state.versionSetBy(command) > 0; }
+    boolean setsVersion(C command) {
+        return state.versionSetBy(command) > 0;
+    }
 
-/** Sets the store: the first one, or one that an installed snapshot brought. */
+    /** Sets the store: the first one, or one that an installed snapshot brought. */
     public void use(S opened) {
-version = admit(opened.reader());
+        version = admit(opened.reader());
         lastTimeMillis = Math.max(lastTimeMillis, replyCache.load(opened.reader()));
         store = opened;
     }
@@ -132,32 +141,38 @@ version = admit(opened.reader());
     }
 
     /**
- * Applies an entry from {@link LogFeedService}.
- *
- * @return its command; empty for an entry without one
- */
-public Optional<C> apply(CommittedEntry entry) {
-    Applied at = new Applied(entry.getTerm(), entry.getIndex());
-    Optional<C> command = commandOf(entry);
-    command.ifPresentOrElse(
-        found -> apply(at, CallId.read(entry.getClientId().asReadOnlyByteBuffer(), entry.getCallId()), entry.getTimeMillis(), found),
-        () -> advance(at));
-    return command;
-}
-
-private Optional<C> commandOf(CommittedEntry entry) {
-    return entry.getCommand().isEmpty() ? Optional.empty() : Optional.of(parse(entry.getIndex(), entry.getCommand().asReadOnlyByteBuffer()));
-}
-
-private C parse(long index, ByteBuffer bytes) {
-    try {
-        return commands.parseFrom(bytes);
-    } catch (InvalidProtocolBufferException e) {
-        throw ErrorCode.CORRUPT.failure("log entry %d holds no command: %s", index, e.getMessage());
+     * Applies an entry from {@link LogFeedService}.
+     *
+     * @return its command; empty for an entry without one
+     */
+    public Optional<C> apply(CommittedEntry entry) {
+        Applied at = new Applied(entry.getTerm(), entry.getIndex());
+        Optional<C> command = commandOf(entry);
+        command.ifPresentOrElse(
+                found -> apply(
+                        at,
+                        CallId.read(entry.getClientId().asReadOnlyByteBuffer(), entry.getCallId()),
+                        entry.getTimeMillis(),
+                        found),
+                () -> advance(at));
+        return command;
     }
-}
 
-/** Applies a parsed command with the time of its stamp. */
+    private Optional<C> commandOf(CommittedEntry entry) {
+        return entry.getCommand().isEmpty()
+                ? Optional.empty()
+                : Optional.of(parse(entry.getIndex(), entry.getCommand().asReadOnlyByteBuffer()));
+    }
+
+    private C parse(long index, ByteBuffer bytes) {
+        try {
+            return commands.parseFrom(bytes);
+        } catch (InvalidProtocolBufferException e) {
+            throw ErrorCode.CORRUPT.failure("log entry %d holds no command: %s", index, e.getMessage());
+        }
+    }
+
+    /** Applies a parsed command with the time of its stamp. */
     public R apply(Applied at, CallId call, long timeMillis, C command) {
         AppliedStore current = store;
         Optional<R> earlier = replyCache.find(current.reader(), call);
@@ -171,15 +186,15 @@ private C parse(long index, ByteBuffer bytes) {
         }
         Tx tx = current.begin();
         // A leader of an earlier release passes fields that it does not know into the log, and ignores them.
-R reply = state.apply(tx, new Stamp(at.index(), timeMillis, version), Since.strip(command, version));
-int next = Math.max(version, state.versionSetBy(command));
-if (next > version) {
-    tx.put(VERSION, ACTIVE, (long) admit(next));
-}
+        R reply = state.apply(tx, new Stamp(at.index(), timeMillis, version), Since.strip(command, version));
+        int next = Math.max(version, state.versionSetBy(command));
+        if (next > version) {
+            tx.put(VERSION, ACTIVE, (long) admit(next));
+        }
         Tx kept = state.failed(reply) ? current.begin() : tx;
         Optional<Long> slot = replyCache.write(kept, at.index(), new CachedReply<>(call, timeMillis, reply));
         current.commit(kept, at);
-version = next;
+        version = next;
         slot.ifPresent(number -> replyCache.remember(number, call));
         lastTimeMillis = Math.max(lastTimeMillis, timeMillis);
         return reply;

@@ -18,6 +18,8 @@ public interface ReplicatedState<C extends MessageLite, R extends MessageLite> {
     /** Whether the reply is an error. The command's rows are then discarded. */
     boolean failed(R reply);
 
-/** The cluster version that the command activates; 0 for all other commands. */
-default int versionSetBy(C command) { return 0; }
+    /** The cluster version that the command activates; 0 for all other commands. */
+    default int versionSetBy(C command) {
+        return 0;
+    }
 }

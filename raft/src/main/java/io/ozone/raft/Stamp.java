@@ -1,6 +1,7 @@
 package io.ozone.raft;
 
 import io.ozone.common.version.ClusterVersion;
+
 /**
  * Position and time of the command being applied, the same on every replica.
  *
@@ -9,5 +10,7 @@ import io.ozone.common.version.ClusterVersion;
  * @param version the active cluster version; a change of what a command writes or refuses must depend on it
  */
 public record Stamp(long index, long timeMillis, int version) {
-    public Stamp(long index, long timeMillis) { this(index, timeMillis, ClusterVersion.LATEST); }
+    public Stamp(long index, long timeMillis) {
+        this(index, timeMillis, ClusterVersion.LATEST);
+    }
 }

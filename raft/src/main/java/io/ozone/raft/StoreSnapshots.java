@@ -1,11 +1,10 @@
 package io.ozone.raft;
 
-import io.ozone.kv.Reader;
-import java.util.function.Consumer;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.storage.PrivateDirectories;
 import io.ozone.common.time.Clock;
 import io.ozone.kv.Applied;
+import io.ozone.kv.Reader;
 import io.ozone.kv.ReplicatedStore;
 import io.ozone.kv.ReplicatedStoreOptions;
 import io.ozone.kv.Schema;
@@ -19,6 +18,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.SnapshotRetentionPolicy;
@@ -69,7 +69,7 @@ final class StoreSnapshots implements StateMachineStorage {
     private final List<Checkpoint> superseded = new ArrayList<>();
 
     private volatile Checkpoint latest;
-private Consumer<Reader> admission = rows -> {};
+    private Consumer<Reader> admission = rows -> {};
 
     StoreSnapshots(Path directory, Schema schema, ReplicatedStoreOptions options, Clock clock) {
         this.directory = directory;
@@ -82,9 +82,12 @@ private Consumer<Reader> admission = rows -> {};
     }
 
     /** @param check sees the rows of a received snapshot before they replace the store */
-StoreSnapshots admitBy(Consumer<Reader> check) { admission = check; return this; }
+    StoreSnapshots admitBy(Consumer<Reader> check) {
+        admission = check;
+        return this;
+    }
 
-private Path sibling(String suffix) {
+    private Path sibling(String suffix) {
         return directory.resolveSibling(directory.getFileName() + "." + suffix);
     }
 
@@ -158,7 +161,7 @@ private Path sibling(String suffix) {
             if (!candidate.applied().equals(expected)) {
                 throw new IOException("snapshot %s holds the state at %s".formatted(received, candidate.applied()));
             }
-admission.accept(candidate.reader());
+            admission.accept(candidate.reader());
         }
         current.abandon();
         StoreFiles.delete(old);

@@ -1,6 +1,5 @@
 package io.ozone.raft;
 
-import java.util.UUID;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -21,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -335,8 +335,8 @@ class JoiningTest {
             assertThat(unlisted.groupExists()).isTrue();
             refused(ErrorCode.INVALID_ARGUMENT, () -> unlisted.add(group.groupId, true, false));
             // A member of the group that a restore has replaced.
-refused(ErrorCode.INVALID_ARGUMENT, () -> unlisted.add(UUID.randomUUID(), false, true));
-group.start("p2", List.of());
+            refused(ErrorCode.INVALID_ARGUMENT, () -> unlisted.add(UUID.randomUUID(), false, true));
+            group.start("p2", List.of());
             unlisted.add(group.groupId, true, true);
         }
         assertThat(group.leader().peers()).hasSize(2);

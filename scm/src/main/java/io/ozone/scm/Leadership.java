@@ -1,6 +1,5 @@
 package io.ozone.scm;
 
-import io.ozone.scm.service.Finalization;
 import io.ozone.raft.LeaderListener;
 import io.ozone.scm.background.BlockDeletion;
 import io.ozone.scm.block.OpenContainers;
@@ -9,6 +8,7 @@ import io.ozone.scm.block.WritablePipelines;
 import io.ozone.scm.node.CommandQueues;
 import io.ozone.scm.node.PipelineWatch;
 import io.ozone.scm.safemode.SafeMode;
+import io.ozone.scm.service.Finalization;
 import io.ozone.scm.service.LeaderGate;
 import io.ozone.scm.state.BlockSpace;
 import org.slf4j.Logger;
@@ -28,7 +28,7 @@ final class Leadership implements LeaderListener {
     private final BlockDeletion deletion;
     private final CommandQueues commands;
     private final Finalization finalization;
-private final Runnable runSoon;
+    private final Runnable runSoon;
 
     Leadership(
             LeaderGate gate,
@@ -40,8 +40,9 @@ private final Runnable runSoon;
             SafeMode safeMode,
             BlockDeletion deletion,
             CommandQueues commands,
-            Finalization finalization, Runnable runSoon) {
-this.finalization = finalization;
+            Finalization finalization,
+            Runnable runSoon) {
+        this.finalization = finalization;
         this.gate = gate;
         this.space = space;
         this.ids = ids;
@@ -69,7 +70,7 @@ this.finalization = finalization;
     private void begin(long term) {
         space.load();
         finalization.beginNewCluster();
-ids.reset();
+        ids.reset();
         containers.clear();
         watch.begin();
         safeMode.begin();

@@ -1,14 +1,14 @@
 package io.ozone.scm;
 
-import java.util.Optional;
-import io.ozone.raft.GroupCalls;
 import com.google.protobuf.ByteString;
 import io.ozone.kv.Reader;
+import io.ozone.raft.GroupCalls;
 import io.ozone.raft.RaftNode;
 import io.ozone.scm.state.ScmLog;
 import io.ozone.wire.scm.ScmCommand;
 import io.ozone.wire.scm.ScmReply;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -40,12 +40,16 @@ final class RaftLog implements ScmLog {
     }
 
     @Override
-public int version() { return node.join().version(); }
+    public int version() {
+        return node.join().version();
+    }
 
-/** As {@link RaftNode#findMemberWithout}. */
-Optional<String> findMemberWithout(int version, GroupCalls others) { return node.join().findMemberWithout(version, others.statuses()); }
+    /** As {@link RaftNode#findMemberWithout}. */
+    Optional<String> findMemberWithout(int version, GroupCalls others) {
+        return node.join().findMemberWithout(version, others.statuses());
+    }
 
-private static ByteString randomId() {
+    private static ByteString randomId() {
         UUID id = UUID.randomUUID();
         return ByteString.copyFrom(ByteBuffer.allocate(2 * Long.BYTES)
                 .putLong(id.getMostSignificantBits())

@@ -1,6 +1,5 @@
 package io.ozone.scm;
 
-import io.ozone.scm.service.Finalization;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
 import io.ozone.raft.LeaderListener;
@@ -28,6 +27,7 @@ import io.ozone.scm.safemode.UnknownContainers;
 import io.ozone.scm.service.AdminService;
 import io.ozone.scm.service.BlockService;
 import io.ozone.scm.service.DatanodeService;
+import io.ozone.scm.service.Finalization;
 import io.ozone.scm.service.LeaderGate;
 import io.ozone.scm.service.OmServices;
 import io.ozone.scm.service.PipelineChanges;
@@ -54,7 +54,7 @@ import java.util.random.RandomGenerator;
 public final class ScmComponents {
     final LeaderGate gate = new LeaderGate();
     final CommandQueues commands;
-final Finalization finalization;
+    final Finalization finalization;
     public final LeaderListener leadership;
     public final AdminService adminService;
     public final DatanodeService datanodeService;
@@ -177,8 +177,18 @@ final Finalization finalization;
         background.schedule(settings);
         background.scheduleLookups(lookups, racks);
         finalization = new Finalization(space, nodes, settings.get(ScmSettings.INITIAL_VERSION));
-leadership = new Leadership(
-                gate, space, ids, containers, pipelines, watch, safeMode, deletion, commands, finalization, background::begin);
+        leadership = new Leadership(
+                gate,
+                space,
+                ids,
+                containers,
+                pipelines,
+                watch,
+                safeMode,
+                deletion,
+                commands,
+                finalization,
+                background::begin);
 
         // Services
         BlockAllocator allocator = new BlockAllocator(pipelines, striped, containers, ids, nodes, factor -> {
@@ -186,7 +196,7 @@ leadership = new Leadership(
             tasks.trigger(ScmTasks.PIPELINES);
         });
         OmServices services = new OmServices(version.clusterId(), log, space, timeout, clock);
-adminService = new AdminService(
+        adminService = new AdminService(
                 gate,
                 space,
                 nodes,
@@ -196,7 +206,11 @@ adminService = new AdminService(
                 closer,
                 repairs,
                 balancer,
-                deletion, finalization, services, background, this::info);
+                deletion,
+                finalization,
+                services,
+                background,
+                this::info);
         page = new ScmConsole(adminService, nodes, safeMode, gate, clock);
         datanodeService = new DatanodeService(
                 version.clusterId(),
@@ -206,13 +220,17 @@ adminService = new AdminService(
                 uuid -> log.reader().get(ScmTables.NODES, uuid).map(NodeRow::getDatanode),
                 racks,
                 commands,
-                background, gate::term, log::version);
+                background,
+                gate::term,
+                log::version);
         blockService = new BlockService(
                 gate,
                 safeMode,
                 allocator,
                 locations,
-                deletion, services, finalization,
+                deletion,
+                services,
+                finalization,
                 () -> tasks.trigger(ScmTasks.DELETION),
                 this::info);
     }

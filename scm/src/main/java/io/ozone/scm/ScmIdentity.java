@@ -1,7 +1,5 @@
 package io.ozone.scm;
 
-import java.util.function.UnaryOperator;
-import io.ozone.raft.GroupFiles;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.Settings;
@@ -9,6 +7,7 @@ import io.ozone.common.settings.Units;
 import io.ozone.common.time.Clock;
 import io.ozone.common.tls.Credentials;
 import io.ozone.raft.GroupCalls;
+import io.ozone.raft.GroupFiles;
 import io.ozone.scm.certificate.ScmSecurity;
 import io.ozone.server.ServerSettings;
 import io.ozone.server.VersionFile;
@@ -18,19 +17,19 @@ import io.ozone.server.security.ServerSecurity;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** This SCM's metadata directories, and the VERSION file with its cluster id. */
 record ScmIdentity(Path directory, Optional<Path> ownRaftDirectory, VersionFile version) {
     private static final Logger LOG = LoggerFactory.getLogger(ScmIdentity.class);
-    
+
     private static final String DAEMON = "scm";
     private static final String MEMBER = "wasMember";
     private static final int PROBE_MILLIS = 2_000;
@@ -135,24 +134,36 @@ record ScmIdentity(Path directory, Optional<Path> ownRaftDirectory, VersionFile 
 
     void recordMembership() {
         if (!wasMember()) {
-            update(stored -> stored.with(Map.of(MEMBER, "true"))); } }
+            update(stored -> stored.with(Map.of(MEMBER, "true")));
+        }
+    }
 
-VersionFile update(UnaryOperator<VersionFile> change) { return VersionFile.update(VersionFile.pathIn(directory, DAEMON), NodeType.SCM, change); }
+    VersionFile update(UnaryOperator<VersionFile> change) {
+        return VersionFile.update(VersionFile.pathIn(directory, DAEMON), NodeType.SCM, change);
+    }
 
-/** The identity of an SCM that a restore creates. It is not written yet. */
-static ScmIdentity restored(Settings settings, String clusterId) {
-    VersionFile version = VersionFile.create(Clock.SYSTEM.millis(), clusterId, NodeType.SCM).with(Map.of(MEMBER, "true"));
-    return new ScmIdentity(directory(settings), settings.get(ScmSettings.RATIS_STORAGE_DIR).stream().findFirst(), version);
-}
+    /** The identity of an SCM that a restore creates. It is not written yet. */
+    static ScmIdentity restored(Settings settings, String clusterId) {
+        VersionFile version = VersionFile.create(Clock.SYSTEM.millis(), clusterId, NodeType.SCM)
+                .with(Map.of(MEMBER, "true"));
+        return new ScmIdentity(
+                directory(settings),
+                settings.get(ScmSettings.RATIS_STORAGE_DIR).stream().findFirst(),
+                version);
+    }
 
-GroupFiles files() { return new GroupFiles(directory, VersionFile.pathIn(directory, DAEMON), storeDirectory(), raftDirectory()); }
+    GroupFiles files() {
+        return new GroupFiles(directory, VersionFile.pathIn(directory, DAEMON), storeDirectory(), raftDirectory());
+    }
 
     /** Whether the leader is to add this SCM to the group. */
     boolean joins() {
         return version.entry() != Entry.FIRST;
     }
 
-    UUID raftGroup() { return version.raftGroup(); }
+    UUID raftGroup() {
+        return version.raftGroup();
+    }
 
     Path storeDirectory() {
         return directory.resolve("scm.db");

@@ -1,25 +1,26 @@
 package io.ozone.scm;
 
 import io.ozone.common.error.ErrorCode;
-import io.ozone.server.VersionFile;
 import io.ozone.common.settings.Settings;
-import io.ozone.wire.scm.SetPipelineStateCommand;
-import io.ozone.scm.state.ScmTables;
-import io.ozone.scm.command.ScmStateMachine;
-import io.ozone.wire.scm.ScmReply;
-import io.ozone.wire.scm.ScmCommand;
-import io.ozone.wire.PipelineState;
-import io.ozone.wire.scm.PipelineRow;
-import java.nio.file.Path;
-import io.ozone.raft.OfflineReplica;
-import java.util.List;
-import io.ozone.wire.raft.KeyFile;
-import io.ozone.raft.GroupFiles;
-import java.nio.file.Files;
 import io.ozone.kv.Cursor;
-import io.ozone.scm.state.BlockSpace;
+import io.ozone.raft.GroupFiles;
+import io.ozone.raft.OfflineReplica;
 import io.ozone.scm.certificate.AuthorityFiles;
+import io.ozone.scm.command.ScmStateMachine;
+import io.ozone.scm.state.BlockSpace;
+import io.ozone.scm.state.ScmTables;
+import io.ozone.server.VersionFile;
+import io.ozone.wire.PipelineState;
+import io.ozone.wire.raft.KeyFile;
+import io.ozone.wire.scm.PipelineRow;
+import io.ozone.wire.scm.ScmCommand;
+import io.ozone.wire.scm.ScmReply;
+import io.ozone.wire.scm.SetPipelineStateCommand;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
+
 /** SCM's part in a restore: where its files belong, and how the restored rows must change. */
 public final class ScmRestore {
     private final ScmIdentity identity;
@@ -28,25 +29,36 @@ public final class ScmRestore {
     public ScmRestore(Settings settings, String clusterId) {
         settings.check(ScmSettings.ALL);
         this.settings = settings;
-        new ScmPeers(settings).otherAddresses().stream().filter(ScmIdentity::listens).findFirst().ifPresent(address -> {
-    // Datanodes would obey the restored SCM, and ignore the one with the current state.
-    throw ErrorCode.CONFIGURATION.failure("The SCM at %s runs. If a majority has its data, join it with 'ozone scm --bootstrap'. Otherwise stop all SCMs", address);
-});
-identity = ScmIdentity.restored(settings, clusterId);
+        new ScmPeers(settings)
+                .otherAddresses().stream()
+                        .filter(ScmIdentity::listens)
+                        .findFirst()
+                        .ifPresent(address -> {
+                            // Datanodes would obey the restored SCM, and ignore the one with the current state.
+                            throw ErrorCode.CONFIGURATION.failure(
+                                    "The SCM at %s runs. If a majority has its data, join it with 'ozone scm --bootstrap'. Otherwise stop all SCMs",
+                                    address);
+                        });
+        identity = ScmIdentity.restored(settings, clusterId);
     }
 
     public static OfflineReplica<ScmCommand, ScmReply> open(Path store) {
-        return new OfflineReplica<>(store, ScmCommand.parser(), ScmReply.parser(), new ScmStateMachine(), ScmTables.SCHEMA);
+        return new OfflineReplica<>(
+                store, ScmCommand.parser(), ScmReply.parser(), new ScmStateMachine(), ScmTables.SCHEMA);
     }
 
-    public GroupFiles files() { return identity.files(); }
+    public GroupFiles files() {
+        return identity.files();
+    }
 
-    public VersionFile version() { return identity.version(); }
+    public VersionFile version() {
+        return identity.version();
+    }
 
     /** With the root's key, SCM signs a new authority for its host. Without it, SCM needs a former authority. */
     public List<KeyFile> choose(List<KeyFile> stored) {
         boolean hasRoot = settings.get(ScmSettings.ROOT_KEY).stream().anyMatch(Files::isReadable)
-            || stored.stream().anyMatch(file -> file.getPath().equals(AuthorityFiles.ROOT_FILE));
+                || stored.stream().anyMatch(file -> file.getPath().equals(AuthorityFiles.ROOT_FILE));
         String wanted = hasRoot ? AuthorityFiles.ROOT_FILE : AuthorityFiles.AUTHORITY_FILE;
         return stored.stream().filter(file -> file.getPath().equals(wanted)).toList();
     }
@@ -60,8 +72,13 @@ identity = ScmIdentity.restored(settings, clusterId);
             }
         }
         for (String id : pipelines) {
-            BlockSpace.check(replica.submit(nowMillis, ScmCommand.newBuilder()
-                .setSetPipelineState(SetPipelineStateCommand.newBuilder().setId(id).setState(PipelineState.PIPELINE_CLOSED)).build()));
+            BlockSpace.check(replica.submit(
+                    nowMillis,
+                    ScmCommand.newBuilder()
+                            .setSetPipelineState(SetPipelineStateCommand.newBuilder()
+                                    .setId(id)
+                                    .setState(PipelineState.PIPELINE_CLOSED))
+                            .build()));
         }
         replica.write(tx -> tx.put(ScmTables.META, ScmTables.RESTORED, restoredMillis));
     }

@@ -1,20 +1,18 @@
 package io.ozone.scm;
 
-import io.ozone.common.version.ClusterVersion;
-import java.util.UUID;
-import io.ozone.raft.LogFeedService;
-import io.ozone.server.security.AdministratorsOnly;
-import io.grpc.ServerInterceptors;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptor;
+import io.grpc.ServerInterceptors;
 import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
 import io.ozone.common.tls.Role;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.ReplicatedStoreOptions;
 import io.ozone.raft.FirstMembers;
 import io.ozone.raft.GroupCalls;
 import io.ozone.raft.Joining;
+import io.ozone.raft.LogFeedService;
 import io.ozone.raft.Peer;
 import io.ozone.raft.RaftAdminService;
 import io.ozone.raft.RaftNode;
@@ -33,6 +31,7 @@ import io.ozone.server.ServerSettings;
 import io.ozone.server.VersionFile;
 import io.ozone.server.audit.AuditLog;
 import io.ozone.server.audit.AuditedCalls;
+import io.ozone.server.security.AdministratorsOnly;
 import io.ozone.wire.scm.ScmCommand;
 import io.ozone.wire.scm.ScmReply;
 import java.net.InetSocketAddress;
@@ -41,6 +40,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -176,7 +176,7 @@ public final class ScmServer implements AutoCloseable {
                     peers.otherAddresses(),
                     security.own().credentials()));
             components.finalization.checkMembersBy(active -> log.findMemberWithout(active, others));
-node = parts.add(startRaft(settings, identity, self, peers.size(), others, onFailure));
+            node = parts.add(startRaft(settings, identity, self, peers.size(), others, onFailure));
             admin.serve(node);
             components.gate.knowLeader(endpoint -> node.leader().flatMap(leader -> peers.addressOf(leader, endpoint)));
             log.attach(node);
@@ -186,7 +186,9 @@ node = parts.add(startRaft(settings, identity, self, peers.size(), others, onFai
                     "SCM client service (" + ScmSettings.CLIENT_ADDRESS.name() + ")",
                     peers.endpoint(ScmSettings.CLIENT_ADDRESS, ScmSettings.CLIENT_PORT),
                     List.of(metrics.calls(), audit),
-                    components.adminService, admin, feed(admin));
+                    components.adminService,
+                    admin,
+                    feed(admin));
             datanodeServer = openServer(
                     "SCM datanode service (" + ScmSettings.DATANODE_ADDRESS.name() + ")",
                     peers.endpoint(ScmSettings.DATANODE_ADDRESS, ScmSettings.DATANODE_PORT),
@@ -246,9 +248,11 @@ node = parts.add(startRaft(settings, identity, self, peers.size(), others, onFai
     }
 
     /** As {@code ozone admin upgrade finalize}, without its check of the OMs. Only on the leader. */
-public void finalizeUpgrade() { components.finalization.activate(ClusterVersion.LATEST); }
+    public void finalizeUpgrade() {
+        components.finalization.activate(ClusterVersion.LATEST);
+    }
 
-/** The Raft replica, for the administration of the group and for tests. */
+    /** The Raft replica, for the administration of the group and for tests. */
     public RaftNode<ScmCommand, ScmReply> node() {
         return node;
     }
@@ -300,14 +304,15 @@ public void finalizeUpgrade() { components.finalization.activate(ClusterVersion.
         int snapshotThreshold = settings.get(ScmSettings.RATIS_SNAPSHOT_THRESHOLD);
         Duration timeout = settings.get(ScmSettings.ELECTION_TIMEOUT);
         List<Peer> members = firstMembers(identity, self, size, others);
-UUID group = members.isEmpty() ? FirstMembers.groupToJoin(identity.raftDirectory(), identity.raftGroup(), others) : identity.raftGroup();
-identity.update(stored -> stored.raftGroup().equals(group) ? stored : stored.withRaftGroup(group));
-RaftOptions options = RaftOptions.of(group, self, members,
-                        identity.raftDirectory(),
-                        identity.storeDirectory())
+        UUID group = members.isEmpty()
+                ? FirstMembers.groupToJoin(identity.raftDirectory(), identity.raftGroup(), others)
+                : identity.raftGroup();
+        identity.update(stored -> stored.raftGroup().equals(group) ? stored : stored.withRaftGroup(group));
+        RaftOptions options = RaftOptions.of(group, self, members, identity.raftDirectory(), identity.storeDirectory())
                 .withPortSetting(ScmSettings.RATIS_PORT.name())
                 .withBindHost(settings.get(ServerSettings.BIND_HOST))
-                .withGroupSize(size).withVersionListener(active -> identity.update(stored -> stored.withClusterVersion(active)))
+                .withGroupSize(size)
+                .withVersionListener(active -> identity.update(stored -> stored.withClusterVersion(active)))
                 .withElectionTimeout(timeout)
                 .withSegmentBytes(Math.toIntExact(settings.get(ScmSettings.RATIS_SEGMENT_SIZE)))
                 .withPreallocatedBytes(Math.toIntExact(settings.get(ScmSettings.RATIS_PREALLOCATED_SIZE)))
@@ -345,12 +350,13 @@ RaftOptions options = RaftOptions.of(group, self, members,
     }
 
     /** SCM's rows have the keys that sign tokens, so Recon, which may read OM's log, must not read this one. */
-private BindableService feed(RaftAdminService admin) {
-    LogFeedService feed = new LogFeedService(version.clusterId(), node, admin::leaderAddress, calls, security::keyFiles);
-    return () -> ServerInterceptors.intercept(feed, new AdministratorsOnly(settings));
-}
+    private BindableService feed(RaftAdminService admin) {
+        LogFeedService feed =
+                new LogFeedService(version.clusterId(), node, admin::leaderAddress, calls, security::keyFiles);
+        return () -> ServerInterceptors.intercept(feed, new AdministratorsOnly(settings));
+    }
 
-private GrpcServer openServer(
+    private GrpcServer openServer(
             String name, InetSocketAddress where, List<ServerInterceptor> interceptors, BindableService... services) {
         return parts.add(GrpcServer.open(
                 name,

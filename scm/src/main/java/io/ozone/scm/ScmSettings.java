@@ -1,10 +1,10 @@
 package io.ozone.scm;
 
-import io.ozone.common.version.ClusterVersion;
 import io.ozone.common.settings.Setting;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.TokenSettings;
 import io.ozone.common.settings.Units;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.scm.balance.BalancerSettings;
 import io.ozone.server.HttpListeners;
 import io.ozone.server.ServerSettings;
@@ -307,10 +307,14 @@ public final class ScmSettings {
                     + " yet."));
 
     // Upgrades
-public static final Setting<Integer> INITIAL_VERSION = own(Setting.integer("ozone.scm.initial.cluster.version", ClusterVersion.LATEST, ClusterVersion.OLDEST, ClusterVersion.LATEST,
-"A new cluster starts at this cluster version. Choose a lower version to rehearse an upgrade."));
+    public static final Setting<Integer> INITIAL_VERSION = own(Setting.integer(
+            "ozone.scm.initial.cluster.version",
+            ClusterVersion.LATEST,
+            ClusterVersion.OLDEST,
+            ClusterVersion.LATEST,
+            "A new cluster starts at this cluster version. Choose a lower version to rehearse an upgrade."));
 
-// Security
+    // Security
     public static final Setting<String> SECURITY_ADDRESS = own(Setting.text(
             "ozone.scm.security.service.address",
             "",

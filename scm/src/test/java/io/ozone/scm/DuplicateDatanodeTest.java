@@ -1,11 +1,11 @@
 package io.ozone.scm;
 
-import io.ozone.common.version.ClusterVersion;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.settings.Settings;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.scm.ContainerReport;
@@ -177,7 +177,8 @@ class DuplicateDatanodeTest {
                 scm.components()
                         .datanodeService
                         .sendHeartbeat(
-                                Heartbeat.newBuilder().setActiveVersion(ClusterVersion.LATEST)
+                                Heartbeat.newBuilder()
+                                        .setActiveVersion(ClusterVersion.LATEST)
                                         .setDatanodeUuid(UUID)
                                         .setProcess(number)
                                         .build(),
@@ -191,7 +192,8 @@ class DuplicateDatanodeTest {
         }
 
         private void register() {
-            RegisterRequest request = RegisterRequest.newBuilder().setVersions(ClusterVersion.report(ClusterVersion.LATEST))
+            RegisterRequest request = RegisterRequest.newBuilder()
+                    .setVersions(ClusterVersion.report(ClusterVersion.LATEST))
                     .setDatanode(
                             Datanode.newBuilder().setUuid(UUID).setHost(host).setDataPort(9859))
                     .setProcess(number)

@@ -1,8 +1,8 @@
 package io.ozone.scm;
 
-import io.ozone.common.version.ClusterVersion;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.Rpc;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.Pipeline;
@@ -74,8 +74,10 @@ final class FakeDatanode implements AutoCloseable {
     }
 
     private RegisterReply register(String address, String cluster) {
-        RegisterRequest.Builder request =
-                RegisterRequest.newBuilder().setVersions(ClusterVersion.report(ClusterVersion.LATEST)).setDatanode(self).setClusterId(cluster);
+        RegisterRequest.Builder request = RegisterRequest.newBuilder()
+                .setVersions(ClusterVersion.report(ClusterVersion.LATEST))
+                .setDatanode(self)
+                .setClusterId(cluster);
         synchronized (this) {
             request.addAllContainers(replicas.values()).addAllPipelines(reports());
         }
@@ -110,8 +112,10 @@ final class FakeDatanode implements AutoCloseable {
     }
 
     private HeartbeatReply beat(String address) {
-        Heartbeat.Builder heartbeat =
-                Heartbeat.newBuilder().setActiveVersion(ClusterVersion.LATEST).setDatanodeUuid(uuid()).setFullContainerReport(true);
+        Heartbeat.Builder heartbeat = Heartbeat.newBuilder()
+                .setActiveVersion(ClusterVersion.LATEST)
+                .setDatanodeUuid(uuid())
+                .setFullContainerReport(true);
         synchronized (this) {
             heartbeat
                     .addAllContainers(replicas.values())

@@ -1,7 +1,7 @@
 package io.ozone.scm;
 
-import io.ozone.common.version.ClusterVersion;
 import io.ozone.common.erasure.Schemes;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.Pipeline;
@@ -186,8 +186,10 @@ final class SimulatedCluster {
     }
 
     RegisterRequest registration(SimulatedDatanode node, String clusterId) {
-        RegisterRequest.Builder request =
-                RegisterRequest.newBuilder().setVersions(ClusterVersion.report(ClusterVersion.LATEST)).setDatanode(node.identity).setClusterId(clusterId);
+        RegisterRequest.Builder request = RegisterRequest.newBuilder()
+                .setVersions(ClusterVersion.report(ClusterVersion.LATEST))
+                .setDatanode(node.identity)
+                .setClusterId(clusterId);
         if (node.full) {
             request.getNodeBuilder().addVolumesBuilder().setCapacity(1000).setReserve(20);
         }

@@ -1,10 +1,8 @@
 package io.ozone.server;
 
-import java.util.function.UnaryOperator;
-import java.util.Locale;
-import io.ozone.common.version.ClusterVersion;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
+import io.ozone.common.version.ClusterVersion;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.StringReader;
@@ -13,12 +11,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * The {@code VERSION} file of a storage directory, which records the cluster and node it belongs to. A Java
@@ -40,20 +40,24 @@ public record VersionFile(
         Map<String, String> more) {
     public static final String NAME = "VERSION";
     private static final String ENTRY = "entry";
-private static final String GROUP = "raftGroup";
-private static final String RESTORE = "restore";
-private static final String UNFINISHED = "unfinished";
+    private static final String GROUP = "raftGroup";
+    private static final String RESTORE = "restore";
+    private static final String UNFINISHED = "unfinished";
     private static final String CLUSTER_ID_PREFIX = "CID-";
 
     /** Type of the daemon that owns a directory. */
     public enum NodeType {
-        SCM("scmUuid", 0), OM("omUuid", 1), DATANODE("datanodeUuid", 1);
+        SCM("scmUuid", 0),
+        OM("omUuid", 1),
+        DATANODE("datanodeUuid", 1);
 
-private final String uuidKey;
-/** The layout of {@link ClusterVersion#OLDEST}. Each later cluster version adds one. */
-private final int oldestLayout;
+        private final String uuidKey;
+        /** The layout of {@link ClusterVersion#OLDEST}. Each later cluster version adds one. */
+        private final int oldestLayout;
 
-NodeType(String uuidKey, int oldestLayout) { this.uuidKey = uuidKey; this.oldestLayout = oldestLayout;
+        NodeType(String uuidKey, int oldestLayout) {
+            this.uuidKey = uuidKey;
+            this.oldestLayout = oldestLayout;
         }
     }
 
@@ -77,64 +81,66 @@ NodeType(String uuidKey, int oldestLayout) { this.uuidKey = uuidKey; this.oldest
     }
 
     /** The same, for a directory that every supported release can open. */
-public static VersionFile create(long nowMillis, String clusterId, NodeType type) {
-    return create(nowMillis, clusterId, type, type.oldestLayout);
-}
-
-/** The highest cluster version whose data the directory may hold. */
-public int clusterVersion() {
-    return layoutVersion - nodeType.oldestLayout + ClusterVersion.OLDEST;
-}
-
-/** Returns a copy whose layout keeps the releases before this cluster version from starting. */
-public VersionFile withClusterVersion(int version) {
-    int raised = layoutVersion + Math.max(0, version - clusterVersion());
-    return new VersionFile(createdMillis, clusterId, nodeType, nodeUuid, raised, more);
-}
-
-/** @throws io.ozone.common.error.OzoneException CONFIGURATION when a daemon of this release must not start on it */
-public void requireUsable(Path file) {
-    ClusterVersion.requireSupported(file + " with layoutVersion " + layoutVersion, clusterVersion());
-    if (isRestoreUnfinished()) {
-        throw ErrorCode.CONFIGURATION.failure("%s is from a restore that has not finished: repeat the command with --restore", file);
+    public static VersionFile create(long nowMillis, String clusterId, NodeType type) {
+        return create(nowMillis, clusterId, type, type.oldestLayout);
     }
-}
 
-/** The id of the Raft group of OM or SCM. Until a restore it depends only on the cluster id. */
-public UUID raftGroup() {
-    String name = nodeType.name().toLowerCase(Locale.ROOT) + " " + clusterId;
-    return Optional.ofNullable(more.get(GROUP)).map(UUID::fromString)
-            .orElseGet(() -> UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)));
-}
-
-public VersionFile withRaftGroup(UUID group) {
-    return with(Map.of(GROUP, group.toString()));
-}
-
-/** Whether a restore has created the directory, and so has made this peer the only founder of its group. */
-public boolean isRestored() {
-    return more.containsKey(RESTORE);
-}
-
-public boolean isRestoreUnfinished() {
-    return UNFINISHED.equals(more.get(RESTORE));
-}
-
-public VersionFile withRestore(boolean finished) {
-    return with(Map.of(RESTORE, finished ? "finished" : UNFINISHED));
-}
-
-/** Changes the file as it is on disk now, and returns its new content. Writes only if there is a change. */
-public static VersionFile update(Path file, NodeType type, UnaryOperator<VersionFile> change) {
-    VersionFile before = read(file, type);
-    VersionFile after = change.apply(before);
-    if (!after.equals(before)) {
-        after.write(file);
+    /** The highest cluster version whose data the directory may hold. */
+    public int clusterVersion() {
+        return layoutVersion - nodeType.oldestLayout + ClusterVersion.OLDEST;
     }
-    return after;
-}
 
-/** Returns a copy with these further properties. */
+    /** Returns a copy whose layout keeps the releases before this cluster version from starting. */
+    public VersionFile withClusterVersion(int version) {
+        int raised = layoutVersion + Math.max(0, version - clusterVersion());
+        return new VersionFile(createdMillis, clusterId, nodeType, nodeUuid, raised, more);
+    }
+
+    /** @throws io.ozone.common.error.OzoneException CONFIGURATION when a daemon of this release must not start on it */
+    public void requireUsable(Path file) {
+        ClusterVersion.requireSupported(file + " with layoutVersion " + layoutVersion, clusterVersion());
+        if (isRestoreUnfinished()) {
+            throw ErrorCode.CONFIGURATION.failure(
+                    "%s is from a restore that has not finished: repeat the command with --restore", file);
+        }
+    }
+
+    /** The id of the Raft group of OM or SCM. Until a restore it depends only on the cluster id. */
+    public UUID raftGroup() {
+        String name = nodeType.name().toLowerCase(Locale.ROOT) + " " + clusterId;
+        return Optional.ofNullable(more.get(GROUP))
+                .map(UUID::fromString)
+                .orElseGet(() -> UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    public VersionFile withRaftGroup(UUID group) {
+        return with(Map.of(GROUP, group.toString()));
+    }
+
+    /** Whether a restore has created the directory, and so has made this peer the only founder of its group. */
+    public boolean isRestored() {
+        return more.containsKey(RESTORE);
+    }
+
+    public boolean isRestoreUnfinished() {
+        return UNFINISHED.equals(more.get(RESTORE));
+    }
+
+    public VersionFile withRestore(boolean finished) {
+        return with(Map.of(RESTORE, finished ? "finished" : UNFINISHED));
+    }
+
+    /** Changes the file as it is on disk now, and returns its new content. Writes only if there is a change. */
+    public static VersionFile update(Path file, NodeType type, UnaryOperator<VersionFile> change) {
+        VersionFile before = read(file, type);
+        VersionFile after = change.apply(before);
+        if (!after.equals(before)) {
+            after.write(file);
+        }
+        return after;
+    }
+
+    /** Returns a copy with these further properties. */
     public VersionFile with(Map<String, String> properties) {
         Map<String, String> all = new TreeMap<>(more);
         all.putAll(properties);

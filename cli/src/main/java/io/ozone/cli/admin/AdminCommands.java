@@ -1,12 +1,12 @@
 package io.ozone.cli.admin;
 
-import io.ozone.cli.upgrade.UpgradeCommand;
-import io.ozone.cli.upgrade.RestoreCommand;
 import static io.ozone.cli.Word.absent;
 import static io.ozone.cli.Word.word;
 
 import io.ozone.cli.Group;
 import io.ozone.cli.group.GroupCommands;
+import io.ozone.cli.upgrade.RestoreCommand;
+import io.ozone.cli.upgrade.UpgradeCommand;
 
 /** The commands of {@code ozone admin}. */
 public final class AdminCommands {
@@ -33,7 +33,8 @@ public final class AdminCommands {
                 .add(word("namespace", "Show where the space is used (needs Recon)", AdminCommands::namespace))
                 .add(word("containerbalancer", "Balance the disk usage of the datanodes", AdminCommands::balancer))
                 .add(word("upgrade", "Show the progress of an upgrade, and finalize it", UpgradeCommand::group))
-.add(word("restore", "Show or confirm a restore from a backup", RestoreCommand::group)).add(absent("reconfig"))
+                .add(word("restore", "Show or confirm a restore from a backup", RestoreCommand::group))
+                .add(absent("reconfig"))
                 .example("ozone admin safemode wait --timeout 60s")
                 .example("ozone admin datanode list --json");
     }
@@ -170,7 +171,8 @@ public final class AdminCommands {
                         "List the keys and files that are open for writing",
                         ListOpenFiles::new))
                 .add(word("lease", "Recover files that are open for writing", AdminCommands::lease))
-                .add(UpgradeCommand.aliases()).add(absent("snapshot fetch-key updateranger prepare cancelprepare"))
+                .add(UpgradeCommand.aliases())
+                .add(absent("snapshot fetch-key updateranger prepare cancelprepare"))
                 .example("ozone admin om roles -id cluster1");
     }
 }

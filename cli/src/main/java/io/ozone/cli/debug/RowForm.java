@@ -1,6 +1,5 @@
 package io.ozone.cli.debug;
 
-import io.ozone.wire.om.DeletionHold;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -19,6 +18,7 @@ import io.ozone.wire.om.BucketConfiguration;
 import io.ozone.wire.om.DelegationTokenRow;
 import io.ozone.wire.om.DeletedBlocks;
 import io.ozone.wire.om.DeletedDirectory;
+import io.ozone.wire.om.DeletionHold;
 import io.ozone.wire.om.EncryptionKey;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.Notification;
@@ -103,7 +103,7 @@ final class RowForm {
             Map.entry("delete_txns", ReclaimRow.getDefaultInstance()),
             Map.entry("omServices", OmServiceRow.getDefaultInstance()),
             Map.entry("deletionHoldTable", DeletionHold.getDefaultInstance()),
-Map.entry("epochTable", Epoch.getDefaultInstance()),
+            Map.entry("epochTable", Epoch.getDefaultInstance()),
             Map.entry("deleted_blocks", DeletedBlockRow.getDefaultInstance()),
             Map.entry("fragments", Extent.getDefaultInstance()));
 

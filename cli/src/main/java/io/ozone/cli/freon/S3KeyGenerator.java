@@ -1,12 +1,12 @@
 package io.ozone.cli.freon;
 
-import io.ozone.common.s3.S3Signer;
 import io.ozone.cli.Connection;
 import io.ozone.cli.DurationText;
 import io.ozone.cli.S3Secrets;
 import io.ozone.client.OzoneClient;
 import io.ozone.client.S3Secret;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.s3.S3Signer;
 import io.ozone.common.settings.Units;
 import java.net.InetSocketAddress;
 import java.net.URI;

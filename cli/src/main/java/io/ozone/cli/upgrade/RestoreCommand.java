@@ -1,40 +1,53 @@
 package io.ozone.cli.upgrade;
 
-import io.ozone.wire.scm.RestoreStatusRequest;
-import io.ozone.wire.om.OmBackupsGrpc;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.time.Instant;
-import java.util.function.Function;
-import picocli.CommandLine.Command;
-import io.ozone.common.rpc.Channels;
-import io.ozone.wire.om.BackupStatusRequest;
-import io.ozone.wire.om.BackupStatus;
 import static io.ozone.cli.Word.word;
+
 import io.ozone.cli.Group;
+import io.ozone.common.rpc.Channels;
+import io.ozone.wire.om.BackupStatus;
+import io.ozone.wire.om.BackupStatusRequest;
+import io.ozone.wire.om.OmBackupsGrpc;
 import io.ozone.wire.om.OmBackupsGrpc.OmBackupsBlockingStub;
+import io.ozone.wire.scm.RestoreStatusRequest;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+
 /** Shows and confirms a restore from a backup. */
 public abstract class RestoreCommand extends ClusterAction {
     public static Group group() {
         return new Group("Show or confirm a restore. A restored OM or SCM is read-only until the confirmation.")
-            .add(word("status", "Show the times of the restored states", Status::new))
-            .add(word("confirm", "Accept the restored state, and resume writes and deletions", Confirm::new));
+                .add(word("status", "Show the times of the restored states", Status::new))
+                .add(word("confirm", "Accept the restored state, and resume writes and deletions", Confirm::new));
     }
 
     final long restoredOm(Channels channels) {
-        return callOm(channels, stub -> stub.getBackupStatus(BackupStatusRequest.getDefaultInstance())).getRestoredMillis();
+        return callOm(channels, stub -> stub.getBackupStatus(BackupStatusRequest.getDefaultInstance()))
+                .getRestoredMillis();
     }
 
     final long restoredScm(Channels channels) {
-        return callScm(channels, stub -> stub.getRestoreStatus(RestoreStatusRequest.getDefaultInstance())).getRestoredMillis();
+        return callScm(channels, stub -> stub.getRestoreStatus(RestoreStatusRequest.getDefaultInstance()))
+                .getRestoredMillis();
     }
 
     final BackupStatus callOm(Channels channels, Function<OmBackupsBlockingStub, BackupStatus> call) {
-        return callLeader("OM", channels, oms(), (channel, time) -> call.apply(OmBackupsGrpc.newBlockingStub(channel).withDeadlineAfter(time)));
+        return callLeader(
+                "OM",
+                channels,
+                oms(),
+                (channel, time) ->
+                        call.apply(OmBackupsGrpc.newBlockingStub(channel).withDeadlineAfter(time)));
     }
 
-    @Command(description = "Show whether OM or SCM waits for the confirmation of a restore, and the time of the restored state.", footerHeading = "%nExample:%n", footer = "  ozone admin restore status")
+    @Command(
+            description =
+                    "Show whether OM or SCM waits for the confirmation of a restore, and the time of the restored state.",
+            footerHeading = "%nExample:%n",
+            footer = "  ozone admin restore status")
     static final class Status extends RestoreCommand {
         @Override
         void run(Channels channels) {
@@ -48,7 +61,10 @@ public abstract class RestoreCommand extends ClusterAction {
         }
     }
 
-    @Command(description = "Accept the restored state of OM and SCM. Writes, deletions and repair resume.", footerHeading = "%nExample:%n", footer = "  ozone admin restore confirm")
+    @Command(
+            description = "Accept the restored state of OM and SCM. Writes, deletions and repair resume.",
+            footerHeading = "%nExample:%n",
+            footer = "  ozone admin restore confirm")
     static final class Confirm extends RestoreCommand {
         @Override
         void run(Channels channels) {
@@ -60,7 +76,9 @@ public abstract class RestoreCommand extends ClusterAction {
             if (om) {
                 callOm(channels, stub -> stub.confirmRestore(BackupStatusRequest.getDefaultInstance()));
             }
-            output().done(om || scm ? "The restore is confirmed." : "No restore waits for a confirmation.", Map.of("om", om, "scm", scm));
+            output().done(
+                            om || scm ? "The restore is confirmed." : "No restore waits for a confirmation.",
+                            Map.of("om", om, "scm", scm));
         }
     }
 }

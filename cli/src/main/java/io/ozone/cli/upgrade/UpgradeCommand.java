@@ -1,38 +1,40 @@
 package io.ozone.cli.upgrade;
 
-import io.ozone.cli.Word;
-import io.ozone.wire.VersionRange;
-import io.ozone.common.settings.Units;
-import java.util.concurrent.TimeUnit;
+import static io.ozone.cli.Word.word;
+
 import io.grpc.StatusRuntimeException;
+import io.ozone.cli.Group;
+import io.ozone.cli.Word;
+import io.ozone.cli.group.Endpoint;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.Rpc;
-import io.ozone.wire.recon.ReconGrpc;
 import io.ozone.common.settings.ReconEndpoint;
+import io.ozone.common.settings.Units;
+import io.ozone.common.version.ClusterVersion;
+import io.ozone.wire.VersionRange;
+import io.ozone.wire.raft.GroupRequest;
+import io.ozone.wire.raft.GroupStatus;
 import io.ozone.wire.raft.RaftAdminGrpc;
-import java.util.Optional;
-import picocli.CommandLine.Option;
-import org.jspecify.annotations.Nullable;
-import io.ozone.wire.scm.NodeHealth;
-import java.util.Map;
+import io.ozone.wire.recon.ApiRequest;
+import io.ozone.wire.recon.ReconGrpc;
+import io.ozone.wire.scm.DatanodeInfo;
+import io.ozone.wire.scm.FinalizeUpgradeRequest;
 import io.ozone.wire.scm.ListDatanodesRequest;
-import java.util.List;
+import io.ozone.wire.scm.NodeHealth;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import io.ozone.wire.raft.GroupStatus;
-import io.ozone.wire.raft.GroupRequest;
-import io.ozone.wire.scm.FinalizeUpgradeRequest;
-import io.ozone.common.error.ErrorCode;
-import java.time.Duration;
-import io.ozone.wire.scm.DatanodeInfo;
-import picocli.CommandLine.Command;
-import io.ozone.common.version.ClusterVersion;
-import io.ozone.common.rpc.Channels;
-import java.util.ArrayList;
-import io.ozone.wire.recon.ApiRequest;
-import io.ozone.cli.Group;
-import static io.ozone.cli.Word.word;
-import io.ozone.cli.group.Endpoint;
+
 /** Shows and finalizes an upgrade. */
 public abstract class UpgradeCommand extends ClusterAction {
     private static final Duration POLL = Duration.ofMillis(500);
@@ -44,22 +46,39 @@ public abstract class UpgradeCommand extends ClusterAction {
     record Daemon(String role, String name, Optional<VersionRange> versions, boolean needed) {
         /** Why it keeps the cluster from the version; empty when it does not. */
         Optional<String> obstacle(int version) {
-            if (!needed || versions.filter(range -> ClusterVersion.supports(range, version)).isPresent()) {
+            if (!needed
+                    || versions.filter(range -> ClusterVersion.supports(range, version))
+                            .isPresent()) {
                 return Optional.empty();
             }
-            return Optional.of(role + " " + name + versions.map(range -> " supports only version " + ClusterVersion.range(range)).orElse(" does not answer"));
+            return Optional.of(role + " " + name
+                    + versions.map(range -> " supports only version " + ClusterVersion.range(range))
+                            .orElse(" does not answer"));
         }
 
-        boolean lags(int version) { return needed && !role.equals(RECON) && versions.filter(range -> range.getActive() >= version).isEmpty(); }
+        boolean lags(int version) {
+            return needed
+                    && !role.equals(RECON)
+                    && versions.filter(range -> range.getActive() >= version).isEmpty();
+        }
     }
 
     private static final String RECON = "Recon";
 
     /** @param target the highest version that a daemon or this command supports */
     record Survey(List<Daemon> daemons, int target) {
-        List<String> obstacles() { return daemons.stream().flatMap(daemon -> daemon.obstacle(target).stream()).toList(); }
+        List<String> obstacles() {
+            return daemons.stream()
+                    .flatMap(daemon -> daemon.obstacle(target).stream())
+                    .toList();
+        }
 
-        List<String> lagging() { return daemons.stream().filter(daemon -> daemon.lags(target)).map(daemon -> daemon.role + " " + daemon.name).toList(); }
+        List<String> lagging() {
+            return daemons.stream()
+                    .filter(daemon -> daemon.lags(target))
+                    .map(daemon -> daemon.role + " " + daemon.name)
+                    .toList();
+        }
 
         /** SCM activates a version first. */
         boolean hasBegun() {
@@ -69,28 +88,43 @@ public abstract class UpgradeCommand extends ClusterAction {
 
     public static Group group() {
         return new Group("Show the progress of an upgrade, and finalize it.")
-            .add(word("status", "Show the cluster versions of each daemon, and what blocks finalizing", Status::new))
-            .add(word("finalize", "Activate the newest cluster version, which ends the way back", Finalize::new))
-            .example("ozone admin upgrade status");
+                .add(word(
+                        "status", "Show the cluster versions of each daemon, and what blocks finalizing", Status::new))
+                .add(word("finalize", "Activate the newest cluster version, which ends the way back", Finalize::new))
+                .example("ozone admin upgrade status");
     }
 
     /** For {@code ozone admin om} and {@code ozone admin scm}. */
     public static List<Word> aliases() {
-        return List.of(word("finalizationstatus", "The same as 'ozone admin upgrade status'", Status::new),
-            word("finalizeupgrade", "The same as 'ozone admin upgrade finalize'", Finalize::new));
+        return List.of(
+                word("finalizationstatus", "The same as 'ozone admin upgrade status'", Status::new),
+                word("finalizeupgrade", "The same as 'ozone admin upgrade finalize'", Finalize::new));
     }
 
     final Survey survey(Channels channels) {
         List<Daemon> daemons = new ArrayList<>(members("SCM", channels, scms()));
         omServices().forEach(service -> daemons.addAll(members("OM", channels, service)));
-        for (DatanodeInfo info : callScm(channels, stub -> stub.listDatanodes(ListDatanodesRequest.getDefaultInstance())).getDatanodesList()) {
+        for (DatanodeInfo info : callScm(
+                        channels, stub -> stub.listDatanodes(ListDatanodesRequest.getDefaultInstance()))
+                .getDatanodesList()) {
             boolean dead = info.getHealth() == NodeHealth.DEAD;
             // An SCM of an earlier release reports no versions, so those of its datanodes are not known.
-            daemons.add(new Daemon("datanode", Units.format(info.getDatanode().getHost(), info.getDatanode().getDataPort()) + (dead ? " (dead)" : ""),
-                info.hasVersions() ? Optional.of(info.getVersions()) : Optional.empty(), !dead));
+            daemons.add(new Daemon(
+                    "datanode",
+                    Units.format(
+                                    info.getDatanode().getHost(),
+                                    info.getDatanode().getDataPort())
+                            + (dead ? " (dead)" : ""),
+                    info.hasVersions() ? Optional.of(info.getVersions()) : Optional.empty(),
+                    !dead));
         }
         recon(channels).ifPresent(daemons::add);
-        return new Survey(daemons, daemons.stream().flatMap(daemon -> daemon.versions.stream()).mapToInt(VersionRange::getHighest).reduce(ClusterVersion.LATEST, Math::max));
+        return new Survey(
+                daemons,
+                daemons.stream()
+                        .flatMap(daemon -> daemon.versions.stream())
+                        .mapToInt(VersionRange::getHighest)
+                        .reduce(ClusterVersion.LATEST, Math::max));
     }
 
     private List<Daemon> members(String role, Channels channels, List<Endpoint> endpoints) {
@@ -99,7 +133,9 @@ public abstract class UpgradeCommand extends ClusterAction {
         for (Endpoint endpoint : endpoints) {
             Optional<VersionRange> versions = Optional.empty();
             try {
-                GroupStatus status = RaftAdminGrpc.newBlockingStub(channels.to(endpoint.address())).withDeadlineAfter(timeout()).getGroup(GroupRequest.getDefaultInstance());
+                GroupStatus status = RaftAdminGrpc.newBlockingStub(channels.to(endpoint.address()))
+                        .withDeadlineAfter(timeout())
+                        .getGroup(GroupRequest.getDefaultInstance());
                 versions = Optional.of(ClusterVersion.of(status.getVersions()));
                 size = Math.max(size, status.getPeersCount());
             } catch (StatusRuntimeException e) {
@@ -123,25 +159,48 @@ public abstract class UpgradeCommand extends ClusterAction {
         }
         String address = Units.format(settings().get(ReconEndpoint.ADDRESS));
         try {
-            JsonNode own = JsonMapper.shared().readTree(ReconGrpc.newBlockingStub(channels.to(address)).withDeadlineAfter(timeout())
-                .get(ApiRequest.newBuilder().setPath("/versions").build()).getJson()).get("recon");
-            return Optional.of(new Daemon(RECON, address, Optional.of(VersionRange.newBuilder().setLowest(own.get("lowest").asInt()).setHighest(own.get("highest").asInt()).build()), true));
+            JsonNode own = JsonMapper.shared()
+                    .readTree(ReconGrpc.newBlockingStub(channels.to(address))
+                            .withDeadlineAfter(timeout())
+                            .get(ApiRequest.newBuilder().setPath("/versions").build())
+                            .getJson())
+                    .get("recon");
+            return Optional.of(new Daemon(
+                    RECON,
+                    address,
+                    Optional.of(VersionRange.newBuilder()
+                            .setLowest(own.get("lowest").asInt())
+                            .setHighest(own.get("highest").asInt())
+                            .build()),
+                    true));
         } catch (StatusRuntimeException e) {
             boolean earlier = Rpc.fromStatus(e).code() == ErrorCode.NOT_IMPLEMENTED;
-            return Optional.of(new Daemon(RECON, address, earlier ? Optional.of(ClusterVersion.of(VersionRange.getDefaultInstance())) : Optional.empty(), earlier));
+            return Optional.of(new Daemon(
+                    RECON,
+                    address,
+                    earlier ? Optional.of(ClusterVersion.of(VersionRange.getDefaultInstance())) : Optional.empty(),
+                    earlier));
         }
     }
 
-    @Command(description = "Show the cluster versions that each daemon supports, and what blocks finalizing.", footerHeading = "%nExample:%n", footer = "  ozone admin upgrade status --json")
+    @Command(
+            description = "Show the cluster versions that each daemon supports, and what blocks finalizing.",
+            footerHeading = "%nExample:%n",
+            footer = "  ozone admin upgrade status --json")
     static final class Status extends UpgradeCommand {
         @Override
         void run(Channels channels) {
             Survey survey = survey(channels);
             Map<String, Object> fields = new LinkedHashMap<>();
-            fields.put("state", survey.hasBegun() ? (survey.lagging().isEmpty() ? "FINALIZED" : "FINALIZING") : survey.obstacles().isEmpty() ? "READY_TO_FINALIZE" : "BLOCKED");
+            fields.put(
+                    "state",
+                    survey.hasBegun()
+                            ? (survey.lagging().isEmpty() ? "FINALIZED" : "FINALIZING")
+                            : survey.obstacles().isEmpty() ? "READY_TO_FINALIZE" : "BLOCKED");
             fields.put("newestVersion", survey.target());
             fields.put("obstacles", survey.obstacles());
-            fields.put("daemons", survey.daemons().stream().map(Status::describe).toList());
+            fields.put(
+                    "daemons", survey.daemons().stream().map(Status::describe).toList());
             output().record(fields);
         }
 
@@ -150,15 +209,27 @@ public abstract class UpgradeCommand extends ClusterAction {
             fields.put("role", daemon.role());
             fields.put("address", daemon.name());
             fields.put("supports", daemon.versions().map(ClusterVersion::range).orElse(null));
-            fields.put("active", daemon.versions().map(VersionRange::getActive).filter(version -> version > 0).orElse(null));
+            fields.put(
+                    "active",
+                    daemon.versions()
+                            .map(VersionRange::getActive)
+                            .filter(version -> version > 0)
+                            .orElse(null));
             return fields;
         }
     }
 
-    @Command(description = "Activate the newest cluster version on all daemons. Afterwards no daemon can be rolled back. The" + " command can be repeated.",
-        footerHeading = "%nExample:%n", footer = "  ozone admin upgrade finalize")
+    @Command(
+            description =
+                    "Activate the newest cluster version on all daemons. Afterwards no daemon can be rolled back. The"
+                            + " command can be repeated.",
+            footerHeading = "%nExample:%n",
+            footer = "  ozone admin upgrade finalize")
     static final class Finalize extends UpgradeCommand {
-        @Option(names = "--timeout", paramLabel = "DURATION", description = "Wait this long for the datanodes and OMs to follow SCM (default: 2m).")
+        @Option(
+                names = "--timeout",
+                paramLabel = "DURATION",
+                description = "Wait this long for the datanodes and OMs to follow SCM (default: 2m).")
         private String wait = "2m";
 
         @Override
@@ -167,18 +238,24 @@ public abstract class UpgradeCommand extends ClusterAction {
             Survey survey = survey(channels);
             if (!survey.hasBegun()) {
                 if (!survey.obstacles().isEmpty()) {
-                    throw ErrorCode.INVALID_STATE.failure("Cluster version %d can't be activated, and nothing has changed: %s", survey.target(), String.join("; ", survey.obstacles()));
+                    throw ErrorCode.INVALID_STATE.failure(
+                            "Cluster version %d can't be activated, and nothing has changed: %s",
+                            survey.target(), String.join("; ", survey.obstacles()));
                 }
                 callScm(channels, stub -> stub.finalizeUpgrade(FinalizeUpgradeRequest.getDefaultInstance()));
             }
             while (!survey.lagging().isEmpty()) {
                 if (System.nanoTime() - deadline > 0) {
-                    throw ErrorCode.TIMEOUT.failure("SCM has activated cluster version %d, but these daemons have not: %s. They follow when they run the newest release", survey.target(), String.join(", ", survey.lagging()));
+                    throw ErrorCode.TIMEOUT.failure(
+                            "SCM has activated cluster version %d, but these daemons have not: %s. They follow when they run the newest release",
+                            survey.target(), String.join(", ", survey.lagging()));
                 }
                 TimeUnit.NANOSECONDS.sleep(POLL.toNanos());
                 survey = survey(channels);
             }
-            output().done("Cluster version " + survey.target() + " is active.", Map.of("activeVersion", survey.target()));
+            output().done(
+                            "Cluster version " + survey.target() + " is active.",
+                            Map.of("activeVersion", survey.target()));
         }
 
         private Duration parseWait() {

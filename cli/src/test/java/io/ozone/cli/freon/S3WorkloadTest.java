@@ -1,12 +1,12 @@
 package io.ozone.cli.freon;
 
-import io.ozone.common.s3.S3Signer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.s3.S3Signer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,7 +1,8 @@
 package io.ozone.common.version;
 
-import io.ozone.wire.VersionRange;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.wire.VersionRange;
+
 /** The cluster versions that this release supports. A daemon behaves as the active version of its cluster. */
 public final class ClusterVersion {
     /** Also the version of all data and daemons that record none. */
@@ -11,13 +12,21 @@ public final class ClusterVersion {
 
     public static final int LATEST = BACKUPS;
 
-    private static final VersionRange UNREPORTED = VersionRange.newBuilder().setLowest(OLDEST).setHighest(OLDEST).setActive(OLDEST).build();
+    private static final VersionRange UNREPORTED = VersionRange.newBuilder()
+            .setLowest(OLDEST)
+            .setHighest(OLDEST)
+            .setActive(OLDEST)
+            .build();
 
     private ClusterVersion() {}
 
     /** What a daemon of this release reports. */
     public static VersionRange report(int active) {
-        return VersionRange.newBuilder().setLowest(OLDEST).setHighest(LATEST).setActive(active).build();
+        return VersionRange.newBuilder()
+                .setLowest(OLDEST)
+                .setHighest(LATEST)
+                .setActive(active)
+                .build();
     }
 
     /** Fills in the report of a release that sends none. */
@@ -32,7 +41,9 @@ public final class ClusterVersion {
     /** Such as "2" or "2-3". */
     public static String range(VersionRange reported) {
         VersionRange known = of(reported);
-        return known.getLowest() == known.getHighest() ? Integer.toString(known.getLowest()) : known.getLowest() + "-" + known.getHighest();
+        return known.getLowest() == known.getHighest()
+                ? Integer.toString(known.getLowest())
+                : known.getLowest() + "-" + known.getHighest();
     }
 
     /** @param what has the version, such as a file */

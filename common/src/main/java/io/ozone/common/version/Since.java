@@ -1,18 +1,18 @@
 package io.ozone.common.version;
 
-import java.util.Set;
-import java.util.Map;
-import java.util.List;
-import java.util.stream.IntStream;
-import java.util.HashSet;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiConsumer;
-import com.google.protobuf.Message;
-import com.google.protobuf.MessageLite;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import com.google.protobuf.MessageLite;
 import io.ozone.wire.SchemaOptions;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
 
 /** Keeps fields out of a message until the cluster version of their option {@code since} is active. */
 public final class Since {
@@ -24,15 +24,23 @@ public final class Since {
     /** @throws io.ozone.common.error.OzoneException NOT_FINALIZED when the message has a field of a later version */
     public static void require(MessageLite message, int active) {
         if (active < ClusterVersion.LATEST && message instanceof Message full) {
-            strip(full, active, (field, since) -> ClusterVersion.requireActive(
-                    "'" + field.getName() + "' in " + field.getContainingType().getName(), since, active));
+            strip(
+                    full,
+                    active,
+                    (field, since) -> ClusterVersion.requireActive(
+                            "'" + field.getName() + "' in "
+                                    + field.getContainingType().getName(),
+                            since,
+                            active));
         }
     }
 
     /** The message as a release of the active version understands it. */
     @SuppressWarnings("unchecked")
     public static <M extends MessageLite> M strip(M message, int active) {
-        return active < ClusterVersion.LATEST && message instanceof Message full ? (M) strip(full, active, (field, since) -> {}) : message;
+        return active < ClusterVersion.LATEST && message instanceof Message full
+                ? (M) strip(full, active, (field, since) -> {})
+                : message;
     }
 
     @SuppressWarnings("ReferenceEquality") // an unchanged message is returned as it is
@@ -43,14 +51,19 @@ public final class Since {
                 continue;
             }
             List<?> values = field.isRepeated() ? (List<?>) message.getField(field) : List.of(message.getField(field));
-            int since = Math.max(of(field), values.stream().mapToInt(Since::ofValue).max().orElse(0));
+            int since = Math.max(
+                    of(field), values.stream().mapToInt(Since::ofValue).max().orElse(0));
             if (since > active) {
                 removing.accept(field, since);
                 kept = kept.toBuilder().clearField(field).build();
             } else if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
-                List<Message> inner = values.stream().map(value -> strip((Message) value, active, removing)).toList();
+                List<Message> inner = values.stream()
+                        .map(value -> strip((Message) value, active, removing))
+                        .toList();
                 if (IntStream.range(0, inner.size()).anyMatch(i -> inner.get(i) != values.get(i))) {
-                    kept = kept.toBuilder().setField(field, field.isRepeated() ? inner : inner.get(0)).build();
+                    kept = kept.toBuilder()
+                            .setField(field, field.isRepeated() ? inner : inner.get(0))
+                            .build();
                 }
             }
         }
@@ -58,16 +71,23 @@ public final class Since {
     }
 
     private static List<FieldDescriptor> watched(Descriptor type) {
-        return type.getFields().stream().filter(field -> leadsToNewer(field, new HashSet<>())).toList();
+        return type.getFields().stream()
+                .filter(field -> leadsToNewer(field, new HashSet<>()))
+                .toList();
     }
 
     private static boolean leadsToNewer(FieldDescriptor field, Set<Descriptor> visited) {
-        return of(field) > ClusterVersion.OLDEST || switch (field.getJavaType()) {
-            case ENUM -> field.getEnumType().getValues().stream().anyMatch(value -> ofValue(value) > ClusterVersion.OLDEST);
-            case MESSAGE -> visited.add(field.getMessageType())
-                    && field.getMessageType().getFields().stream().anyMatch(inner -> leadsToNewer(inner, visited));
-            default -> false;
-        };
+        return of(field) > ClusterVersion.OLDEST
+                || switch (field.getJavaType()) {
+                    case ENUM ->
+                        field.getEnumType().getValues().stream()
+                                .anyMatch(value -> ofValue(value) > ClusterVersion.OLDEST);
+                    case MESSAGE ->
+                        visited.add(field.getMessageType())
+                                && field.getMessageType().getFields().stream()
+                                        .anyMatch(inner -> leadsToNewer(inner, visited));
+                    default -> false;
+                };
     }
 
     private static int of(FieldDescriptor field) {
@@ -75,6 +95,8 @@ public final class Since {
     }
 
     private static int ofValue(Object value) {
-        return value instanceof EnumValueDescriptor constant ? constant.getOptions().getExtension(SchemaOptions.valueSince) : 0;
+        return value instanceof EnumValueDescriptor constant
+                ? constant.getOptions().getExtension(SchemaOptions.valueSince)
+                : 0;
     }
 }

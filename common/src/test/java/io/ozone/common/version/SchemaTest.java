@@ -1,36 +1,46 @@
 package io.ozone.common.version;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.TreeMap;
-import java.util.stream.Stream;
-import java.nio.charset.StandardCharsets;
-import java.util.Set;
-import io.ozone.wire.scm.ScmCommand;
-import java.nio.file.Path;
-import java.util.Map;
-import java.util.List;
-import java.io.InputStream;
-import java.io.IOException;
-import java.nio.file.Files;
-import io.ozone.wire.raft.Epoch;
-import io.ozone.wire.Block;
-import io.ozone.wire.recon.Amount;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
+import io.ozone.wire.Block;
 import io.ozone.wire.SchemaOptions;
-import io.ozone.wire.om.CreateKeyCommand;
-import io.ozone.wire.om.OmCommand;
-import io.ozone.wire.om.FileCreation;
 import io.ozone.wire.backup.Manifest;
+import io.ozone.wire.om.CreateKeyCommand;
+import io.ozone.wire.om.FileCreation;
+import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.raft.Epoch;
+import io.ozone.wire.recon.Amount;
+import io.ozone.wire.scm.ScmCommand;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+
 /** Compares the schema with that of the last release, whose names are in {@code released/schema.txt}. */
 class SchemaTest {
     private static final List<FileDescriptor> FILES = Stream.of(
-            OmCommand.getDescriptor(), ScmCommand.getDescriptor(), Epoch.getDescriptor(), Block.getDescriptor(), io.ozone.wire.datanode.LogEntry.getDescriptor(),
-            io.ozone.wire.security.Token.getDescriptor(), io.ozone.wire.security.ConsolePass.getDescriptor(), Amount.getDescriptor(), Manifest.getDescriptor())
-        .map(Descriptor::getFile).toList();
+                    OmCommand.getDescriptor(),
+                    ScmCommand.getDescriptor(),
+                    Epoch.getDescriptor(),
+                    Block.getDescriptor(),
+                    io.ozone.wire.datanode.LogEntry.getDescriptor(),
+                    io.ozone.wire.security.Token.getDescriptor(),
+                    io.ozone.wire.security.ConsolePass.getDescriptor(),
+                    Amount.getDescriptor(),
+                    Manifest.getDescriptor())
+            .map(Descriptor::getFile)
+            .toList();
 
     private final Set<String> released;
     /** Each name with its version, or with that of the new message that has it; 0 = none. */
@@ -38,39 +48,58 @@ class SchemaTest {
 
     SchemaTest() throws IOException {
         try (InputStream in = SchemaTest.class.getResourceAsStream("/released/schema.txt")) {
-            released = Set.copyOf(new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList());
+            released = Set.copyOf(new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList());
         }
         for (FileDescriptor file : FILES) {
             file.getMessageTypes().forEach(this::add);
             file.getEnumTypes().forEach(this::add);
-            file.getServices().forEach(service -> service.getMethods().forEach(method -> current.put(method.getFullName(), method.getOptions().getExtension(SchemaOptions.rpcSince))));
+            file.getServices()
+                    .forEach(service -> service.getMethods()
+                            .forEach(method -> current.put(
+                                    method.getFullName(), method.getOptions().getExtension(SchemaOptions.rpcSince))));
         }
     }
 
     private void add(Descriptor message) {
         int since = message.getOptions().getExtension(SchemaOptions.messageSince);
         current.put(message.getFullName(), since);
-        message.getFields().forEach(field -> current.put(field.getFullName() + " = " + field.getNumber(), Math.max(since, field.getOptions().getExtension(SchemaOptions.since))));
-        message.getNestedTypes().stream().filter(nested -> !nested.getOptions().getMapEntry()).forEach(this::add);
+        message.getFields()
+                .forEach(field -> current.put(
+                        field.getFullName() + " = " + field.getNumber(),
+                        Math.max(since, field.getOptions().getExtension(SchemaOptions.since))));
+        message.getNestedTypes().stream()
+                .filter(nested -> !nested.getOptions().getMapEntry())
+                .forEach(this::add);
         message.getEnumTypes().forEach(this::add);
     }
 
     private void add(EnumDescriptor type) {
-        type.getValues().forEach(value -> current.put(type.getFullName() + "." + value.getName() + " = " + value.getNumber(), value.getOptions().getExtension(SchemaOptions.valueSince)));
+        type.getValues()
+                .forEach(value -> current.put(
+                        type.getFullName() + "." + value.getName() + " = " + value.getNumber(),
+                        value.getOptions().getExtension(SchemaOptions.valueSince)));
     }
 
     @Test
     void everyFileOfTheSchemaIsCompared() throws IOException {
         try (Stream<Path> files = Files.list(Path.of("src/main/proto/ozone"))) {
-            assertThat(files.map(file -> "ozone/" + file.getFileName()).filter(name -> !name.equals("ozone/options.proto")))
-                .containsExactlyInAnyOrderElementsOf(FILES.stream().map(FileDescriptor::getName).toList());
+            assertThat(files.map(file -> "ozone/" + file.getFileName())
+                            .filter(name -> !name.equals("ozone/options.proto")))
+                    .containsExactlyInAnyOrderElementsOf(
+                            FILES.stream().map(FileDescriptor::getName).toList());
         }
     }
 
     @Test
     void everyAdditionSaysSinceWhichClusterVersionItMayBeUsed() {
         current.keySet().removeAll(released);
-        assertThat(current).isNotEmpty().allSatisfy((name, since) -> assertThat(since).as("the option 'since' of %s; see options.proto", name).isBetween(ClusterVersion.OLDEST, ClusterVersion.LATEST));
+        assertThat(current)
+                .isNotEmpty()
+                .allSatisfy((name, since) -> assertThat(since)
+                        .as("the option 'since' of %s; see options.proto", name)
+                        .isBetween(ClusterVersion.OLDEST, ClusterVersion.LATEST));
     }
 
     @Test
@@ -80,15 +109,20 @@ class SchemaTest {
 
     @Test
     void aMessageLosesItsNewerFieldsAtAnyDepthAndNothingElse() {
-        CreateKeyCommand.Builder create = CreateKeyCommand.newBuilder().setKey("key").setFile(FileCreation.newBuilder().setReplace(true));
+        CreateKeyCommand.Builder create = CreateKeyCommand.newBuilder()
+                .setKey("key")
+                .setFile(FileCreation.newBuilder().setReplace(true));
         OmCommand old = OmCommand.newBuilder().setCreateKey(create).build();
         create.getFileBuilder().setDirectoryId(7);
-        OmCommand refined = OmCommand.newBuilder().setCreateKey(create).setBucketId(5).build();
+        OmCommand refined =
+                OmCommand.newBuilder().setCreateKey(create).setBucketId(5).build();
 
         assertThat(Since.strip(refined, 2)).isEqualTo(old);
         assertThat(Since.strip(old, 2)).isSameAs(old);
         assertThat(Since.strip(refined, 3)).isSameAs(refined);
         Since.require(old, 2);
-        assertThatThrownBy(() -> Since.require(refined, 2)).hasMessageContaining("needs cluster version 3").hasMessageContaining("ozone admin upgrade finalize");
+        assertThatThrownBy(() -> Since.require(refined, 2))
+                .hasMessageContaining("needs cluster version 3")
+                .hasMessageContaining("ozone admin upgrade finalize");
     }
 }

@@ -460,6 +460,8 @@ public final class Containers {
         }
     }
 
-/** The active cluster version. */
-public int clusterVersion() { return volumes.version(); }
+    /** The active cluster version. */
+    public int clusterVersion() {
+        return volumes.version();
+    }
 }

@@ -1,7 +1,7 @@
 package io.ozone.datanode.heartbeat;
 
-import io.ozone.common.version.ClusterVersion;
 import io.ozone.common.time.Clock;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.copy.ContainerCopies;
@@ -73,20 +73,21 @@ public final class NodeState {
     }
 
     /** @return whether the version is news */
-boolean activate(int version) {
-    boolean raises = version > volumes.version() && version <= ClusterVersion.LATEST;
-    if (raises) {
-        volumes.raiseVersion(version);
+    boolean activate(int version) {
+        boolean raises = version > volumes.version() && version <= ClusterVersion.LATEST;
+        if (raises) {
+            volumes.raiseVersion(version);
+        }
+        return raises;
     }
-    return raises;
-}
 
-RegisterRequest registration() {
+    RegisterRequest registration() {
         return RegisterRequest.newBuilder()
                 .addAllPipelines(pipelines())
                 .setDatanode(self)
                 .setClusterId(clusterId)
-                .setVersions(ClusterVersion.report(volumes.version())).setProcess(process)
+                .setVersions(ClusterVersion.report(volumes.version()))
+                .setProcess(process)
                 .setUptimeMillis(TimeUnit.NANOSECONDS.toMillis(Clock.SYSTEM.nanos() - startedNanos))
                 .setNode(volumes.report())
                 .setHighestLocalId(containers.all().stream()
@@ -101,7 +102,8 @@ RegisterRequest registration() {
         Heartbeat.Builder heartbeat = Heartbeat.newBuilder()
                 .setDatanodeUuid(self.getUuid())
                 .setProcess(process)
-                .setActiveVersion(volumes.version()).addAllCopying(copies.containers())
+                .setActiveVersion(volumes.version())
+                .addAllCopying(copies.containers())
                 .addAllFailedCopies(batch.failedCopies())
                 .addAllCloseContainers(toClose())
                 .addAllDeletedTransactions(batch.transactions());

@@ -288,7 +288,8 @@ final class ScmConnection implements Runnable {
             registered = false;
         }
         boolean raised = state.activate(reply.getActiveVersion());
-commands.accept(reply); if (raised || reply.getCommandsCount() > 0) {
+        commands.accept(reply);
+        if (raised || reply.getCommandsCount() > 0) {
             nextNanos = clock.nanos();
         }
     }

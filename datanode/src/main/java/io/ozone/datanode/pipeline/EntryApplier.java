@@ -1,6 +1,5 @@
 package io.ozone.datanode.pipeline;
 
-import io.ozone.wire.datanode.CloseContainerEntry;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.datanode.container.BlockChanges;
@@ -15,6 +14,7 @@ import io.ozone.datanode.volume.Volumes;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.ErrorDetail;
 import io.ozone.wire.datanode.AppliedIndex;
+import io.ozone.wire.datanode.CloseContainerEntry;
 import io.ozone.wire.datanode.ContainerStats;
 import io.ozone.wire.datanode.DeleteBlocksEntry;
 import io.ozone.wire.datanode.LogEntry;
@@ -205,11 +205,11 @@ final class EntryApplier {
     }
 
     private Message applyClose(CloseContainerEntry entry, AppliedIndex at) {
-long containerId = entry.getContainerId();
-if (entry.getCreate() || containers.find(containerId).isPresent()) {
-    closed.add(containerId);
-}
-if (entry.getCreate() && containers.find(containerId).isEmpty()) {
+        long containerId = entry.getContainerId();
+        if (entry.getCreate() || containers.find(containerId).isPresent()) {
+            closed.add(containerId);
+        }
+        if (entry.getCreate() && containers.find(containerId).isEmpty()) {
             createToClose(containerId);
         }
         containers

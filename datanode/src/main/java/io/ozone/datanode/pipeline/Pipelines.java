@@ -1,6 +1,5 @@
 package io.ozone.datanode.pipeline;
 
-import io.ozone.common.version.ClusterVersion;
 import io.grpc.BindableService;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
@@ -12,6 +11,7 @@ import io.ozone.common.settings.Units;
 import io.ozone.common.time.Clock;
 import io.ozone.common.tls.Credentials;
 import io.ozone.common.tls.Role;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.volume.Volumes;
@@ -361,10 +361,10 @@ public final class Pipelines implements AutoCloseable {
     }
 
     /** Closes a container on all members. Fails on a follower. */
-public CompletableFuture<Long> close(String pipelineId, long containerId) {
-// A member of an earlier release would create no replica, and then accept chunks that the others refuse.
-boolean create = containers.clusterVersion() >= ClusterVersion.BACKUPS;
-return propose(leader(pipelineId), pipelineId, Proposal.close(containerId, create, clock.millis()));
+    public CompletableFuture<Long> close(String pipelineId, long containerId) {
+        // A member of an earlier release would create no replica, and then accept chunks that the others refuse.
+        boolean create = containers.clusterVersion() >= ClusterVersion.BACKUPS;
+        return propose(leader(pipelineId), pipelineId, Proposal.close(containerId, create, clock.millis()));
     }
 
     /** Deletes blocks of an open container on all members. Fails on a follower. */

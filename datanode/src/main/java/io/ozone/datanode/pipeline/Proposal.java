@@ -68,7 +68,9 @@ final class Proposal implements Message {
         return new Proposal(
                 LogEntry.newBuilder()
                         .setTimeMillis(timeMillis)
-                        .setCloseContainer(CloseContainerEntry.newBuilder().setContainerId(containerId).setCreate(create))
+                        .setCloseContainer(CloseContainerEntry.newBuilder()
+                                .setContainerId(containerId)
+                                .setCreate(create))
                         .build(),
                 null,
                 0,

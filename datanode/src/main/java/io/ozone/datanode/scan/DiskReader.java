@@ -46,10 +46,10 @@ public final class DiskReader implements AutoCloseable {
      */
     public ByteBuffer read(long position, int length) throws IOException {
         if (file == null) {
-    // An earlier read has failed, and so has opening the file again.
-    openCached();
-}
-if (direct) {
+            // An earlier read has failed, and so has opening the file again.
+            openCached();
+        }
+        if (direct) {
             try {
                 return readBlocks(position, length);
             } catch (EOFException e) {

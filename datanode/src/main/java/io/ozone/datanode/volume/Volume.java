@@ -42,11 +42,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class Volume implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Volume.class);
-    
-    /** A new volume has no data that keeps an earlier release out. */
-private static final int FIRST_LAYOUT = 1;
 
-private static final int THREADS = 2;
+    /** A new volume has no data that keeps an earlier release out. */
+    private static final int FIRST_LAYOUT = 1;
+
+    private static final int THREADS = 2;
     private static final long FULL_BYTES = 1 << 20;
     private static final String STORAGE_ID = "storageID";
     private static final String STORE = "container.db";
@@ -147,7 +147,12 @@ private static final int THREADS = 2;
             DurableFiles.createDirectories(home.resolve("tmp").resolve("incoming-containers"));
             DurableFiles.createDirectories(home.resolve(storageId));
             if (found.isEmpty()) {
-                new VersionFile(clock.millis(), clusterId, VersionFile.NodeType.DATANODE, nodeUuid, FIRST_LAYOUT,
+                new VersionFile(
+                                clock.millis(),
+                                clusterId,
+                                VersionFile.NodeType.DATANODE,
+                                nodeUuid,
+                                FIRST_LAYOUT,
                                 Map.of(STORAGE_ID, storageId))
                         .write(file);
             }
@@ -175,11 +180,12 @@ private static final int THREADS = 2;
     }
 
     /** Keeps earlier releases from opening this volume. */
-void raiseVersion(int clusterVersion) {
-    VersionFile.update(versionFile(), VersionFile.NodeType.DATANODE, version -> version.withClusterVersion(clusterVersion));
-}
+    void raiseVersion(int clusterVersion) {
+        VersionFile.update(
+                versionFile(), VersionFile.NodeType.DATANODE, version -> version.withClusterVersion(clusterVersion));
+    }
 
-public Store store() {
+    public Store store() {
         return store;
     }
 

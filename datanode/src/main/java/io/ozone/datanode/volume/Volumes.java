@@ -1,9 +1,9 @@
 package io.ozone.datanode.volume;
 
-import io.ozone.common.version.ClusterVersion;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.server.VersionFile;
 import io.ozone.wire.scm.NodeReport;
 import io.ozone.wire.scm.VolumeReport;
@@ -23,7 +23,7 @@ public final class Volumes implements AutoCloseable {
     private final List<VolumeReport> unusable;
     private final List<VolumeReport> otherLosses = new CopyOnWriteArrayList<>();
     private final RandomGenerator random;
-private volatile int version = ClusterVersion.OLDEST;
+    private volatile int version = ClusterVersion.OLDEST;
 
     private Volumes(List<Volume> opened, List<VolumeReport> unusable, RandomGenerator random) {
         this.opened = opened;
@@ -97,26 +97,32 @@ private volatile int version = ClusterVersion.OLDEST;
     }
 
     /** The active cluster version, as far as SCM has told it since this datanode started. */
-public int version() { return version; }
-
-/** Records the version on the volumes, and then activates it. */
-public synchronized void raiseVersion(int next) {
-    if (next <= version) {
-        return;
+    public int version() {
+        return version;
     }
-    ClusterVersion.requireSupported("SCM", next);
-    for (Volume volume : working()) {
-        try {
-            volume.raiseVersion(next);
-        } catch (OzoneException e) {
-            // A full disk must not hold the cluster back. SCM refuses a datanode that is too old in any case.
-            LOG.warn("Cluster version {} is not recorded in {} until the next start: {}", next, volume.root(), e.getMessage());
+
+    /** Records the version on the volumes, and then activates it. */
+    public synchronized void raiseVersion(int next) {
+        if (next <= version) {
+            return;
         }
+        ClusterVersion.requireSupported("SCM", next);
+        for (Volume volume : working()) {
+            try {
+                volume.raiseVersion(next);
+            } catch (OzoneException e) {
+                // A full disk must not hold the cluster back. SCM refuses a datanode that is too old in any case.
+                LOG.warn(
+                        "Cluster version {} is not recorded in {} until the next start: {}",
+                        next,
+                        volume.root(),
+                        e.getMessage());
+            }
+        }
+        version = next;
     }
-    version = next;
-}
 
-/** The volumes that have not failed. */
+    /** The volumes that have not failed. */
     public List<Volume> working() {
         return opened.stream().filter(volume -> !volume.isFailed()).toList();
     }

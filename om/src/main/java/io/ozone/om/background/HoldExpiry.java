@@ -1,19 +1,20 @@
 package io.ozone.om.background;
 
 import io.ozone.kv.Snapshot;
-import io.ozone.server.PeriodicTasks;
-import java.util.Optional;
-import io.ozone.wire.om.OmCommand;
-import io.ozone.server.Metrics;
-import java.util.function.LongSupplier;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import java.util.List;
-import io.ozone.wire.om.LimitHoldsCommand;
-import java.time.Instant;
-import java.time.Duration;
 import io.ozone.om.state.DeletionHolds;
+import io.ozone.server.Metrics;
+import io.ozone.server.PeriodicTasks;
 import io.ozone.wire.om.DeletionHold;
+import io.ozone.wire.om.LimitHoldsCommand;
+import io.ozone.wire.om.OmCommand;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /** Limits the age of deletion holds, so that a backup that has stopped does not fill the disks. */
 public final class HoldExpiry implements PeriodicTasks.Task {
     private static final Logger LOG = LoggerFactory.getLogger(HoldExpiry.class);
@@ -40,8 +41,13 @@ public final class HoldExpiry implements PeriodicTasks.Task {
         long from = round.get().now() - longestMillis;
         for (DeletionHold hold : holds) {
             if (hold.getFromMillis() < from - longestMillis / STEPS) {
-                LOG.warn("The backup in {} loses the data of keys that were deleted before {}, because its hold is too old", hold.getDestination(), Instant.ofEpochMilli(from));
-                proposals.propose(OmCommand.newBuilder().setLimitHolds(LimitHoldsCommand.newBuilder().setFromMillis(from)).build());
+                LOG.warn(
+                        "The backup in {} loses the data of keys that were deleted before {}, because its hold is too old",
+                        hold.getDestination(),
+                        Instant.ofEpochMilli(from));
+                proposals.propose(OmCommand.newBuilder()
+                        .setLimitHolds(LimitHoldsCommand.newBuilder().setFromMillis(from))
+                        .build());
             }
         }
     }
@@ -57,14 +63,27 @@ public final class HoldExpiry implements PeriodicTasks.Task {
     }
 
     public void describe(Metrics metrics, LongSupplier millis) {
-        metrics.gauge("ozone.om.backup.age.seconds",
-            "Shows the age, in seconds, of the newest state in the backup that is furthest behind. The value is 0 on" + " followers and without a backup.",
-            () -> holds().stream().mapToLong(hold -> DeletionHolds.ageMillis(hold, millis.getAsLong()) / 1000).max().orElse(0));
-        metrics.gauge("ozone.om.backup.overdue",
-            "Shows the number of backups that are older than their ozone.backup.overdue.after.",
-            () -> holds().stream().filter(hold -> DeletionHolds.isOverdue(hold, millis.getAsLong())).count());
-        metrics.gauge("ozone.om.backup.hold.ratio",
-            "Shows the age of the oldest deletion hold as a share of ozone.om.backup.hold.max.age. From 1 on, OM frees" + " blocks that a backup refers to.",
-            () -> holds().stream().mapToDouble(hold -> (millis.getAsLong() - hold.getFromMillis()) / (double) longestMillis).max().orElse(0));
+        metrics.gauge(
+                "ozone.om.backup.age.seconds",
+                "Shows the age, in seconds, of the newest state in the backup that is furthest behind. The value is 0 on"
+                        + " followers and without a backup.",
+                () -> holds().stream()
+                        .mapToLong(hold -> DeletionHolds.ageMillis(hold, millis.getAsLong()) / 1000)
+                        .max()
+                        .orElse(0));
+        metrics.gauge(
+                "ozone.om.backup.overdue",
+                "Shows the number of backups that are older than their ozone.backup.overdue.after.",
+                () -> holds().stream()
+                        .filter(hold -> DeletionHolds.isOverdue(hold, millis.getAsLong()))
+                        .count());
+        metrics.gauge(
+                "ozone.om.backup.hold.ratio",
+                "Shows the age of the oldest deletion hold as a share of ozone.om.backup.hold.max.age. From 1 on, OM frees"
+                        + " blocks that a backup refers to.",
+                () -> holds().stream()
+                        .mapToDouble(hold -> (millis.getAsLong() - hold.getFromMillis()) / (double) longestMillis)
+                        .max()
+                        .orElse(0));
     }
 }

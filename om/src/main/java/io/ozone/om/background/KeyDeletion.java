@@ -1,11 +1,11 @@
 package io.ozone.om.background;
 
-import io.ozone.om.state.DeletionHolds;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Snapshot;
 import io.ozone.om.block.ScmCalls;
+import io.ozone.om.state.DeletionHolds;
 import io.ozone.om.state.OmTables;
 import io.ozone.server.Metrics;
 import io.ozone.server.PeriodicTasks;
@@ -37,8 +37,8 @@ public final class KeyDeletion implements PeriodicTasks.Task {
 
     private static final int MAX_BLOCKS = 10_000;
     private static final int MAX_COUNTED = 1_000_000;
-private static final int MAX_READ = 100_000;
-private static final long HELD_RECOUNT_MILLIS = Duration.ofMinutes(10).toMillis();
+    private static final int MAX_READ = 100_000;
+    private static final long HELD_RECOUNT_MILLIS = Duration.ofMinutes(10).toMillis();
 
     private final Proposals proposals;
     private final ScmCalls scm;
@@ -46,8 +46,8 @@ private static final long HELD_RECOUNT_MILLIS = Duration.ofMinutes(10).toMillis(
     private final Duration unusedDelay;
     private final int limit;
     private volatile Waiting waiting = new Waiting();
-private long countedMillis;
-private Pass pass = new Pass(DeletionHolds.NONE);
+    private long countedMillis;
+    private Pass pass = new Pass(DeletionHolds.NONE);
 
     /**
      * @param millis the time with which rows are stamped
@@ -78,18 +78,21 @@ private Pass pass = new Pass(DeletionHolds.NONE);
     }
 
     /** One reading of the table, which can take several runs. */
-private static final class Pass {
-    final long heldFromMillis;
-    /** The last row that is done with; null = none. */
-    String last;
-    boolean hasSkipped;
-    /** Whether all remaining rows are held. Later rows are too, because stamps never decrease. */
-    boolean isComplete;
+    private static final class Pass {
+        final long heldFromMillis;
+        /** The last row that is done with; null = none. */
+        String last;
 
-    Pass(long heldFromMillis) { this.heldFromMillis = heldFromMillis; }
-}
+        boolean hasSkipped;
+        /** Whether all remaining rows are held. Later rows are too, because stamps never decrease. */
+        boolean isComplete;
 
-private static final class Batch {
+        Pass(long heldFromMillis) {
+            this.heldFromMillis = heldFromMillis;
+        }
+    }
+
+    private static final class Batch {
         final List<String> rows = new ArrayList<>();
         final List<Block> blocks = new ArrayList<>();
         int chars;
@@ -135,61 +138,70 @@ private static final class Batch {
     @Override
     public void run() throws InterruptedException {
         try {
-int done = 0;
-choosePass();
-while (done < limit && !pass.isComplete && proposals.isLeader()) {
-    Batch batch = next(limit - done);
-    if (batch.last == null) {
-        pass.isComplete = true;
-    } else if (batch.rows.isEmpty() || deleteBlocks(batch)) {
-        done += batch.rows.size();
-        pass.last = batch.last;
-    } else {
-        break;
-    }
-}
-if (done > 0) {
+            int done = 0;
+            choosePass();
+            while (done < limit && !pass.isComplete && proposals.isLeader()) {
+                Batch batch = next(limit - done);
+                if (batch.last == null) {
+                    pass.isComplete = true;
+                } else if (batch.rows.isEmpty() || deleteBlocks(batch)) {
+                    done += batch.rows.size();
+                    pass.last = batch.last;
+                } else {
+                    break;
+                }
+            }
+            if (done > 0) {
                 LOG.debug("SCM has queued the blocks of {} deleted keys for deletion", done);
             }
         } finally {
             if (!proposals.isLeader()) {
-    waiting = new Waiting();
-} else if (!pass.isComplete || pass.heldFromMillis == DeletionHolds.NONE || Math.abs(millis.getAsLong() - countedMillis) >= HELD_RECOUNT_MILLIS) {
-    countedMillis = millis.getAsLong();
-    waiting = count();
-}
-} }
-
-private void choosePass() {
-    try (Snapshot rows = proposals.rows()) {
-        long heldFrom = DeletionHolds.heldFromMillis(rows);
-        if (heldFrom == DeletionHolds.NONE || heldFrom != pass.heldFromMillis || (pass.isComplete && pass.hasSkipped)) {
-            pass = new Pass(heldFrom);
-        }
-    }
-}
-
-private Batch next(int maxRows) {
-    long lateWrites = millis.getAsLong() - unusedDelay.toMillis();
-    Batch batch = new Batch();
-    try (Snapshot rows = proposals.rows(); Cursor<String, DeletedBlocks> deleted = rows.scan(OmTables.DELETED, null, pass.last)) {
-        // From the same snapshot as the rows: a hold may have begun during this pass.
-        long heldFrom = DeletionHolds.heldFromMillis(rows);
-        for (int read = 0; read < MAX_READ && batch.rows.size() < maxRows && !batch.isFull() && deleted.next(); read++) {
-            DeletedBlocks row = deleted.value();
-            batch.last = deleted.key();
-            if (row.getDeletedMillis() >= heldFrom) {
-                continue;
-            }
-            if (row.getDeletedMillis() < lateWrites || row.getBlocksList().stream().allMatch(block -> block.getBcsid() > 0)) {
-                batch.add(deleted.key(), row.getBlocksList());
-            } else {
-                pass.hasSkipped = true;
+                waiting = new Waiting();
+            } else if (!pass.isComplete
+                    || pass.heldFromMillis == DeletionHolds.NONE
+                    || Math.abs(millis.getAsLong() - countedMillis) >= HELD_RECOUNT_MILLIS) {
+                countedMillis = millis.getAsLong();
+                waiting = count();
             }
         }
     }
-    return batch;
-}
+
+    private void choosePass() {
+        try (Snapshot rows = proposals.rows()) {
+            long heldFrom = DeletionHolds.heldFromMillis(rows);
+            if (heldFrom == DeletionHolds.NONE
+                    || heldFrom != pass.heldFromMillis
+                    || (pass.isComplete && pass.hasSkipped)) {
+                pass = new Pass(heldFrom);
+            }
+        }
+    }
+
+    private Batch next(int maxRows) {
+        long lateWrites = millis.getAsLong() - unusedDelay.toMillis();
+        Batch batch = new Batch();
+        try (Snapshot rows = proposals.rows();
+                Cursor<String, DeletedBlocks> deleted = rows.scan(OmTables.DELETED, null, pass.last)) {
+            // From the same snapshot as the rows: a hold may have begun during this pass.
+            long heldFrom = DeletionHolds.heldFromMillis(rows);
+            for (int read = 0;
+                    read < MAX_READ && batch.rows.size() < maxRows && !batch.isFull() && deleted.next();
+                    read++) {
+                DeletedBlocks row = deleted.value();
+                batch.last = deleted.key();
+                if (row.getDeletedMillis() >= heldFrom) {
+                    continue;
+                }
+                if (row.getDeletedMillis() < lateWrites
+                        || row.getBlocksList().stream().allMatch(block -> block.getBcsid() > 0)) {
+                    batch.add(deleted.key(), row.getBlocksList());
+                } else {
+                    pass.hasSkipped = true;
+                }
+            }
+        }
+        return batch;
+    }
 
     private Waiting count() {
         Waiting left = new Waiting();

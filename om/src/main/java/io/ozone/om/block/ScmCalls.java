@@ -1,8 +1,5 @@
 package io.ozone.om.block;
 
-import io.ozone.wire.scm.ClusterVersionRequest;
-import io.ozone.wire.scm.ClusterVersionReply;
-import io.ozone.common.version.ClusterVersion;
 import io.grpc.StatusRuntimeException;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -11,10 +8,13 @@ import io.ozone.common.rpc.LeaderCalls;
 import io.ozone.common.rpc.RetryPolicy;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.common.tls.Credentials;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.server.DaemonThreads;
 import io.ozone.wire.Block;
 import io.ozone.wire.scm.AllocateBlocksReply;
 import io.ozone.wire.scm.AllocateBlocksRequest;
+import io.ozone.wire.scm.ClusterVersionReply;
+import io.ozone.wire.scm.ClusterVersionRequest;
 import io.ozone.wire.scm.DeleteBlocksRequest;
 import io.ozone.wire.scm.LocateContainersReply;
 import io.ozone.wire.scm.LocateContainersRequest;
@@ -113,18 +113,21 @@ public final class ScmCalls implements AutoCloseable {
     }
 
     /** Blocks until SCM answers. */
-ClusterVersionReply clusterVersion() {
-    try {
-        return call(stub -> stub.getClusterVersion(ClusterVersionRequest.getDefaultInstance()));
-    } catch (OzoneException e) {
-        if (e.code() != ErrorCode.NOT_IMPLEMENTED) {
-            throw e;
+    ClusterVersionReply clusterVersion() {
+        try {
+            return call(stub -> stub.getClusterVersion(ClusterVersionRequest.getDefaultInstance()));
+        } catch (OzoneException e) {
+            if (e.code() != ErrorCode.NOT_IMPLEMENTED) {
+                throw e;
+            }
+            return ClusterVersionReply.newBuilder()
+                    .setOfScm(ClusterVersion.OLDEST)
+                    .setOfDatanodes(ClusterVersion.OLDEST)
+                    .build();
         }
-        return ClusterVersionReply.newBuilder().setOfScm(ClusterVersion.OLDEST).setOfDatanodes(ClusterVersion.OLDEST).build();
     }
-}
 
-/** From now on, blocks are allocated and deleted only while SCM accepts this claim. */
+    /** From now on, blocks are allocated and deleted only while SCM accepts this claim. */
     public void guardWith(ServiceClaim claim) {
         service = claim;
     }

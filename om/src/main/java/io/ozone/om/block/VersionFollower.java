@@ -1,23 +1,24 @@
 package io.ozone.om.block;
 
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
+import io.ozone.common.version.ClusterVersion;
+import io.ozone.kv.Cursor;
+import io.ozone.om.background.Proposals;
+import io.ozone.om.state.OmTables;
+import io.ozone.raft.RaftNode;
+import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.OmReply;
+import io.ozone.wire.raft.GroupStatus;
+import io.ozone.wire.raft.SetVersionCommand;
+import io.ozone.wire.scm.ClusterVersionReply;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import io.ozone.wire.raft.SetVersionCommand;
-import io.ozone.raft.RaftNode;
-import io.ozone.om.background.Proposals;
-import io.ozone.common.error.OzoneException;
-import java.util.Optional;
-import io.ozone.om.state.OmTables;
-import io.ozone.wire.om.OmReply;
-import io.ozone.wire.om.OmCommand;
-import org.slf4j.LoggerFactory;
 import org.slf4j.Logger;
-import java.util.List;
-import io.ozone.wire.raft.GroupStatus;
-import io.ozone.common.error.ErrorCode;
-import io.ozone.kv.Cursor;
-import io.ozone.wire.scm.ClusterVersionReply;
-import io.ozone.common.version.ClusterVersion;
+import org.slf4j.LoggerFactory;
+
 /** Activates SCM's cluster version in this OM group, once the datanodes have it and all members support it. */
 public final class VersionFollower {
     private static final Logger LOG = LoggerFactory.getLogger(VersionFollower.class);
@@ -38,8 +39,8 @@ public final class VersionFollower {
     public Optional<OzoneException> obstacle() {
         try {
             return !hasAsked && node.version() < ClusterVersion.LATEST && isUnused()
-                ? Optional.of(ErrorCode.NOT_READY.failure("OM asks SCM for the cluster version"))
-                : Optional.empty();
+                    ? Optional.of(ErrorCode.NOT_READY.failure("OM asks SCM for the cluster version"))
+                    : Optional.empty();
         } catch (OzoneException e) {
             return Optional.of(e); // the store is closed
         }
@@ -55,7 +56,10 @@ public final class VersionFollower {
             boolean unused = isUnused();
             int version = Math.min(ClusterVersion.LATEST, unused ? reply.getOfScm() : reply.getOfDatanodes());
             if (version > node.version() && isSupported(version, unused)) {
-                new Proposals(node).propose(OmCommand.newBuilder().setSetVersion(SetVersionCommand.newBuilder().setVersion(version)).build());
+                new Proposals(node)
+                        .propose(OmCommand.newBuilder()
+                                .setSetVersion(SetVersionCommand.newBuilder().setVersion(version))
+                                .build());
                 LOG.info("Cluster version {} is active", version);
             }
             hasAsked = true;
@@ -70,8 +74,8 @@ public final class VersionFollower {
     private boolean isSupported(int version, boolean unused) {
         List<GroupStatus> statuses = others.get();
         return unused
-            ? statuses.stream().allMatch(status -> ClusterVersion.supports(status.getVersions(), version))
-            : node.findMemberWithout(version, statuses).isEmpty();
+                ? statuses.stream().allMatch(status -> ClusterVersion.supports(status.getVersions(), version))
+                : node.findMemberWithout(version, statuses).isEmpty();
     }
 
     private boolean isUnused() {

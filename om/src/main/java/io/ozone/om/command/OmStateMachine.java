@@ -126,12 +126,12 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
                             CommandCase.DELETE_DELEGATION_TOKENS,
                             OmCommand::getDeleteDelegationTokens,
                             DeleteDelegationTokens::apply)
-.on(CommandCase.SET_VERSION, (tx, stamp, command) -> OmReply.getDefaultInstance())
-.on(CommandCase.HOLD_DELETIONS, OmCommand::getHoldDeletions, HoldCommands::hold)
-.on(CommandCase.RELEASE_HOLD, OmCommand::getReleaseHold, HoldCommands::release)
-.on(CommandCase.LIMIT_HOLDS, OmCommand::getLimitHolds, HoldCommands::limit)
-.on(CommandCase.CONFIRM_RESTORE, ReadOnly::confirmRestore)
-.on(CommandCase.FREE_ORPHANS, OmCommand::getFreeOrphans, FreeOrphans::apply)
+                    .on(CommandCase.SET_VERSION, (tx, stamp, command) -> OmReply.getDefaultInstance())
+                    .on(CommandCase.HOLD_DELETIONS, OmCommand::getHoldDeletions, HoldCommands::hold)
+                    .on(CommandCase.RELEASE_HOLD, OmCommand::getReleaseHold, HoldCommands::release)
+                    .on(CommandCase.LIMIT_HOLDS, OmCommand::getLimitHolds, HoldCommands::limit)
+                    .on(CommandCase.CONFIRM_RESTORE, ReadOnly::confirmRestore)
+                    .on(CommandCase.FREE_ORPHANS, OmCommand::getFreeOrphans, FreeOrphans::apply)
                     .build();
 
     @Override
@@ -139,7 +139,7 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
         try {
             ReadOnly.check(tx, command);
             Tx rows = RememberedRows.of(tx);
-            if (command.getBucketId() != 0  ) {
+            if (command.getBucketId() != 0) {
                 BucketIds.check(rows, command);
             }
             return commands.apply(new TreeTx(rows, stamp), stamp, command);
@@ -156,6 +156,8 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
         return !reply.getError().isEmpty();
     }
 
-@Override
-public int versionSetBy(OmCommand command) { return command.getSetVersion().getVersion(); }
+    @Override
+    public int versionSetBy(OmCommand command) {
+        return command.getSetVersion().getVersion();
+    }
 }

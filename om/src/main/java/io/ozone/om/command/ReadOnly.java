@@ -22,9 +22,12 @@ final class ReadOnly {
         return OmReply.getDefaultInstance();
     }
 
-    static OmReply confirmRestore(Tx tx, Stamp stamp, OmCommand command) { tx.delete(OmTables.META, OmTables.RESTORED); return OmReply.getDefaultInstance(); }
+    static OmReply confirmRestore(Tx tx, Stamp stamp, OmCommand command) {
+        tx.delete(OmTables.META, OmTables.RESTORED);
+        return OmReply.getDefaultInstance();
+    }
 
-/** Refuses a command that would change what clients see, while writes are switched off. */
+    /** Refuses a command that would change what clients see, while writes are switched off. */
     static void check(Tx tx, OmCommand command) {
         switch (command.getCommandCase()) {
             case SET_READ_ONLY,
@@ -37,13 +40,20 @@ final class ReadOnly {
                     CREATE_DELEGATION_TOKEN,
                     RENEW_DELEGATION_TOKEN,
                     DELETE_DELEGATION_TOKENS,
-                    SEAL_SECRETS, SET_VERSION, HOLD_DELETIONS, RELEASE_HOLD, LIMIT_HOLDS, CONFIRM_RESTORE -> {
+                    SEAL_SECRETS,
+                    SET_VERSION,
+                    HOLD_DELETIONS,
+                    RELEASE_HOLD,
+                    LIMIT_HOLDS,
+                    CONFIRM_RESTORE -> {
                 return;
             }
             default -> {
-if (tx.contains(OmTables.META, OmTables.RESTORED)) {
-    throw new Refusal(ErrorCode.READ_ONLY, "OM was restored from a backup, and takes no writes until 'ozone admin restore confirm'");
-}
+                if (tx.contains(OmTables.META, OmTables.RESTORED)) {
+                    throw new Refusal(
+                            ErrorCode.READ_ONLY,
+                            "OM was restored from a backup, and takes no writes until 'ozone admin restore confirm'");
+                }
                 if (tx.contains(OmTables.META, OmTables.READ_ONLY)) {
                     throw new Refusal(
                             ErrorCode.READ_ONLY,

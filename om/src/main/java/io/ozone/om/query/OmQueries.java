@@ -1,9 +1,9 @@
 package io.ozone.om.query;
 
-import io.ozone.om.state.DeletionHolds;
 import io.ozone.kv.Reader;
 import io.ozone.om.state.BucketIds;
 import io.ozone.om.state.BucketLinks;
+import io.ozone.om.state.DeletionHolds;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.RememberedRows;
 import io.ozone.om.tree.TreeReader;
@@ -57,7 +57,8 @@ public final class OmQueries {
 
     private static OmAnswer readOnly(Reader reader, GetReadOnlyQuery query) {
         return OmAnswer.newBuilder()
-                .setReadOnly(reader.contains(OmTables.META, OmTables.READ_ONLY) || DeletionHolds.restoredMillis(reader) > 0)
+                .setReadOnly(
+                        reader.contains(OmTables.META, OmTables.READ_ONLY) || DeletionHolds.restoredMillis(reader) > 0)
                 .build();
     }
 

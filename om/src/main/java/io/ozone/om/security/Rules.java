@@ -112,12 +112,12 @@ final class Rules {
         on(CommandCase.RENEW_DELEGATION_TOKEN, Who.OM_ITSELF);
         on(CommandCase.DELETE_DELEGATION_TOKENS, Who.OM_ITSELF);
         on(CommandCase.SEAL_SECRETS, Who.OM_ITSELF);
-on(CommandCase.SET_VERSION, Who.OM_ITSELF);
-on(CommandCase.HOLD_DELETIONS, Who.OM_ITSELF);
-on(CommandCase.RELEASE_HOLD, Who.OM_ITSELF);
-on(CommandCase.LIMIT_HOLDS, Who.OM_ITSELF);
-on(CommandCase.CONFIRM_RESTORE, Who.OM_ITSELF);
-on(CommandCase.FREE_ORPHANS, Who.OM_ITSELF);
+        on(CommandCase.SET_VERSION, Who.OM_ITSELF);
+        on(CommandCase.HOLD_DELETIONS, Who.OM_ITSELF);
+        on(CommandCase.RELEASE_HOLD, Who.OM_ITSELF);
+        on(CommandCase.LIMIT_HOLDS, Who.OM_ITSELF);
+        on(CommandCase.CONFIRM_RESTORE, Who.OM_ITSELF);
+        on(CommandCase.FREE_ORPHANS, Who.OM_ITSELF);
 
         on(QueryCase.INFO_VOLUME, volume(READ));
         on(QueryCase.LIST_VOLUMES, Who.USER_OF_VOLUMES);

@@ -96,7 +96,13 @@ public final class Admission {
                     CREATE_DELEGATION_TOKEN,
                     RENEW_DELEGATION_TOKEN,
                     DELETE_DELEGATION_TOKENS,
-                    SEAL_SECRETS, SET_VERSION, HOLD_DELETIONS, RELEASE_HOLD, LIMIT_HOLDS, CONFIRM_RESTORE, FREE_ORPHANS,
+                    SEAL_SECRETS,
+                    SET_VERSION,
+                    HOLD_DELETIONS,
+                    RELEASE_HOLD,
+                    LIMIT_HOLDS,
+                    CONFIRM_RESTORE,
+                    FREE_ORPHANS,
                     COMMAND_NOT_SET ->
                 throw new Refusal(ErrorCode.NOT_IMPLEMENTED, command.getCommandCase() + " is not for clients");
         };

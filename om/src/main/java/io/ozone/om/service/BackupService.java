@@ -1,29 +1,30 @@
 package io.ozone.om.service;
 
-import java.util.function.Supplier;
-import io.grpc.stub.StreamObserver;
-import java.security.SecureRandom;
-import io.ozone.common.rpc.Rpc;
-import io.ozone.wire.om.ReleaseHoldCommand;
-import io.ozone.kv.Reader;
-import io.ozone.raft.RaftNode;
-import io.ozone.wire.om.OmReply;
-import io.ozone.wire.om.OmCommand;
-import io.ozone.wire.om.OmBackupsGrpc;
-import java.util.Map;
-import io.ozone.wire.om.HoldDeletionsCommand;
-import io.ozone.wire.om.FreeOrphansRequest;
-import io.ozone.common.error.ErrorCode;
-import io.ozone.om.state.DeletionHolds;
-import io.ozone.wire.om.DeletionHold;
-import java.util.concurrent.CompletableFuture;
-import io.ozone.common.version.ClusterVersion;
-import io.ozone.raft.CallId;
 import com.google.protobuf.ByteString;
-import io.ozone.wire.om.BackupStatusRequest;
+import io.grpc.stub.StreamObserver;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.rpc.Rpc;
+import io.ozone.common.version.ClusterVersion;
+import io.ozone.kv.Reader;
+import io.ozone.om.state.DeletionHolds;
+import io.ozone.raft.CallId;
+import io.ozone.raft.RaftNode;
 import io.ozone.wire.om.BackupStatus;
-import java.util.concurrent.atomic.AtomicLong;
+import io.ozone.wire.om.BackupStatusRequest;
 import io.ozone.wire.om.ConfirmRestoreCommand;
+import io.ozone.wire.om.DeletionHold;
+import io.ozone.wire.om.FreeOrphansRequest;
+import io.ozone.wire.om.HoldDeletionsCommand;
+import io.ozone.wire.om.OmBackupsGrpc;
+import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.OmReply;
+import io.ozone.wire.om.ReleaseHoldCommand;
+import java.security.SecureRandom;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+
 /** The gRPC service for backups, and for the administrator who restores one. */
 public final class BackupService extends OmBackupsGrpc.OmBackupsImplBase {
     private static final int LONGEST_TEXT = 1024;
@@ -44,14 +45,18 @@ public final class BackupService extends OmBackupsGrpc.OmBackupsImplBase {
     }
 
     @Override
-    public void getBackupStatus(BackupStatusRequest request, StreamObserver<BackupStatus> observer) { answer(observer, node::readBarrier); }
+    public void getBackupStatus(BackupStatusRequest request, StreamObserver<BackupStatus> observer) {
+        answer(observer, node::readBarrier);
+    }
 
     @Override
     public void holdDeletions(HoldDeletionsCommand request, StreamObserver<BackupStatus> observer) {
         answer(observer, () -> {
             DeletionHold hold = request.getHold();
-            if (hold.getId().isEmpty() || hold.getId().length() + hold.getDestination().length() > LONGEST_TEXT) {
-                throw ErrorCode.INVALID_ARGUMENT.failure("A backup needs an id and a destination of at most %d characters", LONGEST_TEXT);
+            if (hold.getId().isEmpty()
+                    || hold.getId().length() + hold.getDestination().length() > LONGEST_TEXT) {
+                throw ErrorCode.INVALID_ARGUMENT.failure(
+                        "A backup needs an id and a destination of at most %d characters", LONGEST_TEXT);
             }
             return submit(OmCommand.newBuilder().setHoldDeletions(request));
         });
@@ -64,18 +69,24 @@ public final class BackupService extends OmBackupsGrpc.OmBackupsImplBase {
 
     @Override
     public void confirmRestore(BackupStatusRequest request, StreamObserver<BackupStatus> observer) {
-        answer(observer, () -> submit(OmCommand.newBuilder().setConfirmRestore(ConfirmRestoreCommand.getDefaultInstance())));
+        answer(
+                observer,
+                () -> submit(OmCommand.newBuilder().setConfirmRestore(ConfirmRestoreCommand.getDefaultInstance())));
     }
 
     @Override
     public void freeOrphans(FreeOrphansRequest request, StreamObserver<BackupStatus> observer) {
-        answer(observer, () -> node.readBarrier().thenCompose(leads -> {
-            // Another history of the namespace may refer to the blocks.
-            if (!request.getGroupId().equals(node.groupId().toString()) || request.getIncarnation() != node.epoch().getIncarnation()) {
-                throw ErrorCode.INVALID_STATE.failure("OM was restored or replaced during the check; repeat the check");
-            }
-            return submit(OmCommand.newBuilder().setFreeOrphans(request.getCommand()));
-        }));
+        answer(
+                observer,
+                () -> node.readBarrier().thenCompose(leads -> {
+                    // Another history of the namespace may refer to the blocks.
+                    if (!request.getGroupId().equals(node.groupId().toString())
+                            || request.getIncarnation() != node.epoch().getIncarnation()) {
+                        throw ErrorCode.INVALID_STATE.failure(
+                                "OM was restored or replaced during the check; repeat the check");
+                    }
+                    return submit(OmCommand.newBuilder().setFreeOrphans(request.getCommand()));
+                }));
     }
 
     private CompletableFuture<Void> submit(OmCommand.Builder command) {
@@ -90,20 +101,30 @@ public final class BackupService extends OmBackupsGrpc.OmBackupsImplBase {
     }
 
     private void answer(StreamObserver<BackupStatus> observer, Supplier<CompletableFuture<Void>> work) {
-        var unused = CompletableFuture.completedFuture(null).thenCompose(nothing -> work.get()).thenApply(done -> status())
-            .whenComplete((status, failure) -> {
-                if (failure == null) {
-                    Rpc.reply(observer, status);
-                } else {
-                    Rpc.fail(observer, OmService.named(Rpc.unwrap(failure), node, addressOfPeer));
-                }
-            });
+        var unused = CompletableFuture.completedFuture(null)
+                .thenCompose(nothing -> work.get())
+                .thenApply(done -> status())
+                .whenComplete((status, failure) -> {
+                    if (failure == null) {
+                        Rpc.reply(observer, status);
+                    } else {
+                        Rpc.fail(observer, OmService.named(Rpc.unwrap(failure), node, addressOfPeer));
+                    }
+                });
     }
 
     private BackupStatus status() {
         Reader rows = node.store().reader();
-        return constants.toBuilder().addAllHolds(DeletionHolds.all(rows)).setRestoredMillis(DeletionHolds.restoredMillis(rows)).setTimeMillis(node.timeMillis()).build();
+        return constants.toBuilder()
+                .addAllHolds(DeletionHolds.all(rows))
+                .setRestoredMillis(DeletionHolds.restoredMillis(rows))
+                .setTimeMillis(node.timeMillis())
+                .build();
     }
 
-private static ByteString randomId() { byte[] id = new byte[CallId.CLIENT_BYTES]; new SecureRandom().nextBytes(id); return ByteString.copyFrom(id); }
+    private static ByteString randomId() {
+        byte[] id = new byte[CallId.CLIENT_BYTES];
+        new SecureRandom().nextBytes(id);
+        return ByteString.copyFrom(id);
+    }
 }

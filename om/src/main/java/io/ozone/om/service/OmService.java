@@ -1,11 +1,11 @@
 package io.ozone.om.service;
 
-import io.ozone.common.version.Since;
-import io.ozone.common.version.ClusterVersion;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Rpc;
+import io.ozone.common.version.ClusterVersion;
+import io.ozone.common.version.Since;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Snapshot;
 import io.ozone.om.query.OmQueries;
@@ -32,7 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -44,7 +43,7 @@ import java.util.function.Supplier;
  */
 public final class OmService extends OzoneManagerImplBase {
     private final CommandLog<OmCommand, OmReply> node;
-    
+
     private final Admission admission;
     private final StaleWrites staleWrites;
     private final Authorizer authorizer;
@@ -63,7 +62,6 @@ public final class OmService extends OzoneManagerImplBase {
      */
     public OmService(
             CommandLog<OmCommand, OmReply> node,
-            
             Admission admission,
             Authorizer authorizer,
             OmQueries queries,
@@ -74,7 +72,7 @@ public final class OmService extends OzoneManagerImplBase {
             Executor listThreads,
             Metrics metrics) {
         this.node = node;
-        
+
         this.admission = admission;
         this.staleWrites = new StaleWrites(node, listThreads);
         this.authorizer = authorizer;
@@ -210,7 +208,7 @@ public final class OmService extends OzoneManagerImplBase {
     private CompletableFuture<OmReply> replicate(Prepared prepared) {
         OmCommand command = secrets.seal(prepared.command());
         if (command.getBucketId() != 0 && node.version() < ClusterVersion.BACKUPS) {
-// Apply does not check it yet. This check can miss only a bucket that is replaced at this very moment.
+            // Apply does not check it yet. This check can miss only a bucket that is replaced at this very moment.
             try {
                 BucketIds.check(node.store().reader(), command);
             } catch (Refusal refusal) {
@@ -219,8 +217,6 @@ public final class OmService extends OzoneManagerImplBase {
         }
         return append(command, prepared);
     }
-
-    
 
     private CompletableFuture<OmReply> append(OmCommand command, Prepared prepared) {
         return staleWrites.submit(command).thenCompose(reply -> replyOrFailure(reply, prepared.blocks()));
@@ -240,7 +236,7 @@ public final class OmService extends OzoneManagerImplBase {
     private CompletableFuture<OmAnswer> answer(OmQuery query) {
         try {
             authorizer.check(query);
-Since.require(query, node.version());
+            Since.require(query, node.version());
             return authorizer.checksRightsOf(query.getCaller())
                     ? authorizer.resolve(query.getCaller()).thenCompose(subject -> answer(query, subject))
                     : answer(query, null);

@@ -1,17 +1,18 @@
 package io.ozone.om.service;
 
 import io.grpc.stub.StreamObserver;
-import io.ozone.common.rpc.Rpc;
-import io.ozone.om.state.Refusal;
-import io.ozone.kv.Reader;
-import io.ozone.wire.om.OzoneManagerGrpc;
-import io.ozone.wire.om.OmReply;
-import io.ozone.wire.om.OmQuery;
-import io.ozone.om.query.OmQueries;
-import io.ozone.wire.om.OmCommand;
-import io.ozone.wire.om.OmAnswer;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.rpc.Rpc;
+import io.ozone.kv.Reader;
+import io.ozone.om.query.OmQueries;
+import io.ozone.om.state.Refusal;
+import io.ozone.wire.om.OmAnswer;
+import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.OmQuery;
+import io.ozone.wire.om.OmReply;
+import io.ozone.wire.om.OzoneManagerGrpc;
 import java.util.concurrent.CompletableFuture;
+
 /** Answers clients' queries from rows that belong to no group, such as those of a backup. It takes no commands. */
 public final class ReadOnlyService extends OzoneManagerGrpc.OzoneManagerImplBase {
     private final Reader rows;
@@ -33,13 +34,18 @@ public final class ReadOnlyService extends OzoneManagerGrpc.OzoneManagerImplBase
 
     @Override
     public void query(OmQuery query, StreamObserver<OmAnswer> observer) {
-        var unused = CompletableFuture.completedFuture(query).thenCompose(this::answer).thenApply(tokens::sign).whenComplete((answer, failure) -> {
-            if (failure == null) {
-                Rpc.reply(observer, answer);
-            } else {
-                Rpc.fail(observer, Rpc.unwrap(failure) instanceof Refusal refusal ? refusal.toException() : failure);
-            }
-        });
+        var unused = CompletableFuture.completedFuture(query)
+                .thenCompose(this::answer)
+                .thenApply(tokens::sign)
+                .whenComplete((answer, failure) -> {
+                    if (failure == null) {
+                        Rpc.reply(observer, answer);
+                    } else {
+                        Rpc.fail(
+                                observer,
+                                Rpc.unwrap(failure) instanceof Refusal refusal ? refusal.toException() : failure);
+                    }
+                });
     }
 
     private CompletableFuture<OmAnswer> answer(OmQuery query) {
@@ -50,6 +56,8 @@ public final class ReadOnlyService extends OzoneManagerGrpc.OzoneManagerImplBase
         if (query.hasLookupKey()) {
             return locator.withLocations(answer, query.getLookupKey());
         }
-        return query.getListDirectory().getLocations() ? locator.withLocations(answer.getDirectory()) : CompletableFuture.completedFuture(answer);
+        return query.getListDirectory().getLocations()
+                ? locator.withLocations(answer.getDirectory())
+                : CompletableFuture.completedFuture(answer);
     }
 }

@@ -1,8 +1,8 @@
 package io.ozone.om.service;
 
-import io.ozone.common.version.Since;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.version.Since;
 import io.ozone.kv.Reader;
 import io.ozone.om.state.BucketLinks;
 import io.ozone.om.state.Namespace;
@@ -122,7 +122,10 @@ final class StaleWrites {
 
     private CompletableFuture<OmReply> append(OmCommand command) {
         // The newer fields of clients' commands only refine them, so a command also works without them.
-return node.submit(command.getCaller().getClientId(), command.getCaller().getCallId(), Since.strip(command, node.version()));
+        return node.submit(
+                command.getCaller().getClientId(),
+                command.getCaller().getCallId(),
+                Since.strip(command, node.version()));
     }
 
     private Map<String, Boolean> namesToLock(long term, Write write) {

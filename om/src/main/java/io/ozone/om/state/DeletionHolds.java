@@ -1,10 +1,11 @@
 package io.ozone.om.state;
 
-import io.ozone.kv.Reader;
-import java.util.List;
-import io.ozone.wire.om.DeletionHold;
 import io.ozone.kv.Cursor;
+import io.ozone.kv.Reader;
+import io.ozone.wire.om.DeletionHold;
 import java.util.ArrayList;
+import java.util.List;
+
 /** Reads what keeps OM from freeing deleted blocks: the holds of backups, and a restore that is not confirmed. */
 public final class DeletionHolds {
     /** The result of {@link #heldFromMillis} when nothing is held. */
@@ -23,17 +24,27 @@ public final class DeletionHolds {
     }
 
     /** The time of the restored state; 0 = no restore waits for its confirmation. */
-    public static long restoredMillis(Reader rows) { return rows.get(OmTables.META, OmTables.RESTORED).orElse(0L); }
+    public static long restoredMillis(Reader rows) {
+        return rows.get(OmTables.META, OmTables.RESTORED).orElse(0L);
+    }
 
     /** Blocks that were deleted at this time or later must be kept. Until a confirmation, any time may be restored. */
     public static long heldFromMillis(Reader rows) {
-        return restoredMillis(rows) > 0 ? 0 : all(rows).stream().mapToLong(DeletionHold::getFromMillis).min().orElse(NONE);
+        return restoredMillis(rows) > 0
+                ? 0
+                : all(rows).stream()
+                        .mapToLong(DeletionHold::getFromMillis)
+                        .min()
+                        .orElse(NONE);
     }
 
     /** The age of the backup's newest state; for a backup without one, the time since it began. */
     public static long ageMillis(DeletionHold hold, long nowMillis) {
-        return Math.max(0, nowMillis - (hold.getBackedUpMillis() > 0 ? hold.getBackedUpMillis() : hold.getCreatedMillis()));
+        return Math.max(
+                0, nowMillis - (hold.getBackedUpMillis() > 0 ? hold.getBackedUpMillis() : hold.getCreatedMillis()));
     }
 
-    public static boolean isOverdue(DeletionHold hold, long nowMillis) { return ageMillis(hold, nowMillis) > hold.getOverdueAfterMillis(); }
+    public static boolean isOverdue(DeletionHold hold, long nowMillis) {
+        return ageMillis(hold, nowMillis) > hold.getOverdueAfterMillis();
+    }
 }

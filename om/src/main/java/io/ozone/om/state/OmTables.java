@@ -1,6 +1,5 @@
 package io.ozone.om.state;
 
-import io.ozone.wire.om.DeletionHold;
 import io.ozone.kv.Codec;
 import io.ozone.kv.Schema;
 import io.ozone.kv.Table;
@@ -10,6 +9,7 @@ import io.ozone.wire.om.BucketConfiguration;
 import io.ozone.wire.om.DelegationTokenRow;
 import io.ozone.wire.om.DeletedBlocks;
 import io.ozone.wire.om.DeletedDirectory;
+import io.ozone.wire.om.DeletionHold;
 import io.ozone.wire.om.EncryptionKey;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.Notification;
@@ -100,9 +100,10 @@ public final class OmTables {
             new Table<>("prefixTable", Codec.TEXT, Codec.message(Prefix.parser()));
 
     /** Id of a backup → the deleted blocks that it needs; see {@link DeletionHolds}. */
-public static final Table<String, DeletionHold> DELETION_HOLDS = new Table<>("deletionHoldTable", Codec.TEXT, Codec.message(DeletionHold.parser()));
+    public static final Table<String, DeletionHold> DELETION_HOLDS =
+            new Table<>("deletionHoldTable", Codec.TEXT, Codec.message(DeletionHold.parser()));
 
-/** Name → a number of the whole namespace; see {@link #BUCKET_COUNT} and {@link #READ_ONLY}. */
+    /** Name → a number of the whole namespace; see {@link #BUCKET_COUNT} and {@link #READ_ONLY}. */
     public static final Table<String, Long> META = new Table<>("metaTable", Codec.TEXT, Codec.LONG);
 
     /** Row of {@link #META}: number of buckets in all volumes. */
@@ -112,9 +113,9 @@ public static final Table<String, DeletionHold> DELETION_HOLDS = new Table<>("de
     public static final String READ_ONLY = "#READ_ONLY";
 
     /** Row of {@link #META}: the time of the restored state, until an administrator confirms the restore. */
-public static final String RESTORED = "#RESTORED";
+    public static final String RESTORED = "#RESTORED";
 
-/** Prefix of the rows of {@link #META} that {@link VacatedNames} keeps. */
+    /** Prefix of the rows of {@link #META} that {@link VacatedNames} keeps. */
     static final String VACATED = "#VACATED/";
 
     public static final Schema SCHEMA = new Schema(
@@ -137,7 +138,9 @@ public static final String RESTORED = "#RESTORED";
                     S3_SECRETS,
                     DELEGATION_TOKENS,
                     ENCRYPTION_KEYS,
-                    PREFIXES, DELETION_HOLDS, META));
+                    PREFIXES,
+                    DELETION_HOLDS,
+                    META));
 
     private OmTables() {}
 }

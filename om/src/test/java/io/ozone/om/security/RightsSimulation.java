@@ -285,7 +285,7 @@ class RightsSimulation {
 
     /** Bob owns a volume with a link to each of Alice's buckets. She has made him the access id "robot". */
     private void createNamespace() {
-        
+
         replica.must(Commands.of(Commands.volume(V).setOwner("alice")));
         replica.must(Commands.of(Commands.volume("links").setOwner("bob")));
         replica.must(OmCommand.newBuilder()

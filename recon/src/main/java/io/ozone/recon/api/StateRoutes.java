@@ -1,14 +1,14 @@
 package io.ozone.recon.api;
 
-import io.ozone.om.state.DeletionHolds;
-import io.ozone.recon.watch.DaemonVersions;
-import io.ozone.common.version.ClusterVersion;
 import io.ozone.common.time.Clock;
+import io.ozone.common.version.ClusterVersion;
+import io.ozone.om.state.DeletionHolds;
 import io.ozone.recon.copy.NamespaceCopy;
 import io.ozone.recon.problem.Problem;
 import io.ozone.recon.problem.Problems;
 import io.ozone.recon.sums.Source;
 import io.ozone.recon.watch.CapacityHistory;
+import io.ozone.recon.watch.DaemonVersions;
 import io.ozone.recon.watch.GroupWatch;
 import io.ozone.recon.watch.ScmWatch;
 import io.ozone.recon.watch.Space;
@@ -70,9 +70,17 @@ final class StateRoutes {
                         Capacity.class,
                         this::capacity,
                         DAYS),
-                Route.of("/versions", "The cluster versions of Recon and of each daemon that answers", ClusterVersions.class, request -> versions()),
-Route.of("/backups", "The backups that OM knows, with the age of each", BackupState[].class, request -> backups()),
-Route.of("/task/status", "How old Recon's data is", Freshness[].class, request -> freshness()));
+                Route.of(
+                        "/versions",
+                        "The cluster versions of Recon and of each daemon that answers",
+                        ClusterVersions.class,
+                        request -> versions()),
+                Route.of(
+                        "/backups",
+                        "The backups that OM knows, with the age of each",
+                        BackupState[].class,
+                        request -> backups()),
+                Route.of("/task/status", "How old Recon's data is", Freshness[].class, request -> freshness()));
     }
 
     record ProblemList(long totalCount, List<ProblemInfo> problems) {}
@@ -152,20 +160,27 @@ Route.of("/task/status", "How old Recon's data is", Freshness[].class, request -
 
     record ClusterVersions(DaemonVersions recon, List<DaemonVersions> daemons) {}
 
-private ClusterVersions versions() {
-    return new ClusterVersions(DaemonVersions.of("Recon", "", ClusterVersion.report(0)), DaemonVersions.all(groups, scm));
-}
+    private ClusterVersions versions() {
+        return new ClusterVersions(
+                DaemonVersions.of("Recon", "", ClusterVersion.report(0)), DaemonVersions.all(groups, scm));
+    }
 
-record BackupState(String id, String destination, Optional<Long> backedUp, boolean overdue, long holdsDeletionsSince) {}
+    record BackupState(
+            String id, String destination, Optional<Long> backedUp, boolean overdue, long holdsDeletionsSince) {}
 
-private BackupState[] backups() {
-    long asOf = namespace.status().asOfMillis();
-    return namespace.read(view -> DeletionHolds.all(view.rows())).stream()
-        .map(hold -> new BackupState(hold.getId(), hold.getDestination(), Optional.of(hold.getBackedUpMillis()).filter(millis -> millis > 0), DeletionHolds.isOverdue(hold, asOf), hold.getFromMillis()))
-        .toArray(BackupState[]::new);
-}
+    private BackupState[] backups() {
+        long asOf = namespace.status().asOfMillis();
+        return namespace.read(view -> DeletionHolds.all(view.rows())).stream()
+                .map(hold -> new BackupState(
+                        hold.getId(),
+                        hold.getDestination(),
+                        Optional.of(hold.getBackedUpMillis()).filter(millis -> millis > 0),
+                        DeletionHolds.isOverdue(hold, asOf),
+                        hold.getFromMillis()))
+                .toArray(BackupState[]::new);
+    }
 
-record Capacity(Space now, Optional<CapacityHistory.Forecast> forecast, List<Sample> samples) {}
+    record Capacity(Space now, Optional<CapacityHistory.Forecast> forecast, List<Sample> samples) {}
 
     record Sample(long time, long capacity, long used, long remaining) {}
 

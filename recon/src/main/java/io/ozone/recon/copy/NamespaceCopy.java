@@ -9,7 +9,6 @@ import io.ozone.kv.ReplicatedStore;
 import io.ozone.kv.ReplicatedStoreOptions;
 import io.ozone.kv.Snapshot;
 import io.ozone.om.command.OmStateMachine;
-import io.ozone.raft.CallId;
 import io.ozone.raft.Replica;
 import io.ozone.raft.StoreFiles;
 import io.ozone.recon.sums.NamespaceView;

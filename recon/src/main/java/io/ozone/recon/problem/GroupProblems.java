@@ -1,8 +1,8 @@
 package io.ozone.recon.problem;
 
-import io.ozone.recon.watch.DaemonVersions;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.recon.problem.Problem.Kind;
+import io.ozone.recon.watch.DaemonVersions;
 import io.ozone.recon.watch.GroupWatch;
 import io.ozone.recon.watch.GroupWatch.Member;
 import io.ozone.recon.watch.GroupWatch.State;
@@ -42,18 +42,25 @@ final class GroupProblems {
     }
 
     static Optional<Problem> ofVersions(List<DaemonVersions> daemons) {
-    int newest = daemons.stream().mapToInt(DaemonVersions::highest).reduce(ClusterVersion.LATEST, Math::max);
-    // The datanodes follow SCM by themselves, a heartbeat after their start.
-    if (daemons.stream().allMatch(daemon -> daemon.role().equals("datanode") || daemon.active() == newest)) {
-        return Optional.empty();
+        int newest = daemons.stream().mapToInt(DaemonVersions::highest).reduce(ClusterVersion.LATEST, Math::max);
+        // The datanodes follow SCM by themselves, a heartbeat after their start.
+        if (daemons.stream().allMatch(daemon -> daemon.role().equals("datanode") || daemon.active() == newest)) {
+            return Optional.empty();
+        }
+        long older =
+                daemons.stream().filter(daemon -> daemon.highest() < newest).count();
+        return Optional.of(new Problem(
+                Kind.UPGRADE_UNFINISHED,
+                "",
+                older > 0 ? "The daemons run different releases" : "The upgrade is not finalized",
+                "%d of %d daemons support cluster version %d".formatted(daemons.size() - older, daemons.size(), newest),
+                older > 0
+                        ? "Upgrade the daemons that 'ozone admin upgrade status' names"
+                        : "When no rollback is needed any more, run 'ozone admin upgrade finalize'",
+                "groups"));
     }
-    long older = daemons.stream().filter(daemon -> daemon.highest() < newest).count();
-    return Optional.of(new Problem(Kind.UPGRADE_UNFINISHED, "", older > 0 ? "The daemons run different releases" : "The upgrade is not finalized",
-        "%d of %d daemons support cluster version %d".formatted(daemons.size() - older, daemons.size(), newest),
-        older > 0 ? "Upgrade the daemons that 'ozone admin upgrade status' names" : "When no rollback is needed any more, run 'ozone admin upgrade finalize'", "groups"));
-}
 
-private static Optional<Problem> of(GroupWatch group, Member member) {
+    private static Optional<Problem> of(GroupWatch group, Member member) {
         String name = group.name() + " " + member.id();
         Optional<String> lag = member.entriesBehind()
                 .filter(entries -> entries > 0)

@@ -34,12 +34,13 @@ public record Problem(Kind kind, String subject, String title, String detail, St
         DATANODE_STALE(Severity.AT_RISK),
         MEMBER_BEHIND(Severity.AT_RISK),
         BACKUP_OVERDUE(Severity.WARNING),
-RECON_BEHIND(Severity.WARNING),
+        RECON_BEHIND(Severity.WARNING),
         SPACE_LOW(Severity.WARNING),
         QUOTA(Severity.WARNING),
         DISK_IMPAIRED(Severity.WARNING),
         CONTAINERS_UNSETTLED(Severity.WARNING),
-        DELETION_SLOW(Severity.WARNING), UPGRADE_UNFINISHED(Severity.WARNING);
+        DELETION_SLOW(Severity.WARNING),
+        UPGRADE_UNFINISHED(Severity.WARNING);
 
         private final Severity severity;
 

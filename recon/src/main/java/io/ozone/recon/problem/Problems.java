@@ -1,10 +1,10 @@
 package io.ozone.recon.problem;
 
-import io.ozone.recon.watch.DaemonVersions;
 import io.ozone.common.time.Clock;
 import io.ozone.recon.copy.NamespaceCopy;
 import io.ozone.recon.problem.Problem.Kind;
 import io.ozone.recon.watch.CapacityHistory;
+import io.ozone.recon.watch.DaemonVersions;
 import io.ozone.recon.watch.GroupWatch;
 import io.ozone.recon.watch.ScmWatch;
 import io.ozone.recon.watch.Space;
@@ -51,7 +51,7 @@ public final class Problems {
         List<Problem> found = new ArrayList<>();
         groups.forEach(group -> found.addAll(GroupProblems.of(group)));
         GroupProblems.ofVersions(DaemonVersions.all(groups, scm)).ifPresent(found::add);
-addBlocks(found, now);
+        addBlocks(found, now);
         addNamespace(found, now);
         Map<String, Long> before = firstSeen;
         Map<String, Long> seen = new HashMap<>();

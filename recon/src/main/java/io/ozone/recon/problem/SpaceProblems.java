@@ -1,8 +1,7 @@
 package io.ozone.recon.problem;
 
-import java.time.Instant;
-import io.ozone.om.state.DeletionHolds;
 import io.ozone.common.settings.Units;
+import io.ozone.om.state.DeletionHolds;
 import io.ozone.om.state.OmTables;
 import io.ozone.recon.problem.Problem.Kind;
 import io.ozone.recon.sums.NamespaceView;
@@ -16,6 +15,7 @@ import io.ozone.wire.scm.ScmOverview;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -68,21 +68,35 @@ final class SpaceProblems {
                     "groups"));
         }
         if (DeletionHolds.restoredMillis(view.rows()) > 0) {
-    found.add(new Problem(Kind.READ_ONLY, "restore", "A restore waits for its confirmation",
-        "OM was restored to its state of " + Instant.ofEpochMilli(DeletionHolds.restoredMillis(view.rows())) + ", and takes no writes",
-        "Check the keys, and run 'ozone admin restore confirm'", "groups"));
-}
-DeletionHolds.all(view.rows()).stream().filter(hold -> DeletionHolds.isOverdue(hold, nowMillis)).forEach(hold -> found.add(new Problem(
-    Kind.BACKUP_OVERDUE, hold.getId(), "The backup in " + hold.getDestination() + " is overdue",
-    "It lacks the changes of " + Ages.of(Duration.ofMillis(DeletionHolds.ageMillis(hold, nowMillis))) + ", and deleted keys keep their space meanwhile",
-    "Read ozone-backup.log, and start the backup. To give it up, run 'ozone backup release " + hold.getId() + "'", "groups")));
-// Deleted keys wait on purpose while a backup holds them.
-boolean held = DeletionHolds.heldFromMillis(view.rows()) != DeletionHolds.NONE;
-for (String path : view.nearlyFull(MOST_QUOTAS)) {
+            found.add(new Problem(
+                    Kind.READ_ONLY,
+                    "restore",
+                    "A restore waits for its confirmation",
+                    "OM was restored to its state of " + Instant.ofEpochMilli(DeletionHolds.restoredMillis(view.rows()))
+                            + ", and takes no writes",
+                    "Check the keys, and run 'ozone admin restore confirm'",
+                    "groups"));
+        }
+        DeletionHolds.all(view.rows()).stream()
+                .filter(hold -> DeletionHolds.isOverdue(hold, nowMillis))
+                .forEach(hold -> found.add(new Problem(
+                        Kind.BACKUP_OVERDUE,
+                        hold.getId(),
+                        "The backup in " + hold.getDestination() + " is overdue",
+                        "It lacks the changes of "
+                                + Ages.of(Duration.ofMillis(DeletionHolds.ageMillis(hold, nowMillis)))
+                                + ", and deleted keys keep their space meanwhile",
+                        "Read ozone-backup.log, and start the backup. To give it up, run 'ozone backup release "
+                                + hold.getId() + "'",
+                        "groups")));
+        // Deleted keys wait on purpose while a backup holds them.
+        boolean held = DeletionHolds.heldFromMillis(view.rows()) != DeletionHolds.NONE;
+        for (String path : view.nearlyFull(MOST_QUOTAS)) {
             view.rows().get(OmTables.BUCKETS, path).ifPresent(bucket -> found.add(quota(path, bucket)));
             view.rows().get(OmTables.VOLUMES, path).ifPresent(volume -> found.add(quota(path, volume)));
         }
-        Stream.of(Source.DELETED_DIRECTORIES, Source.DELETED_KEYS).filter(source -> !held || source != Source.DELETED_KEYS)
+        Stream.of(Source.DELETED_DIRECTORIES, Source.DELETED_KEYS)
+                .filter(source -> !held || source != Source.DELETED_KEYS)
                 .flatMap(source -> view.oldestMillis(source).stream())
                 .min(Long::compare)
                 .map(oldest -> Duration.ofMillis(nowMillis - oldest))

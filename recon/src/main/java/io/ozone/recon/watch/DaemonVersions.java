@@ -1,11 +1,12 @@
 package io.ozone.recon.watch;
 
-import io.ozone.wire.VersionRange;
 import io.ozone.common.settings.Units;
-import java.util.stream.Stream;
+import io.ozone.common.version.ClusterVersion;
+import io.ozone.wire.VersionRange;
 import io.ozone.wire.scm.NodeHealth;
 import java.util.List;
-import io.ozone.common.version.ClusterVersion;
+import java.util.stream.Stream;
+
 /** The cluster versions of a daemon that answers. */
 public record DaemonVersions(String role, String name, int lowest, int highest, int active) {
     public static DaemonVersions of(String role, String name, VersionRange reported) {
@@ -14,9 +15,15 @@ public record DaemonVersions(String role, String name, int lowest, int highest, 
     }
 
     public static List<DaemonVersions> all(List<GroupWatch> groups, ScmWatch scm) {
-        Stream<DaemonVersions> datanodes = scm.status().overview().stream().flatMap(overview -> overview.getDatanodesList().stream())
-            .filter(node -> node.getHealth() == NodeHealth.HEALTHY && node.hasVersions())
-            .map(node -> of("datanode", Units.format(node.getDatanode().getHost(), node.getDatanode().getDataPort()), node.getVersions()));
-        return Stream.concat(groups.stream().flatMap(group -> group.versions().stream()), datanodes).toList();
+        Stream<DaemonVersions> datanodes = scm.status().overview().stream()
+                .flatMap(overview -> overview.getDatanodesList().stream())
+                .filter(node -> node.getHealth() == NodeHealth.HEALTHY && node.hasVersions())
+                .map(node -> of(
+                        "datanode",
+                        Units.format(
+                                node.getDatanode().getHost(), node.getDatanode().getDataPort()),
+                        node.getVersions()));
+        return Stream.concat(groups.stream().flatMap(group -> group.versions().stream()), datanodes)
+                .toList();
     }
 }

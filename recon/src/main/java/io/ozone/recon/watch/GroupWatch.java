@@ -26,7 +26,7 @@ public final class GroupWatch {
     private final Clock clock;
     private final List<Seen> seen;
     private volatile List<Member> members = List.of();
-private volatile List<DaemonVersions> versions = List.of();
+    private volatile List<DaemonVersions> versions = List.of();
 
     /** OUTSIDE = it answers, and waits to be added or was removed. */
     public enum State {
@@ -84,9 +84,11 @@ private volatile List<DaemonVersions> versions = List.of();
     }
 
     /** Of the members that answer and take part in the group. */
-List<DaemonVersions> versions() { return versions; }
+    List<DaemonVersions> versions() {
+        return versions;
+    }
 
-public void refresh(Channels channels) throws InterruptedException {
+    public void refresh(Channels channels) throws InterruptedException {
         Map<String, Future<GroupStatus>> calls = new HashMap<>();
         for (Seen member : seen) {
             calls.put(
@@ -113,9 +115,13 @@ public void refresh(Channels channels) throws InterruptedException {
         Optional<GroupStatus> leader = answers.values().stream()
                 .filter(status -> status.getLeaderId().equals(status.getSelf().getId()))
                 .max(Comparator.comparingLong(GroupStatus::getTerm));
-        versions = new TreeMap<>(answers).entrySet().stream().filter(answer -> answer.getValue().getHasLog())
-    .map(answer -> DaemonVersions.of(name, answer.getKey(), answer.getValue().getVersions())).toList();
-members = seen.stream()
+        versions = new TreeMap<>(answers)
+                .entrySet().stream()
+                        .filter(answer -> answer.getValue().getHasLog())
+                        .map(answer -> DaemonVersions.of(
+                                name, answer.getKey(), answer.getValue().getVersions()))
+                        .toList();
+        members = seen.stream()
                 .map(member -> describe(member, answers.get(member.id), leader, failures.getOrDefault(member.id, "")))
                 .toList();
     }

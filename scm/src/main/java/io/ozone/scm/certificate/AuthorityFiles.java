@@ -1,7 +1,5 @@
 package io.ozone.scm.certificate;
 
-import java.util.stream.Stream;
-import io.ozone.wire.raft.KeyFile;
 import com.google.protobuf.ByteString;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -14,6 +12,7 @@ import io.ozone.scm.ScmSettings;
 import io.ozone.server.security.Issuer;
 import io.ozone.server.security.OwnCertificate;
 import io.ozone.server.security.ServerSecurity;
+import io.ozone.wire.raft.KeyFile;
 import io.ozone.wire.security.SignReply;
 import io.ozone.wire.security.SignRequest;
 import java.nio.file.Files;
@@ -28,6 +27,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,11 +38,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class AuthorityFiles {
     /** Relative to the metadata directory. */
-public static final String ROOT_FILE = "ca/root.pem";
+    public static final String ROOT_FILE = "ca/root.pem";
 
-public static final String AUTHORITY_FILE = "ca/authority.pem";
+    public static final String AUTHORITY_FILE = "ca/authority.pem";
 
-private static final Logger LOG = LoggerFactory.getLogger(AuthorityFiles.class);
+    private static final Logger LOG = LoggerFactory.getLogger(AuthorityFiles.class);
     private static final String ROOT = "root";
 
     private final Settings settings;
@@ -118,14 +118,20 @@ private static final Logger LOG = LoggerFactory.getLogger(AuthorityFiles.class);
     }
 
     List<KeyFile> keyFiles() {
-    return Stream.concat(Stream.of(keyFile(AUTHORITY_FILE, own.key())), sharedRoot().map(pem -> keyFile(ROOT_FILE, pem)).stream()).toList();
-}
+        return Stream.concat(
+                        Stream.of(keyFile(AUTHORITY_FILE, own.key())),
+                        sharedRoot().map(pem -> keyFile(ROOT_FILE, pem)).stream())
+                .toList();
+    }
 
-private static KeyFile keyFile(String path, Pem pem) {
-    return KeyFile.newBuilder().setPath(path).setContent(ByteString.copyFromUtf8(pem.format())).build();
-}
+    private static KeyFile keyFile(String path, Pem pem) {
+        return KeyFile.newBuilder()
+                .setPath(path)
+                .setContent(ByteString.copyFromUtf8(pem.format()))
+                .build();
+    }
 
-/** Empty for the administrator's own root, which may sign for more than this cluster. */
+    /** Empty for the administrator's own root, which may sign for more than this cluster. */
     Optional<Pem> sharedRoot() {
         return Optional.ofNullable(root)
                 .filter(found -> found.isRootMadeFor(clusterId()))

@@ -1,7 +1,5 @@
 package io.ozone.scm.certificate;
 
-import java.util.List;
-import io.ozone.wire.raft.KeyFile;
 import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.TokenSettings;
@@ -15,7 +13,9 @@ import io.ozone.server.PeriodicTasks;
 import io.ozone.server.security.Issuer;
 import io.ozone.server.security.OwnCertificate;
 import io.ozone.server.security.ServerSecurity;
+import io.ozone.wire.raft.KeyFile;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -44,9 +44,11 @@ public record ScmSecurity(AuthorityFiles authority, ServerSecurity own) {
     }
 
     /** What a backup needs to restore this cluster's authority. */
-public List<KeyFile> keyFiles() { return authority == null ? List.of() : authority.keyFiles(); }
+    public List<KeyFile> keyFiles() {
+        return authority == null ? List.of() : authority.keyFiles();
+    }
 
-/** The service that signs for others; empty when security is off. Keeps this SCM's own keys current as well. */
+    /** The service that signs for others; empty when security is off. Keeps this SCM's own keys current as well. */
     public Optional<SecurityService> serve(
             Settings settings, ScmLog log, LeaderGate gate, PeriodicTasks tasks, Metrics metrics, Clock clock) {
         if (authority == null) {

@@ -1,11 +1,11 @@
 package io.ozone.scm.command;
 
-import io.ozone.scm.state.ScmTables;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Tx;
 import io.ozone.raft.CommandRegistry;
 import io.ozone.raft.ReplicatedState;
 import io.ozone.raft.Stamp;
+import io.ozone.scm.state.ScmTables;
 import io.ozone.wire.scm.ScmCommand;
 import io.ozone.wire.scm.ScmCommand.CommandCase;
 import io.ozone.wire.scm.ScmReply;
@@ -38,8 +38,11 @@ public final class ScmStateMachine implements ReplicatedState<ScmCommand, ScmRep
                     .on(CommandCase.SUPPRESS_CONTAINERS, ScmCommand::getSuppressContainers, SuppressContainers::apply)
                     .on(CommandCase.PUT_BALANCER, ScmCommand::getPutBalancer, PutBalancer::apply)
                     .on(CommandCase.CHANGE_SECURITY, ScmCommand::getChangeSecurity, ChangeSecurity::apply)
-.on(CommandCase.SET_VERSION, (tx, stamp, command) -> DONE)
-.on(CommandCase.CONFIRM_RESTORE, (tx, stamp, command) -> { tx.delete(ScmTables.META, ScmTables.RESTORED); return DONE; })
+                    .on(CommandCase.SET_VERSION, (tx, stamp, command) -> DONE)
+                    .on(CommandCase.CONFIRM_RESTORE, (tx, stamp, command) -> {
+                        tx.delete(ScmTables.META, ScmTables.RESTORED);
+                        return DONE;
+                    })
                     .build();
 
     @Override
@@ -53,9 +56,11 @@ public final class ScmStateMachine implements ReplicatedState<ScmCommand, ScmRep
     }
 
     @Override
-public int versionSetBy(ScmCommand command) { return command.getSetVersion().getVersion(); }
+    public int versionSetBy(ScmCommand command) {
+        return command.getSetVersion().getVersion();
+    }
 
-static ScmReply refuse(ErrorCode code, String format, Object... values) {
+    static ScmReply refuse(ErrorCode code, String format, Object... values) {
         return ScmReply.newBuilder()
                 .setError(code.name())
                 .setMessage(format.formatted(values))

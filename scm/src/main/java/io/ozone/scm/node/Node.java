@@ -1,7 +1,7 @@
 package io.ozone.scm.node;
 
-import io.ozone.wire.VersionRange;
 import io.ozone.wire.Datanode;
+import io.ozone.wire.VersionRange;
 import io.ozone.wire.scm.NodeReport;
 import io.ozone.wire.scm.PipelineFailure;
 import io.ozone.wire.scm.PipelineReport;
@@ -33,8 +33,9 @@ final class Node {
     volatile Set<String> keptLogs = Set.of();
     /** A registration says nothing about logs. */
     volatile boolean logsReported;
+
     volatile VersionRange versions = VersionRange.getDefaultInstance();
-/** Highest term of an SCM whose commands it has received. */
+    /** Highest term of an SCM whose commands it has received. */
     volatile long term;
     /** The datanode's number in {@link Replicas}. */
     final int number;

@@ -1,7 +1,7 @@
 package io.ozone.scm.node;
 
-import io.ozone.common.version.ClusterVersion;
 import io.ozone.common.time.Clock;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.scm.packed.ContainerIds;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.scm.ContainerReport;
@@ -104,7 +104,7 @@ public final class Nodes {
         Node node = new Node(
                 request.getDatanode(), names.number(uuid), request.getNode(), byId(request.getPipelinesList()));
         node.versions = ClusterVersion.of(request.getVersions());
-beat(node);
+        beat(node);
         Node before = nodes.put(uuid, node);
         retireOthersAt(request.getDatanode());
         lastArrivalNanos = node.heartbeatNanos;
@@ -152,9 +152,11 @@ beat(node);
             node.pipelines = pipelines;
             node.copying = Set.copyOf(heartbeat.getCopyingList());
             if (heartbeat.getActiveVersion() > node.versions.getActive()) {
-    node.versions = node.versions.toBuilder().setActive(heartbeat.getActiveVersion()).build();
-}
-// A heartbeat without reports has no term.
+                node.versions = node.versions.toBuilder()
+                        .setActive(heartbeat.getActiveVersion())
+                        .build();
+            }
+            // A heartbeat without reports has no term.
             node.term = Math.max(node.term, heartbeat.getTerm());
             return Optional.of(new Changes(moved, changed, gone));
         }
@@ -463,7 +465,8 @@ beat(node);
                 .setDatanode(node.datanode)
                 .setHealth(health(node))
                 .setLastHeartbeatMillis(node.heartbeatMillis)
-                .setReport(node.report).setVersions(node.versions)
+                .setReport(node.report)
+                .setVersions(node.versions)
                 .setOperationalState(operationalState(uuid))
                 .addAllDuplicates(processes(uuid).duplicates())
                 .setPipelines(node.pipelines.size());

@@ -101,19 +101,25 @@ public final class SafeMode {
                 .toList();
     }
 
-    public boolean on() { return on || isUnconfirmed(); }
+    public boolean on() {
+        return on || isUnconfirmed();
+    }
 
-/** Whether SCM was restored, and waits for an administrator to confirm that. */
-public boolean isUnconfirmed() { return space.restoredMillis() > 0; }
+    /** Whether SCM was restored, and waits for an administrator to confirm that. */
+    public boolean isUnconfirmed() {
+        return space.restoredMillis() > 0;
+    }
 
     /**
      * @throws io.ozone.common.error.OzoneException SCM_IN_SAFE_MODE with the rules that are not met, or
      *     NOT_ENOUGH_DATANODES when only datanodes are missing and none has registered for a while
      */
-    public void requireOff() { if (!on()) {
+    public void requireOff() {
+        if (!on()) {
             return;
         }
-        boolean onlyDatanodes =!isUnconfirmed() &&  !datanodes().getPassed()
+        boolean onlyDatanodes = !isUnconfirmed()
+                && !datanodes().getPassed()
                 && Stream.of(
                                 containers(),
                                 stripedContainers(),
@@ -173,9 +179,9 @@ public boolean isUnconfirmed() { return space.restoredMillis() > 0; }
 
     /** Leaves safe mode whatever the rules say. */
     public SafeModeStatus exit() {
-if (isUnconfirmed()) {
-    throw ErrorCode.INVALID_STATE.failure("%s", confirmation().getDetail());
-}
+        if (isUnconfirmed()) {
+            throw ErrorCode.INVALID_STATE.failure("%s", confirmation().getDetail());
+        }
         if (on) {
             LOG.warn("An administrator ends safe mode although rules are not met: {}", missing());
         }
@@ -189,13 +195,22 @@ if (isUnconfirmed()) {
     }
 
     private List<SafeModeRule> rules() {
-    Stream<SafeModeRule> always = Stream.of(datanodes(), containers(), stripedContainers(), healthyPipelines(), reportedPipelines(), knownContainers());
-    return (isUnconfirmed() ? Stream.concat(always, Stream.of(confirmation())) : always).toList();
-}
+        Stream<SafeModeRule> always = Stream.of(
+                datanodes(),
+                containers(),
+                stripedContainers(),
+                healthyPipelines(),
+                reportedPipelines(),
+                knownContainers());
+        return (isUnconfirmed() ? Stream.concat(always, Stream.of(confirmation())) : always).toList();
+    }
 
-private static SafeModeRule confirmation() {
-    return rule("RestoreSafeModeRule", false, "SCM was restored from a backup; check the cluster, and run 'ozone admin restore confirm'");
-}
+    private static SafeModeRule confirmation() {
+        return rule(
+                "RestoreSafeModeRule",
+                false,
+                "SCM was restored from a backup; check the cluster, and run 'ozone admin restore confirm'");
+    }
 
     private SafeModeRule knownContainers() {
         List<Long> ids = unknown;

@@ -1,13 +1,9 @@
 package io.ozone.scm.service;
 
-import io.ozone.wire.scm.RestoreStatusRequest;
-import io.ozone.wire.scm.RestoreStatus;
-import io.ozone.wire.scm.FinalizeUpgradeRequest;
-import io.ozone.wire.scm.ClusterVersionReply;
-import io.ozone.common.version.ClusterVersion;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.ScmEndpoints;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.scm.background.BlockDeletion;
 import io.ozone.scm.background.ContainerCloser;
 import io.ozone.scm.balance.Balancer;
@@ -28,6 +24,7 @@ import io.ozone.wire.scm.ChangePipelinesReply;
 import io.ozone.wire.scm.ChangePipelinesRequest;
 import io.ozone.wire.scm.CloseContainerReply;
 import io.ozone.wire.scm.CloseContainerRequest;
+import io.ozone.wire.scm.ClusterVersionReply;
 import io.ozone.wire.scm.ContainerHealth;
 import io.ozone.wire.scm.ContainerInfo;
 import io.ozone.wire.scm.ContainerReport;
@@ -41,6 +38,7 @@ import io.ozone.wire.scm.DeletionSummaryRequest;
 import io.ozone.wire.scm.DepartureReply;
 import io.ozone.wire.scm.DepartureRequest;
 import io.ozone.wire.scm.ExitSafeModeRequest;
+import io.ozone.wire.scm.FinalizeUpgradeRequest;
 import io.ozone.wire.scm.InspectContainersReply;
 import io.ozone.wire.scm.InspectContainersRequest;
 import io.ozone.wire.scm.ListContainersReply;
@@ -56,6 +54,8 @@ import io.ozone.wire.scm.ReconcileContainersRequest;
 import io.ozone.wire.scm.ReplicaInfo;
 import io.ozone.wire.scm.ReplicationManagerReply;
 import io.ozone.wire.scm.ReplicationManagerRequest;
+import io.ozone.wire.scm.RestoreStatus;
+import io.ozone.wire.scm.RestoreStatusRequest;
 import io.ozone.wire.scm.SafeModeRequest;
 import io.ozone.wire.scm.SafeModeStatus;
 import io.ozone.wire.scm.ScmAdminGrpc;
@@ -88,8 +88,8 @@ public final class AdminService extends ScmAdminGrpc.ScmAdminImplBase {
     private final Balancer balancer;
     private final BlockDeletion deletion;
     private final Finalization finalization;
-private final OmServices services;
-private final Background background;
+    private final OmServices services;
+    private final Background background;
     private final Supplier<ScmInfo> info;
 
     /** SCM's background tasks. */
@@ -109,9 +109,12 @@ private final Background background;
             Repairs repairs,
             Balancer balancer,
             BlockDeletion deletion,
-            Finalization finalization, OmServices services, Background background,
+            Finalization finalization,
+            OmServices services,
+            Background background,
             Supplier<ScmInfo> info) {
-this.finalization = finalization; this.services = services;
+        this.finalization = finalization;
+        this.services = services;
         this.gate = gate;
         this.space = space;
         this.nodes = nodes;
@@ -260,37 +263,41 @@ this.finalization = finalization; this.services = services;
     }
 
     @Override
-public void finalizeUpgrade(FinalizeUpgradeRequest request, StreamObserver<ClusterVersionReply> observer) {
-    UnaryCalls.answer(observer, () -> {
+    public void finalizeUpgrade(FinalizeUpgradeRequest request, StreamObserver<ClusterVersionReply> observer) {
+        UnaryCalls.answer(observer, () -> {
+            gate.require(ScmEndpoints.CLIENT);
+            finalization.activate(ClusterVersion.LATEST);
+            return finalization.describe();
+        });
+    }
+
+    @Override
+    public void getRestoreStatus(RestoreStatusRequest request, StreamObserver<RestoreStatus> observer) {
+        UnaryCalls.answer(observer, this::restoreStatus);
+    }
+
+    @Override
+    public void confirmRestore(RestoreStatusRequest request, StreamObserver<RestoreStatus> observer) {
+        UnaryCalls.answer(observer, () -> {
+            if (restoreStatus().getRestoredMillis() > 0) {
+                space.confirmRestore();
+                background.runSoon();
+            }
+            return restoreStatus();
+        });
+    }
+
+    private RestoreStatus restoreStatus() {
         gate.require(ScmEndpoints.CLIENT);
-        finalization.activate(ClusterVersion.LATEST);
-        return finalization.describe();
-    });
-}
+        return RestoreStatus.newBuilder()
+                .setRestoredMillis(space.restoredMillis())
+                .addAllOmServices(services.rows().stream()
+                        .filter(row -> !row.getReplaced())
+                        .toList())
+                .build();
+    }
 
-@Override
-public void getRestoreStatus(RestoreStatusRequest request, StreamObserver<RestoreStatus> observer) {
-    UnaryCalls.answer(observer, this::restoreStatus);
-}
-
-@Override
-public void confirmRestore(RestoreStatusRequest request, StreamObserver<RestoreStatus> observer) {
-    UnaryCalls.answer(observer, () -> {
-        if (restoreStatus().getRestoredMillis() > 0) {
-            space.confirmRestore();
-            background.runSoon();
-        }
-        return restoreStatus();
-    });
-}
-
-private RestoreStatus restoreStatus() {
-    gate.require(ScmEndpoints.CLIENT);
-    return RestoreStatus.newBuilder().setRestoredMillis(space.restoredMillis())
-        .addAllOmServices(services.rows().stream().filter(row -> !row.getReplaced()).toList()).build();
-}
-
-@Override
+    @Override
     public void closeContainer(CloseContainerRequest request, StreamObserver<CloseContainerReply> observer) {
         UnaryCalls.answer(observer, () -> {
             gate.require(ScmEndpoints.CLIENT);

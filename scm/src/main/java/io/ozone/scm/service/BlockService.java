@@ -1,7 +1,5 @@
 package io.ozone.scm.service;
 
-import io.ozone.wire.scm.ClusterVersionRequest;
-import io.ozone.wire.scm.ClusterVersionReply;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.common.settings.ScmEndpoints;
@@ -11,6 +9,8 @@ import io.ozone.scm.block.Locations;
 import io.ozone.scm.safemode.SafeMode;
 import io.ozone.wire.scm.AllocateBlocksReply;
 import io.ozone.wire.scm.AllocateBlocksRequest;
+import io.ozone.wire.scm.ClusterVersionReply;
+import io.ozone.wire.scm.ClusterVersionRequest;
 import io.ozone.wire.scm.DeleteBlocksReply;
 import io.ozone.wire.scm.DeleteBlocksRequest;
 import io.ozone.wire.scm.LocateContainersReply;
@@ -31,7 +31,7 @@ public final class BlockService extends ScmBlocksGrpc.ScmBlocksImplBase {
     private final BlockDeletion deletion;
     private final OmServices services;
     private final Finalization finalization;
-private final Runnable deleteSoon;
+    private final Runnable deleteSoon;
     private final Supplier<ScmInfo> info;
 
     /** @param deleteSoon triggers the background deletion */
@@ -42,9 +42,10 @@ private final Runnable deleteSoon;
             Locations locations,
             BlockDeletion deletion,
             OmServices services,
-            Finalization finalization, Runnable deleteSoon,
+            Finalization finalization,
+            Runnable deleteSoon,
             Supplier<ScmInfo> info) {
-this.finalization = finalization;
+        this.finalization = finalization;
         this.gate = gate;
         this.safeMode = safeMode;
         this.allocator = allocator;
@@ -93,11 +94,14 @@ this.finalization = finalization;
     }
 
     @Override
-public void getClusterVersion(ClusterVersionRequest request, StreamObserver<ClusterVersionReply> observer) {
-    UnaryCalls.answer(observer, () -> { gate.require(ScmEndpoints.BLOCK); return finalization.describe(); });
-}
+    public void getClusterVersion(ClusterVersionRequest request, StreamObserver<ClusterVersionReply> observer) {
+        UnaryCalls.answer(observer, () -> {
+            gate.require(ScmEndpoints.BLOCK);
+            return finalization.describe();
+        });
+    }
 
-@Override
+    @Override
     public void getScmInfo(ScmInfoRequest request, StreamObserver<ScmInfo> observer) {
         UnaryCalls.answer(observer, info);
     }

@@ -1,11 +1,10 @@
 package io.ozone.scm.service;
 
-import java.util.function.IntSupplier;
-import io.ozone.common.version.ClusterVersion;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.rpc.Rpc;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.scm.node.Changes;
 import io.ozone.scm.node.CommandQueues;
 import io.ozone.scm.node.Nodes;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,10 +53,10 @@ public final class DatanodeService extends ScmDatanodesGrpc.ScmDatanodesImplBase
     private final CommandQueues commands;
     private final Reports reports;
     private final LongSupplier term;
-private final IntSupplier version;
+    private final IntSupplier version;
 
-/**
- * @param interval between two heartbeats of a datanode
+    /**
+     * @param interval between two heartbeats of a datanode
      * @param recorded a datanode in the rows, by its UUID; also on a follower
      */
     public DatanodeService(
@@ -67,8 +67,10 @@ private final IntSupplier version;
             Function<String, Optional<Datanode>> recorded,
             Racks racks,
             CommandQueues commands,
-            Reports reports, LongSupplier term, IntSupplier version) {
-this.version = version;
+            Reports reports,
+            LongSupplier term,
+            IntSupplier version) {
+        this.version = version;
         this.clusterId = clusterId;
         this.scmId = scmId;
         this.interval = interval;
@@ -104,10 +106,14 @@ this.version = version;
                         uuid, request.getDatanode().getHost(), request.getClusterId(), clusterId);
             }
             if (!ClusterVersion.supports(request.getVersions(), version.getAsInt())) {
-    throw ErrorCode.CONFIGURATION.failure("Datanode %s at %s supports cluster version %s, but version %d is active: start it with SCM's release",
-        uuid, request.getDatanode().getHost(), ClusterVersion.range(request.getVersions()), version.getAsInt());
-}
-Changes changes = admit(uuid, request);
+                throw ErrorCode.CONFIGURATION.failure(
+                        "Datanode %s at %s supports cluster version %s, but version %d is active: start it with SCM's release",
+                        uuid,
+                        request.getDatanode().getHost(),
+                        ClusterVersion.range(request.getVersions()),
+                        version.getAsInt());
+            }
+            Changes changes = admit(uuid, request);
             racks.registered();
             LOG.info(
                     "Datanode {} at {}:{} has registered with {} containers and {} pipelines",
@@ -161,7 +167,7 @@ Changes changes = admit(uuid, request);
                         : null;
             }
             // A datanode that was dead during a finalization may be too old, which its registration then shows.
-if (changes == null || (heartbeat.getActiveVersion() == 0 && version.getAsInt() > ClusterVersion.OLDEST)) {
+            if (changes == null || (heartbeat.getActiveVersion() == 0 && version.getAsInt() > ClusterVersion.OLDEST)) {
                 Rpc.reply(
                         observer,
                         HeartbeatReply.newBuilder().setRegisterAgain(true).build());
@@ -185,13 +191,15 @@ if (changes == null || (heartbeat.getActiveVersion() == 0 && version.getAsInt() 
      * Answered once, by the first of these: a command, the end of the interval, the next heartbeat, the close of SCM.
      */
     private final class HeldHeartbeat implements CommandQueues.Waiter {
-private final StreamObserver<HeartbeatReply> observer;
-private final Processes processes;
+        private final StreamObserver<HeartbeatReply> observer;
+        private final Processes processes;
         private final long process;
         private final AtomicBoolean answered = new AtomicBoolean();
 
         HeldHeartbeat(StreamObserver<HeartbeatReply> observer, Processes processes, long process) {
-this.processes = processes; this.process = process; this.observer = observer;
+            this.processes = processes;
+            this.process = process;
+            this.observer = observer;
         }
 
         @Override
@@ -206,7 +214,8 @@ this.processes = processes; this.process = process; this.observer = observer;
                         observer,
                         HeartbeatReply.newBuilder()
                                 .setRegisterAgain(!holder || processes.isProbing())
-                                .setTerm(term.getAsLong()).setActiveVersion(version.getAsInt())
+                                .setTerm(term.getAsLong())
+                                .setActiveVersion(version.getAsInt())
                                 .addAllCommands(holder ? commands : List.of())
                                 .build());
             } catch (RuntimeException e) {

@@ -1,18 +1,19 @@
 package io.ozone.scm.service;
 
-import java.util.stream.Stream;
-import io.ozone.common.error.OzoneException;
-import java.util.Optional;
-import io.ozone.scm.node.Nodes;
-import io.ozone.wire.scm.NodeHealth;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import java.util.function.IntFunction;
 import io.ozone.common.error.ErrorCode;
-import io.ozone.wire.scm.DatanodeInfo;
-import io.ozone.wire.scm.ClusterVersionReply;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.version.ClusterVersion;
+import io.ozone.scm.node.Nodes;
 import io.ozone.scm.state.BlockSpace;
+import io.ozone.wire.scm.ClusterVersionReply;
+import io.ozone.wire.scm.DatanodeInfo;
+import io.ozone.wire.scm.NodeHealth;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * Activates cluster versions. SCM goes first. Datanodes learn the version from its heartbeat replies, and OM groups ask
  * for it, so a finalization that SCM has committed completes by itself.
@@ -33,11 +34,16 @@ public final class Finalization {
     }
 
     /** @param finder names an SCM that keeps the group from a version */
-    public void checkMembersBy(IntFunction<Optional<String>> finder) { memberWithout = finder; }
+    public void checkMembersBy(IntFunction<Optional<String>> finder) {
+        memberWithout = finder;
+    }
 
     /** Called when this SCM begins to lead. A cluster that has never had a datanode has nothing to roll back. */
     public void beginNewCluster() {
-        if (space.version() < initialVersion && space.datanodes().isEmpty() && space.pipelines().isEmpty() && space.containers().size() == 0) {
+        if (space.version() < initialVersion
+                && space.datanodes().isEmpty()
+                && space.pipelines().isEmpty()
+                && space.containers().size() == 0) {
             try {
                 activate(initialVersion);
             } catch (OzoneException e) {
@@ -51,10 +57,13 @@ public final class Finalization {
         if (space.version() >= version) {
             return;
         }
-        Optional<String> obstacle = memberWithout.apply(version).map(reason -> "SCM " + reason).or(() -> live()
-            .filter(info -> !ClusterVersion.supports(info.getVersions(), version))
-            .findFirst()
-            .map(info -> "datanode %s has not registered with a release that supports it".formatted(nodes.name(info.getDatanode().getUuid()))));
+        Optional<String> obstacle = memberWithout
+                .apply(version)
+                .map(reason -> "SCM " + reason)
+                .or(() -> live().filter(info -> !ClusterVersion.supports(info.getVersions(), version))
+                        .findFirst()
+                        .map(info -> "datanode %s has not registered with a release that supports it"
+                                .formatted(nodes.name(info.getDatanode().getUuid()))));
         if (obstacle.isPresent()) {
             throw ErrorCode.INVALID_STATE.failure("Cluster version %d can't be activated: %s", version, obstacle.get());
         }
@@ -64,9 +73,15 @@ public final class Finalization {
 
     ClusterVersionReply describe() {
         int own = space.version();
-        return ClusterVersionReply.newBuilder().setOfScm(own)
-            .setOfDatanodes(live().mapToInt(info -> ClusterVersion.of(info.getVersions()).getActive()).reduce(own, Math::min)).build();
+        return ClusterVersionReply.newBuilder()
+                .setOfScm(own)
+                .setOfDatanodes(live().mapToInt(
+                                info -> ClusterVersion.of(info.getVersions()).getActive())
+                        .reduce(own, Math::min))
+                .build();
     }
 
-    private Stream<DatanodeInfo> live() { return nodes.describe().stream().filter(info -> info.getHealth() != NodeHealth.DEAD); }
+    private Stream<DatanodeInfo> live() {
+        return nodes.describe().stream().filter(info -> info.getHealth() != NodeHealth.DEAD);
+    }
 }

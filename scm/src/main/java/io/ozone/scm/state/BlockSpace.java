@@ -1,14 +1,14 @@
 package io.ozone.scm.state;
 
-import io.ozone.wire.raft.SetVersionCommand;
-import io.ozone.wire.scm.ConfirmRestoreCommand;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.kv.Cursor;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.PipelineState;
+import io.ozone.wire.raft.SetVersionCommand;
 import io.ozone.wire.scm.BalancerRow;
+import io.ozone.wire.scm.ConfirmRestoreCommand;
 import io.ozone.wire.scm.ContainerRow;
 import io.ozone.wire.scm.ContainerTransitionCommand;
 import io.ozone.wire.scm.CreateContainerCommand;
@@ -62,7 +62,7 @@ public final class BlockSpace {
     private final List<Runnable> unread = new ArrayList<>();
 
     private volatile LongConsumer onTransition = id -> {};
-private volatile long restoredMillis;
+    private volatile long restoredMillis;
 
     /** @param timeout how long a proposal waits for its reply */
     public BlockSpace(ScmLog log, Duration timeout) {
@@ -86,7 +86,7 @@ private volatile long restoredMillis;
             }
         }
         containers.load(log.reader());
-refreshRestored();
+        refreshRestored();
     }
 
     public Optional<PipelineRow> pipeline(String id) {
@@ -222,21 +222,32 @@ refreshRestored();
     }
 
     /** The time of the restored state; 0 = no restore waits for its confirmation. */
-public long restoredMillis() { return restoredMillis; }
+    public long restoredMillis() {
+        return restoredMillis;
+    }
 
-public void confirmRestore() {
-    propose(ScmCommand.newBuilder().setConfirmRestore(ConfirmRestoreCommand.getDefaultInstance()), this::refreshRestored);
-}
+    public void confirmRestore() {
+        propose(
+                ScmCommand.newBuilder().setConfirmRestore(ConfirmRestoreCommand.getDefaultInstance()),
+                this::refreshRestored);
+    }
 
-private void refreshRestored() { restoredMillis = log.reader().get(ScmTables.META, ScmTables.RESTORED).orElse(0L); }
+    private void refreshRestored() {
+        restoredMillis = log.reader().get(ScmTables.META, ScmTables.RESTORED).orElse(0L);
+    }
 
-public int version() { return log.version(); }
+    public int version() {
+        return log.version();
+    }
 
-public void setVersion(int version) {
-    propose(ScmCommand.newBuilder().setSetVersion(SetVersionCommand.newBuilder().setVersion(version)), () -> {});
-}
+    public void setVersion(int version) {
+        propose(
+                ScmCommand.newBuilder()
+                        .setSetVersion(SetVersionCommand.newBuilder().setVersion(version)),
+                () -> {});
+    }
 
-/** The balancer's current or last run. */
+    /** The balancer's current or last run. */
     public BalancerRow balancer() {
         return log.reader().get(ScmTables.SERVICES, ScmTables.BALANCER).orElse(BalancerRow.getDefaultInstance());
     }

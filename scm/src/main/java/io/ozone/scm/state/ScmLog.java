@@ -20,6 +20,8 @@ public interface ScmLog {
     /** The Raft term, which commands to datanodes carry. */
     long term();
 
-/** The active cluster version. */
-default int version() { return ClusterVersion.LATEST; }
+    /** The active cluster version. */
+    default int version() {
+        return ClusterVersion.LATEST;
+    }
 }

@@ -55,12 +55,12 @@ public final class ScmTables {
             new Table<>("omServices", Codec.LONG, Codec.message(OmServiceRow.parser()));
 
     /** Name to a number of the whole block space; see {@link #RESTORED}. */
-public static final Table<String, Long> META = new Table<>("meta", Codec.TEXT, Codec.LONG);
+    public static final Table<String, Long> META = new Table<>("meta", Codec.TEXT, Codec.LONG);
 
-/** Row of {@link #META}: the time of the restored state, until an administrator confirms the restore. */
-public static final String RESTORED = "restored";
+    /** Row of {@link #META}: the time of the restored state, until an administrator confirms the restore. */
+    public static final String RESTORED = "restored";
 
-public static final Schema SCHEMA = new Schema(
+    public static final Schema SCHEMA = new Schema(
             "scm",
             List.of(
                     PIPELINES,
@@ -70,7 +70,9 @@ public static final Schema SCHEMA = new Schema(
                     NODES,
                     CERTIFICATES,
                     SECRET_KEYS,
-                    SERVICES, OM_SERVICES, META));
+                    SERVICES,
+                    OM_SERVICES,
+                    META));
 
     private ScmTables() {}
 }

@@ -15,9 +15,9 @@ final class AccessRules {
             Map.entry("ozone.raft.RaftAdmin", Set.of(Party.ADMINISTRATORS)),
             Map.entry("ozone.raft.RaftAdmin/GetGroup", Set.of(Party.USERS, Party.RECON)),
             Map.entry("ozone.om.OmBackups", Set.of(Party.ADMINISTRATORS)),
-Map.entry("ozone.raft.LogFeed", Set.of(Party.ADMINISTRATORS, Party.RECON)),
-Map.entry("ozone.raft.LogFeed/TakeCheckpoint", Set.of(Party.ADMINISTRATORS)),
-Map.entry("ozone.raft.LogFeed/GetKeyFiles", Set.of(Party.ADMINISTRATORS)),
+            Map.entry("ozone.raft.LogFeed", Set.of(Party.ADMINISTRATORS, Party.RECON)),
+            Map.entry("ozone.raft.LogFeed/TakeCheckpoint", Set.of(Party.ADMINISTRATORS)),
+            Map.entry("ozone.raft.LogFeed/GetKeyFiles", Set.of(Party.ADMINISTRATORS)),
             // Recon has no key that checks users' tokens, since it could sign tokens with it.
             Map.entry("ozone.recon.Recon", Set.of(Party.OM, Party.SCM)),
             Map.entry("ozone.scm.ScmBlocks", Set.of(Party.OM)),
@@ -41,7 +41,7 @@ Map.entry("ozone.raft.LogFeed/GetKeyFiles", Set.of(Party.ADMINISTRATORS)),
             Map.entry("ozone.datanode.Lane", Set.of(Party.ANYONE)),
             Map.entry("ozone.datanode.DatanodePipelines", Set.of(Party.DATANODES)),
             Map.entry("ozone.datanode.DatanodeCopies", Set.of(Party.DATANODES)),
-Map.entry("ozone.datanode.DatanodeCopies/ListBlocks", Set.of(Party.DATANODES, Party.ADMINISTRATORS)),
+            Map.entry("ozone.datanode.DatanodeCopies/ListBlocks", Set.of(Party.DATANODES, Party.ADMINISTRATORS)),
             Map.entry("ozone.security.Consoles", Set.of(Party.ADMINISTRATORS))));
 
     private AccessRules() {}

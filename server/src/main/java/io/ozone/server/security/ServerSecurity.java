@@ -1,6 +1,5 @@
 package io.ozone.server.security;
 
-import io.ozone.wire.raft.KeyFile;
 import com.google.protobuf.ByteString;
 import io.grpc.ServerInterceptor;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
@@ -27,6 +26,7 @@ import io.ozone.server.HttpPolicy;
 import io.ozone.server.Metrics;
 import io.ozone.server.PeriodicTasks;
 import io.ozone.server.ServerSettings;
+import io.ozone.wire.raft.KeyFile;
 import io.ozone.wire.security.JoinSecret;
 import io.ozone.wire.security.KeysReply;
 import io.ozone.wire.security.SignedCertificate;
@@ -52,9 +52,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class ServerSecurity implements AutoCloseable {
     /** The file of the sealing keys, relative to the metadata directory. */
-public static final String SEALING_KEYS = "certs/sealing-keys";
+    public static final String SEALING_KEYS = "certs/sealing-keys";
 
-private static final Logger LOG = LoggerFactory.getLogger(ServerSecurity.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ServerSecurity.class);
     private static final Duration JOINING = Duration.ofMinutes(1);
     private static final Duration REFRESHING = Duration.ofSeconds(5);
     /** Until SCM has answered for the first time. */
@@ -205,18 +205,21 @@ private static final Logger LOG = LoggerFactory.getLogger(ServerSecurity.class);
     }
 
     /** The sealing keys for a backup; empty when this daemon has none. */
-public List<KeyFile> keyFiles() {
-    if (!sealingKeys.isReady()) {
-        return List.of();
+    public List<KeyFile> keyFiles() {
+        if (!sealingKeys.isReady()) {
+            return List.of();
+        }
+        try {
+            return List.of(KeyFile.newBuilder()
+                    .setPath(SEALING_KEYS)
+                    .setContent(ByteString.copyFrom(Files.readAllBytes(sealingKeyFile())))
+                    .build());
+        } catch (IOException e) {
+            throw ErrorCode.IO_ERROR.failure("%s can't be read: %s", sealingKeyFile(), IoReason.of(e));
+        }
     }
-    try {
-        return List.of(KeyFile.newBuilder().setPath(SEALING_KEYS).setContent(ByteString.copyFrom(Files.readAllBytes(sealingKeyFile()))).build());
-    } catch (IOException e) {
-        throw ErrorCode.IO_ERROR.failure("%s can't be read: %s", sealingKeyFile(), IoReason.of(e));
-    }
-}
 
-private Path sealingKeyFile() {
+    private Path sealingKeyFile() {
         return certificate.file().resolveSibling("sealing-keys");
     }
 

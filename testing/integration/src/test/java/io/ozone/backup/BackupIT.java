@@ -1,57 +1,61 @@
 package io.ozone.backup;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.ozone.client.VolumeOptions;
-import java.net.URI;
-import io.ozone.om.tree.TreeReader;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.Test;
-import java.util.stream.Stream;
-import java.nio.charset.StandardCharsets;
-import io.ozone.common.settings.Settings;
-import io.ozone.wire.om.ReleaseHoldCommand;
-import io.ozone.om.ReadOnlyOm;
-import io.ozone.client.PutOptions;
-import java.nio.file.Path;
-import io.ozone.common.error.OzoneException;
-import io.ozone.client.OzoneClient;
-import io.ozone.client.OzoneBucket;
-import java.util.Optional;
-import io.ozone.om.state.OmTables;
-import io.ozone.om.OmRestore;
-import io.ozone.wire.om.OmReply;
-import io.ozone.wire.om.OmCommand;
-import io.ozone.raft.OfflineReplica;
-import java.util.Map;
-import java.util.List;
-import io.ozone.harness.Invocation;
-import java.util.stream.IntStream;
-import java.io.InputStream;
-import java.net.InetSocketAddress;
-import java.io.IOException;
-import java.nio.file.Files;
-import io.ozone.common.error.ErrorCode;
-import io.ozone.common.settings.Environment;
-import io.ozone.cluster.EmbeddedCluster;
-import java.time.Duration;
-import java.util.concurrent.CopyOnWriteArrayList;
-import com.google.protobuf.ByteString;
-import io.ozone.client.BucketOptions;
-import io.ozone.wire.BlockId;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.ArrayList;
-import org.junit.jupiter.api.AfterEach;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+
+import com.google.protobuf.ByteString;
 import io.ozone.backup.History.CheckpointName;
 import io.ozone.backup.History.SegmentName;
-import io.ozone.kv.Reader;
+import io.ozone.client.BucketOptions;
+import io.ozone.client.OzoneBucket;
+import io.ozone.client.OzoneClient;
+import io.ozone.client.PutOptions;
+import io.ozone.client.VolumeOptions;
+import io.ozone.cluster.EmbeddedCluster;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
+import io.ozone.common.settings.Environment;
+import io.ozone.common.settings.Settings;
+import io.ozone.harness.Invocation;
 import io.ozone.kv.Cursor;
-import io.ozone.om.state.Rows;
+import io.ozone.kv.Reader;
+import io.ozone.om.OmRestore;
 import io.ozone.om.OmServer;
+import io.ozone.om.ReadOnlyOm;
+import io.ozone.om.state.OmTables;
+import io.ozone.om.state.Rows;
+import io.ozone.om.tree.TreeReader;
+import io.ozone.raft.OfflineReplica;
+import io.ozone.wire.BlockId;
 import io.ozone.wire.om.BucketLayout;
+import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.OmReply;
+import io.ozone.wire.om.ReleaseHoldCommand;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+
 /** Backups of an embedded cluster, through the classes that the commands use. {@code RestoreDrillsIT} runs the commands. */
+@Tag("slow")
 @Timeout(240)
 final class BackupIT {
     private static final String KEY = "5f0c9d2e7b41a8366e1d4c0b9a7f3e28";
@@ -69,10 +73,14 @@ final class BackupIT {
     private Archive archive;
 
     private void start(String... more) {
-        EmbeddedCluster.Builder builder = EmbeddedCluster.at(directory.resolve("cluster")).datanodes(1).ephemeralPorts()
-            .set("ozone.block.deleting.service.interval", "200ms").set("ozone.block.deleting.unused.delay", "0s")
-            .set("hdds.scm.block.deleting.service.interval", "200ms").set("ozone.scm.pipeline.destroy.timeout", "1s")
-            .set("ozone.backup.interval", "100ms");
+        EmbeddedCluster.Builder builder = EmbeddedCluster.at(directory.resolve("cluster"))
+                .datanodes(1)
+                .ephemeralPorts()
+                .set("ozone.block.deleting.service.interval", "200ms")
+                .set("ozone.block.deleting.unused.delay", "0s")
+                .set("hdds.scm.block.deleting.service.interval", "200ms")
+                .set("ozone.scm.pipeline.destroy.timeout", "1s")
+                .set("ozone.backup.interval", "100ms");
         for (int i = 0; i < more.length; i += 2) {
             builder.set(more[i], more[i + 1]);
         }
@@ -91,7 +99,9 @@ final class BackupIT {
         cluster.close();
     }
 
-    private void put(String key, String value) { bucket.put(key, ByteString.copyFromUtf8(value), PutOptions.DEFAULT); }
+    private void put(String key, String value) {
+        bucket.put(key, ByteString.copyFromUtf8(value), PutOptions.DEFAULT);
+    }
 
     private static String get(OzoneBucket from, String key) throws IOException {
         try (InputStream in = from.get(key)) {
@@ -114,8 +124,11 @@ final class BackupIT {
     }
 
     private List<String> keysAt(long millis, boolean force) throws IOException {
-        try (OfflineReplica<OmCommand, OmReply> om = new Replay(archive, Group.OM, millis, force, steps).into(directory.resolve("replayed"), OmRestore::open).replica()) {
-            assertThat(io.ozone.om.state.Invariants.violations(om.store().reader())).isEmpty();
+        try (OfflineReplica<OmCommand, OmReply> om = new Replay(archive, Group.OM, millis, force, steps)
+                .into(directory.resolve("replayed"), OmRestore::open)
+                .replica()) {
+            assertThat(io.ozone.om.state.Invariants.violations(om.store().reader()))
+                    .isEmpty();
             return names(new TreeReader(om.store().reader()));
         }
     }
@@ -132,7 +145,11 @@ final class BackupIT {
     }
 
     private boolean omKeeps(String key) {
-        try (Cursor<String, ?> rows = cluster.om().node().store().reader().scan(OmTables.DELETED, Rows.key("s3v", "bucket", key + "/"), null)) {
+        try (Cursor<String, ?> rows = cluster.om()
+                .node()
+                .store()
+                .reader()
+                .scan(OmTables.DELETED, Rows.key("s3v", "bucket", key + "/"), null)) {
             return rows.next();
         }
     }
@@ -141,7 +158,8 @@ final class BackupIT {
         cluster.killOm();
         Path home = cluster.directory().resolve("om");
         Settings ofOm = settings.with("ozone.metadata.dirs", home.toString());
-        assertThatThrownBy(() -> new Restore(ofOm, archive, false, steps).om(millis)).hasMessageContaining("needs empty directories");
+        assertThatThrownBy(() -> new Restore(ofOm, archive, false, steps).om(millis))
+                .hasMessageContaining("needs empty directories");
         Files.move(home, Files.createTempDirectory(directory, "aside").resolve("om"));
         new Restore(ofOm, archive, false, steps).om(millis);
         cluster.startOm();
@@ -152,17 +170,26 @@ final class BackupIT {
         List<String> found = new ArrayList<>();
         try (ClusterCalls calls = new ClusterCalls(settings)) {
             new BlockCheck(settings, calls, steps, new BlockCheck.Findings() {
-                @Override public void unreadable(String name, BlockId block) { found.add(name); }
+                        @Override
+                        public void unreadable(String name, BlockId block) {
+                            found.add(name);
+                        }
 
-                @Override public void orphaned(BlockId block) { found.add("orphan"); }
-            }).run(Files.createTempDirectory(directory, "check"), free);
+                        @Override
+                        public void orphaned(BlockId block) {
+                            found.add("orphan");
+                        }
+                    })
+                    .run(Files.createTempDirectory(directory, "check"), free);
         }
         return found;
     }
 
     private void closeContainers() {
         Invocation.output(settings, "admin pipeline close --all");
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(Invocation.output(settings, "admin container list")).doesNotContain("CLOSING"));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(Invocation.output(settings, "admin container list"))
+                        .doesNotContain("CLOSING"));
     }
 
     @Test
@@ -181,16 +208,25 @@ final class BackupIT {
         long lostGeneration = bucket.head("lost").generation();
         long after = backUp(false);
 
-        try (OfflineReplica<OmCommand, OmReply> rows = new Replay(archive, Group.OM, before, false, steps).into(directory.resolve("opened"), OmRestore::open).replica();
-                ReadOnlyOm om = new ReadOnlyOm(settings, cluster.scm().clusterId(), rows.store().reader(), new InetSocketAddress("127.0.0.1", 0), directory);
+        try (OfflineReplica<OmCommand, OmReply> rows = new Replay(archive, Group.OM, before, false, steps)
+                        .into(directory.resolve("opened"), OmRestore::open)
+                        .replica();
+                ReadOnlyOm om = new ReadOnlyOm(
+                        settings,
+                        cluster.scm().clusterId(),
+                        rows.store().reader(),
+                        new InetSocketAddress("127.0.0.1", 0),
+                        directory);
                 OzoneClient reader = OzoneClient.connect(settings.with("ozone.om.address", om.address()))) {
             assertThat(get(reader.bucket("s3v", "bucket"), "overwritten")).isEqualTo("second");
-            assertThatThrownBy(() -> reader.bucket("s3v", "bucket").delete("late")).hasMessageContaining("takes no writes");
+            assertThatThrownBy(() -> reader.bucket("s3v", "bucket").delete("late"))
+                    .hasMessageContaining("takes no writes");
         }
 
         restoreOm(before);
         assertThat(warnings).containsExactly("The restore undoes the revocation of the S3 secret of 'robot'");
-        assertThat(List.of(get(bucket, "deleted"), get(bucket, "overwritten"), get(bucket, "late"))).containsExactly("first", "second", "third");
+        assertThat(List.of(get(bucket, "deleted"), get(bucket, "overwritten"), get(bucket, "late")))
+                .containsExactly("first", "second", "third");
         client.setReadOnly(false);
         assertThatThrownBy(() -> bucket.delete("late")).hasMessageContaining("ozone admin restore confirm");
         assertThatThrownBy(() -> backUp(false)).hasMessageContaining("until the restore is confirmed");
@@ -224,7 +260,8 @@ final class BackupIT {
         // A run without the setting must not shorten the retention.
         settings = cluster.clientSettings();
         backUp(true);
-        assertThat(archive.info(archive.histories(Group.OM)).getKeepMillis()).isEqualTo(Duration.ofDays(20).toMillis());
+        assertThat(archive.info(archive.histories(Group.OM)).getKeepMillis())
+                .isEqualTo(Duration.ofDays(20).toMillis());
         assertThat(keysAt(first, false)).contains("key");
         bucket.delete("dir/old");
         settings = settings.with(BackupSettings.KEEP, "0s");
@@ -232,42 +269,67 @@ final class BackupIT {
         backUp(false);
 
         await().atMost(TIMEOUT).until(() -> !omKeeps("key"));
-        assertThat(omKeeps("dir/old")).as("it was deleted after the remaining checkpoint").isTrue();
+        assertThat(omKeeps("dir/old"))
+                .as("it was deleted after the remaining checkpoint")
+                .isTrue();
         assertThatThrownBy(() -> keysAt(first, true)).hasMessageContaining("The backup begins at");
         assertThat(Verification.of(archive, steps).problems()).isEmpty();
-        assertThat(archive.list(Group.OM).pieces()).hasSizeLessThan(copy.list(Group.OM).pieces().size());
+        assertThat(archive.list(Group.OM).pieces())
+                .hasSizeLessThan(copy.list(Group.OM).pieces().size());
 
         try (ClusterCalls calls = new ClusterCalls(settings)) {
             String id = calls.status().getHolds(0).getId();
-            calls.om(stub -> stub.releaseHold(ReleaseHoldCommand.newBuilder().setId(id).build()));
+            calls.om(stub ->
+                    stub.releaseHold(ReleaseHoldCommand.newBuilder().setId(id).build()));
         }
         await().atMost(TIMEOUT).until(() -> !omKeeps("dir/old"));
         backUp(false);
-        assertThatThrownBy(() -> keysAt(archive.histories(Group.OM).get(0).checkpoints().get(0).millis(), false)).hasMessageContaining("OM may have freed");
+        assertThatThrownBy(() -> keysAt(
+                        archive.histories(Group.OM).get(0).checkpoints().get(0).millis(), false))
+                .hasMessageContaining("OM may have freed");
 
         closeContainers();
         archive = copy;
         restoreOm(first);
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(check(false)).containsExactly("/s3v/bucket/dir/old", "/s3v/bucket/key"));
+        await().atMost(TIMEOUT)
+                .untilAsserted(
+                        () -> assertThat(check(false)).containsExactly("/s3v/bucket/dir/old", "/s3v/bucket/key"));
+    }
+
+    private List<String> pieces(CheckpointName checkpoint) {
+        return archive.read(checkpoint).getFilesList().stream()
+                .flatMap(file -> file.getPiecesList().stream())
+                .toList();
     }
 
     private Archive copyOfBackup() {
         Destination from = new DirectoryDestination(directory.resolve("backup"));
         Destination to = new DirectoryDestination(directory.resolve("copy"));
-        Stream.of(Group.values()).flatMap(group -> from.list(group.directory()).stream()).forEach(name -> to.put(name, from.get(name).orElseThrow()));
+        Stream.of(Group.values())
+                .flatMap(group -> from.list(group.directory()).stream())
+                .forEach(name -> to.put(name, from.get(name).orElseThrow()));
         return new Archive(to, KEY);
     }
 
     @Test
     void aHoldThatNobodyMovesExpiresAndIsReportedBefore() throws Exception {
-        start("ozone.om.backup.hold.max.age", "8s", "ozone.backup.keep", "1s", "ozone.backup.checkpoint.interval", "1s", "ozone.backup.overdue.after", "1s");
+        start(
+                "ozone.om.backup.hold.max.age",
+                "8s",
+                "ozone.backup.keep",
+                "1s",
+                "ozone.backup.checkpoint.interval",
+                "1s",
+                "ozone.backup.overdue.after",
+                "1s");
         put("key", "value");
         backUp(false);
         bucket.delete("key");
         URI metrics = URI.create("http://" + cluster.address("om.http") + "/prom");
         await().atMost(TIMEOUT).untilAsserted(() -> {
             try (InputStream in = metrics.toURL().openStream()) {
-                assertThat(new String(in.readAllBytes(), StandardCharsets.UTF_8)).contains("ozone_om_backup_overdue 1");
+                assertThat(new String(in.readAllBytes(), StandardCharsets.UTF_8))
+                        .contains("ozone_om_backup_overdue 1");
             }
         });
         await().atMost(TIMEOUT).until(() -> !omKeeps("key"));
@@ -288,7 +350,8 @@ final class BackupIT {
             List<String> before = List.copyOf(written);
             written.add("key" + (100 + limit));
             bucket.put(written.get(limit), ByteString.EMPTY, PutOptions.DEFAULT);
-            archive = new Archive(new Failing(new DirectoryDestination(directory.resolve("backup")), new AtomicInteger(limit)), KEY);
+            archive = new Archive(
+                    new Failing(new DirectoryDestination(directory.resolve("backup")), new AtomicInteger(limit)), KEY);
             Throwable failure = org.assertj.core.api.Assertions.catchThrowable(() -> backUp(false));
             archive = intact;
             assertThat(Verification.of(archive, steps).problems()).isEmpty();
@@ -310,13 +373,27 @@ final class BackupIT {
             }
         }
 
-        @Override public void put(String name, byte[] content) { change(); real.put(name, content); }
+        @Override
+        public void put(String name, byte[] content) {
+            change();
+            real.put(name, content);
+        }
 
-        @Override public Optional<byte[]> get(String name) { return real.get(name); }
+        @Override
+        public Optional<byte[]> get(String name) {
+            return real.get(name);
+        }
 
-        @Override public List<String> list(String folder) { return real.list(folder); }
+        @Override
+        public List<String> list(String folder) {
+            return real.list(folder);
+        }
 
-        @Override public void delete(String name) { change(); real.delete(name); }
+        @Override
+        public void delete(String name) {
+            change();
+            real.delete(name);
+        }
     }
 
     @Test
@@ -332,7 +409,9 @@ final class BackupIT {
         History history = archive.histories(Group.OM).get(0);
         List<String> files = new ArrayList<>(archive.list(Group.OM).pieces());
         history.checkpoints().forEach(name -> files.add(name.toString()));
-        history.segments().stream().filter(name -> name.last() > history.checkpoints().get(0).index()).forEach(name -> files.add(name.toString()));
+        history.segments().stream()
+                .filter(name -> name.last() > history.checkpoints().get(0).index())
+                .forEach(name -> files.add(name.toString()));
         int refused = 0;
         for (String name : files) {
             Path file = directory.resolve("backup").resolve(name);
@@ -340,7 +419,10 @@ final class BackupIT {
             byte[] flipped = content.clone();
             flipped[flipped.length / 2] ^= 1;
             Files.write(file, flipped);
-            assertThat(Verification.of(archive, steps).problems()).singleElement().asString().contains(name);
+            assertThat(Verification.of(archive, steps).problems())
+                    .singleElement()
+                    .asString()
+                    .contains(name);
             try {
                 assertThat(keysAt(Replay.NEWEST, false)).containsExactly("a", "b", "c");
             } catch (OzoneException e) {
@@ -353,9 +435,15 @@ final class BackupIT {
         }
         assertThat(refused).isPositive();
 
-        SegmentName needed = history.segments().stream().filter(name -> name.last() > history.checkpoints().get(1).index()).findFirst().orElseThrow();
+        SegmentName needed = history.segments().stream()
+                .filter(name -> name.last() > history.checkpoints().get(1).index())
+                .findFirst()
+                .orElseThrow();
         archive.delete(needed);
-        assertThat(Verification.of(archive, steps).problems()).singleElement().asString().contains("is missing");
+        assertThat(Verification.of(archive, steps).problems())
+                .singleElement()
+                .asString()
+                .contains("is missing");
         assertThatThrownBy(() -> keysAt(Replay.NEWEST, false)).hasMessageContaining("is missing");
 
         archive = new Archive(new DirectoryDestination(directory.resolve("backup")), KEY + "0");
@@ -367,23 +455,30 @@ final class BackupIT {
         start("ozone.backup.checkpoint.interval", "0s");
         client.setS3Secret("backup", "secret-of-backup", "backup");
         client.createBucket("s3v", "backups", BucketOptions.DEFAULT.withOwner("backup"));
-        Destination s3 = Destination.of(cluster.s3Endpoint() + "/backups/a/b", "us-east-1", new Environment(Map.of("AWS_ACCESS_KEY_ID", "backup", "AWS_SECRET_ACCESS_KEY", "secret-of-backup")));
+        Destination s3 = Destination.of(
+                cluster.s3Endpoint() + "/backups/a/b",
+                "us-east-1",
+                new Environment(Map.of("AWS_ACCESS_KEY_ID", "backup", "AWS_SECRET_ACCESS_KEY", "secret-of-backup")));
         archive = new Archive(s3, KEY);
         put("a-telling-name", "value");
         backUp(false);
         try (Backup running = new Backup(settings, archive, steps)) {
-            assertThatThrownBy(() -> new Backup(settings, archive, steps)).hasMessageContaining("Another process writes");
+            assertThatThrownBy(() -> new Backup(settings, archive, steps))
+                    .hasMessageContaining("Another process writes");
             running.update(false);
         }
         assertThat(keysAt(Replay.NEWEST, false)).containsExactly("a-telling-name");
         List<CheckpointName> checkpoints = archive.histories(Group.OM).get(0).checkpoints();
-        assertThat(archive.read(checkpoints.get(1)).getFilesList()).containsAnyElementsOf(
-            archive.read(checkpoints.get(0)).getFilesList().stream().filter(file -> file.getName().endsWith(".sst")).toList());
-        assertThat(s3.list("om/")).noneMatch(name -> new String(s3.get(name).orElseThrow(), StandardCharsets.ISO_8859_1).contains("telling"));
+        assertThat(pieces(checkpoints.get(1))).containsAnyElementsOf(pieces(checkpoints.get(0)));
+        assertThat(s3.list("om/"))
+                .noneMatch(name ->
+                        new String(s3.get(name).orElseThrow(), StandardCharsets.ISO_8859_1).contains("telling"));
 
         // More than a page, and a name that this code would never write.
         OzoneBucket raw = client.bucket("s3v", "backups");
-        IntStream.range(0, 1001).parallel().forEach(i -> raw.put("a/b/other/" + i + " +&", ByteString.EMPTY, PutOptions.DEFAULT));
+        IntStream.range(0, 1001)
+                .parallel()
+                .forEach(i -> raw.put("a/b/other/" + i + " +&", ByteString.EMPTY, PutOptions.DEFAULT));
         assertThat(s3.list("other/")).hasSize(1001).contains("other/7 +&");
         s3.put("one", new byte[1]);
         s3.delete("one");
@@ -394,12 +489,22 @@ final class BackupIT {
     void aRestoredOmDoesNotReplaceOneThatStillRuns() throws Exception {
         start();
         backUp(false);
-        Settings copy = settings.with("ozone.metadata.dirs", directory.resolve("other").toString()).with("ozone.om.address", "127.0.0.1:0");
+        Settings copy = settings.with(
+                        "ozone.metadata.dirs", directory.resolve("other").toString())
+                .with("ozone.om.address", "127.0.0.1:0");
         new Restore(copy, archive, false, steps).om(Replay.NEWEST);
         assertThatThrownBy(() -> OmServer.start(copy).close()).hasMessageContaining("still runs");
         put("key", "value");
 
-        assertThatThrownBy(() -> new Restore(copy.with("ozone.om.service.ids", "second").with("ozone.om.nodes.second", "om1").with("ozone.om.node.id", "om1")
-            .with("ozone.om.address.second.om1", "127.0.0.1:1"), archive, false, steps).om(Replay.NEWEST)).hasMessageContaining("its own service id");
+        assertThatThrownBy(() -> new Restore(
+                                copy.with("ozone.om.service.ids", "second")
+                                        .with("ozone.om.nodes.second", "om1")
+                                        .with("ozone.om.node.id", "om1")
+                                        .with("ozone.om.address.second.om1", "127.0.0.1:1"),
+                                archive,
+                                false,
+                                steps)
+                        .om(Replay.NEWEST))
+                .hasMessageContaining("its own service id");
     }
 }

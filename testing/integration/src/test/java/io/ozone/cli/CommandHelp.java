@@ -48,9 +48,11 @@ public final class CommandHelp {
             // bin/ozone starts another program for this word: a daemon, or Hadoop's shell, which has its own help.
             CommandLine daemon = daemons.getSubcommands().get(word.name());
             texts.put(path, daemon != null ? usage(daemon) : word.summary() + ".");
-if (daemon != null) {
-    daemon.getSubcommands().values().stream().distinct().forEach(inner -> texts.put(path + " " + inner.getCommandName(), usage(inner)));
-}
+            if (daemon != null) {
+                daemon.getSubcommands().values().stream()
+                        .distinct()
+                        .forEach(inner -> texts.put(path + " " + inner.getCommandName(), usage(inner)));
+            }
             return;
         }
         if (target instanceof Group group) {

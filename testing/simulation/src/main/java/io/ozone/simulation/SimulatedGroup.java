@@ -1,8 +1,8 @@
 package io.ozone.simulation;
 
-import io.ozone.common.version.ClusterVersion;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.Applied;
 import io.ozone.kv.Schema;
 import io.ozone.raft.LeaderListener;
@@ -64,7 +64,8 @@ public final class SimulatedGroup<C extends MessageLite, R extends MessageLite> 
         this.network = network;
         this.electionTimeout = electionTimeout;
         this.observer = observer;
-        this.replicas = () -> new Replica<C, R, MemoryStore>(commands, replies, states.get(), schema).foundedAt(ClusterVersion.LATEST);
+        this.replicas = () -> new Replica<C, R, MemoryStore>(commands, replies, states.get(), schema)
+                .foundedAt(ClusterVersion.LATEST);
         for (String id : ids) {
             peers.add(new SimulatedPeer<>(this, id, listeners.apply(id)));
         }

@@ -13,7 +13,7 @@ public final class PurgeKeys {
     private PurgeKeys() {}
 
     public static OmReply apply(Tx tx, Stamp stamp, PurgeKeysCommand command) {
-        
+
         for (String row : command.getRowsList()) {
             tx.delete(OmTables.DELETED, row);
         }

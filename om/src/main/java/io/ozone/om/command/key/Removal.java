@@ -107,7 +107,8 @@ public final class Removal {
         }
         if (Versions.areIn(bucket) && (isCurrent || current == null)) {
             // The version's own entries may have been revoked since. A key under a delete marker has none.
-            others.promoteNewest(stamp.version() < ClusterVersion.BACKUPS ? null : isCurrent ? current.getAclsList() : List.of());
+            others.promoteNewest(
+                    stamp.version() < ClusterVersion.BACKUPS ? null : isCurrent ? current.getAclsList() : List.of());
         }
         release(name, removed);
         addEvent(NotificationEvent.OBJECT_REMOVED_DELETE, NotificationEvent.LIFECYCLE_EXPIRATION_DELETE, name, removed);

@@ -1,7 +1,7 @@
 package io.ozone.benchmarks.scm;
 
-import io.ozone.common.version.ClusterVersion;
 import io.grpc.stub.StreamObserver;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.scm.service.DatanodeService;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.Datanode;
@@ -83,7 +83,8 @@ final class SimulatedDatanodes {
     }
 
     void register(int node, DatanodeService service, String clusterId) throws Exception {
-        RegisterRequest request = RegisterRequest.newBuilder().setVersions(ClusterVersion.report(ClusterVersion.LATEST))
+        RegisterRequest request = RegisterRequest.newBuilder()
+                .setVersions(ClusterVersion.report(ClusterVersion.LATEST))
                 .setDatanode(datanode(node))
                 .setClusterId(clusterId)
                 .setNode(disks())
@@ -96,8 +97,10 @@ final class SimulatedDatanodes {
 
     /** @param full whether all replicas are reported, or only the pipelines */
     Heartbeat heartbeat(int node, boolean full) {
-        Heartbeat.Builder heartbeat =
-                Heartbeat.newBuilder().setActiveVersion(ClusterVersion.LATEST).setDatanodeUuid(uuids.get(node)).setTerm(1);
+        Heartbeat.Builder heartbeat = Heartbeat.newBuilder()
+                .setActiveVersion(ClusterVersion.LATEST)
+                .setDatanodeUuid(uuids.get(node))
+                .setTerm(1);
         pipelines
                 .get(node)
                 .values()

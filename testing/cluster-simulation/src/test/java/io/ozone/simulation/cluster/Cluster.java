@@ -5,6 +5,7 @@ import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.LeaderCalls;
 import io.ozone.common.rpc.RetryPolicy;
 import io.ozone.common.settings.Settings;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.simulation.cluster.Daemon.Role;
 import io.ozone.wire.Pipeline;
 import io.ozone.wire.scm.ContainerFinding;
@@ -78,6 +79,9 @@ final class Cluster {
         addService("ozone.om", Role.OM, plan.oms());
         addService("ozone.scm", Role.SCM, plan.scms());
         site.put("ozone.scm.primordial.node.id", "scm1");
+        if (plan.faults().contains(Fault.FINALIZATION)) {
+            site.put("ozone.scm.initial.cluster.version", Integer.toString(ClusterVersion.OLDEST));
+        }
         daemons.forEach(daemon -> daemon.settings.putAll(site));
         for (int i = 0; i < plan.datanodes(); i++) {
             addDatanode();
@@ -148,8 +152,12 @@ final class Cluster {
         return daemons.stream().filter(daemon -> daemon.role == role).toList();
     }
 
+    Settings settings() {
+        return Settings.of(site);
+    }
+
     OzoneClient connect() {
-        return OzoneClient.connect(Settings.of(site));
+        return OzoneClient.connect(settings());
     }
 
     /** @throws io.ozone.common.error.OzoneException when SCM refuses or has no leader */

@@ -62,6 +62,8 @@ final class Daemon {
     boolean busy;
     /** After an error of its disk, a datanode may take a replica for damaged and be unable to record that. */
     boolean seesErrors;
+    /** Whether it is empty, and must join its group. */
+    boolean joins;
     /** Known once the datanode has started. */
     String uuid = "";
 
@@ -226,7 +228,7 @@ final class Daemon {
         }
     }
 
-    private AutoCloseable serve() {
+    Settings ownSettings() {
         Map<String, String> own = new TreeMap<>(settings);
         own.put("ozone.metadata.dirs", systemDisk.root().toString());
         own.put("hdds.datanode.hostname", machine.address());
@@ -234,16 +236,24 @@ final class Daemon {
         own.put(
                 "hdds.datanode.dir",
                 dataDisks.stream().map(disk -> disk.root().toString()).collect(Collectors.joining(",")));
-        Settings values = Settings.of(own);
+        return Settings.of(own);
+    }
+
+    private AutoCloseable serve() {
+        Settings values = ownSettings();
         switch (role) {
             case OM -> {
+                if (joins) {
+                    OmServer.bootstrap(values, false);
+                    joins = false;
+                }
                 OmServer.init(values);
                 return OmServer.start(values, this::exit, reason -> {});
             }
             case SCM -> {
                 // With a primordial node, each SCM runs both commands, and the wrong one does nothing.
                 ScmServer.init(values);
-                if (own.containsKey("ozone.scm.primordial.node.id")) {
+                if (settings.containsKey("ozone.scm.primordial.node.id")) {
                     ScmServer.bootstrap(values);
                 }
                 return ScmServer.start(values, this::exit);

@@ -65,6 +65,10 @@ final class Destruction {
         return hit != null && (isUnrepaired() || hit.compareTo(repairedBefore) >= 0);
     }
 
+    boolean hasEverHit(long container) {
+        return hitContainers.containsKey(container);
+    }
+
     /** Whether a replica that the deletion of this one relies on may have been destroyed after it was asked. */
     boolean hasHitProof(Replica erased) {
         return outdatedProofs.stream().anyMatch(replica -> replica.directory.equals(erased.directory));

@@ -23,6 +23,7 @@ final class Disruptions {
     private final Mistakes mistakes;
     private final SecondWriter secondWriter;
     private final Moments moments;
+    private final Backups backups;
 
     private final Random random;
     private final Journal journal;
@@ -34,7 +35,9 @@ final class Disruptions {
             Operator operator,
             Mistakes mistakes,
             SecondWriter secondWriter,
+            Backups backups,
             Moments moments) {
+        this.backups = backups;
         this.cluster = cluster;
         this.destruction = destruction;
         this.operator = operator;
@@ -64,6 +67,8 @@ final class Disruptions {
             case STOPPED_REPAIR -> during(span, on -> operator.setRepairing(!on));
             case SUPPRESSED_CONTAINERS -> during(span, operator::suppressFindings);
             case NEW_DATANODE -> operator.addDatanode();
+            case FINALIZATION -> operator.finalizeUpgrade();
+            case DISTURBED_BACKUP -> backups.disturb(span);
             case SECOND_WRITER -> secondWriter.write();
             case REINITIALIZED_OM -> mistakes.initializeEmptyOms(span);
             case RESTORED_SCM -> mistakes.restoreScm(span);

@@ -48,6 +48,10 @@ enum Fault {
     SUPPRESSED_CONTAINERS(Target.NONE),
     NEW_DISK(Target.DATANODE),
     NEW_DATANODE(Target.NONE),
+    /** The cluster begins at the oldest cluster version. */
+    FINALIZATION(Target.NONE),
+    /** A backup runs, and is killed or loses its power. In the end, OM is restored from it. */
+    DISTURBED_BACKUP(Target.NONE),
     SECOND_WRITER(Target.NONE),
     CLONED_DATANODE(Target.DATANODE),
     CLONED_OM(Target.OM),

@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** What the clients were told. The calls for one key don't overlap. */
@@ -50,6 +51,9 @@ final class Ledger {
         }
     }
 
+    /** A change that took effect between two times, or, when it has no end, perhaps never. */
+    private record Change(Value value, long beginMillis, long endMillis) {}
+
     static final class Key {
         final String name;
         Value value = ABSENT;
@@ -61,6 +65,8 @@ final class Ledger {
         boolean busy;
         /** Whether it must stay as it is, so that no later write hides its loss. */
         boolean kept;
+
+        private final List<Change> changes = new ArrayList<>();
 
         private Key(String name) {
             this.name = name;
@@ -76,6 +82,7 @@ final class Ledger {
 
     private final Journal journal;
     private int writes;
+    private int names;
     int acknowledged;
 
     Ledger(Journal journal) {
@@ -83,7 +90,7 @@ final class Ledger {
     }
 
     Key newKey() {
-        Key key = new Key("key" + keys.size());
+        Key key = new Key("key" + names++);
         keys.put(key.name, key);
         return key;
     }
@@ -133,6 +140,7 @@ final class Ledger {
     void begin(Key key, Value next) {
         key.pending = next;
         key.calledAt = Scheduler.elapsed();
+        key.changes.add(new Change(next, System.currentTimeMillis(), Long.MAX_VALUE));
     }
 
     /** Without an acknowledgement, the key keeps both values as possible, and is never written again. */
@@ -140,10 +148,36 @@ final class Ledger {
         key.calledAt = null;
         if (isAcknowledged) {
             acknowledged++;
+            Change change = key.changes.remove(key.changes.size() - 1);
+            key.changes.add(new Change(change.value, change.beginMillis, System.currentTimeMillis()));
             key.value = key.pending;
             key.pending = null;
         } else {
             key.kept = true;
+        }
+    }
+
+    /**
+     * Gives each key the value that it had at a time, and forgets the keys for which that is in doubt.
+     *
+     * @param isSafe whether a block that no key had meanwhile must still be readable
+     */
+    void rewind(long millis, Predicate<BlockName> isSafe) {
+        for (Key key : keys()) {
+            List<Change> begun = key.changes.stream()
+                    .filter(change -> change.beginMillis <= millis)
+                    .toList();
+            Value then = begun.isEmpty() ? ABSENT : begun.get(begun.size() - 1).value;
+            boolean comesBack = then != key.value && then != ABSENT;
+            if (begun.stream().anyMatch(change -> change.endMillis >= millis)
+                    || (comesBack
+                            && (then.blocks == null || !then.blocks.stream().allMatch(isSafe)))) {
+                keys.remove(key.name);
+            } else {
+                journal.count(comesBack ? "keys that a restore brings back" : "other restored keys");
+                key.value = then;
+                key.pending = null;
+            }
         }
     }
 

@@ -15,6 +15,7 @@ import io.ozone.wire.scm.ContainerReportRequest;
 import io.ozone.wire.scm.DatanodeInfo;
 import io.ozone.wire.scm.DepartureRequest;
 import io.ozone.wire.scm.ExitSafeModeRequest;
+import io.ozone.wire.scm.FinalizeUpgradeRequest;
 import io.ozone.wire.scm.OperationalState;
 import io.ozone.wire.scm.OverviewRequest;
 import io.ozone.wire.scm.ReconcileContainersRequest;
@@ -181,6 +182,11 @@ final class Operator {
                 .addDatanodes(datanode.uuid)
                 .setState(state)
                 .build()));
+    }
+
+    void finalizeUpgrade() {
+        journal.note("the upgrade is finalized");
+        cluster.ask(scm -> scm.finalizeUpgrade(FinalizeUpgradeRequest.getDefaultInstance()));
     }
 
     void balance() {

@@ -2,6 +2,7 @@ package io.ozone.simulation.cluster;
 
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.simulation.cluster.Daemon.Role;
 import io.ozone.simulation.runtime.Scheduler;
 import io.ozone.wire.ContainerState;
@@ -59,6 +60,7 @@ final class Recovery {
     void check() {
         await("all daemons run", this::findMissingDaemon);
         await("the operator has finished", this::finishOperations);
+        await("all daemons have the newest version", this::finalizeUpgrade);
         await("all keys can be read", this::findUnreadableKey);
         for (Replication replication : cluster.plan.replications()) {
             await("the cluster takes writes", () -> write(replication));
@@ -72,7 +74,7 @@ final class Recovery {
             await("all containers are healthy", this::findUnhealthyContainer);
             await("all blocks have their full reserve", () -> auditor.findWeakBlock(any -> true));
             decommissionOne();
-            if (!cluster.hasPostponedDeletions) {
+            if (!cluster.hasPostponedDeletions && !cluster.plan.faults().contains(Fault.DISTURBED_BACKUP)) {
                 await("the disks have only blocks of keys", this::findLeak);
             }
         } else {
@@ -82,6 +84,32 @@ final class Recovery {
             }
         }
         await("all keys can still be read", this::findUnreadableKey);
+    }
+
+    /** A restore gives the keys of its time, and new writes and the deletions of garbage harm none of them. */
+    void checkRestore(Backups backups) {
+        long now = System.currentTimeMillis();
+        await("the backup is current", () -> backups.stopAfter(now));
+        if (!journal.isClean()) {
+            return;
+        }
+        backups.restore();
+        await("all daemons run again", this::findMissingDaemon);
+        await("the restored keys can be read", this::findUnreadableKey);
+        await("the restore is confirmed", backups::confirm);
+        for (Replication replication : cluster.plan.replications()) {
+            await("the restored cluster takes writes", () -> write(replication));
+        }
+        Scheduler.delay(Duration.ofMinutes(4));
+        await("the restored keys can still be read", this::findUnreadableKey);
+    }
+
+    private Optional<String> finalizeUpgrade() {
+        operator.finalizeUpgrade();
+        return cluster.datanodes().stream()
+                .filter(info -> info.getVersions().getActive() < ClusterVersion.LATEST)
+                .findFirst()
+                .map(info -> cluster.datanode(info.getDatanode().getUuid()) + " has not");
     }
 
     /** While a block of three copies is lost, the other blocks of its container get no new copies. */

@@ -42,6 +42,7 @@ public final class Run {
     private final Operator operator;
     private final Mistakes mistakes;
     private final Moments moments;
+    private final Backups backups;
     private final Nemesis nemesis;
     private final List<SimulatedProcess> programs = new ArrayList<>();
     private boolean stopping;
@@ -60,10 +61,12 @@ public final class Run {
         operator = new Operator(cluster, ledger, auditor);
         mistakes = new Mistakes(cluster, ledger, operator);
         moments = new Moments(random);
+        backups = new Backups(cluster, ledger, destruction);
         nemesis = new Nemesis(
                 cluster,
                 tolerance,
-                new Disruptions(cluster, destruction, operator, mistakes, new SecondWriter(cluster, ledger), moments),
+                new Disruptions(
+                        cluster, destruction, operator, mistakes, new SecondWriter(cluster, ledger), backups, moments),
                 moments,
                 this::startBurst);
     }
@@ -114,6 +117,9 @@ public final class Run {
         cluster.beforeRemoval(replicas.andThen(new LogWatch(cluster, ledger)::beforeRemoval));
         try {
             startCluster();
+            if (backups.isPlanned()) {
+                backups.start();
+            }
             for (int i = 1; i <= CLIENTS; i++) {
                 startClient("client" + i, Client::step);
             }
@@ -121,9 +127,14 @@ public final class Run {
             await(() -> ledger.acknowledged >= FIRST_CHANGES, "the cluster takes no writes");
             causeFaults();
             Client reader = new Client(cluster, ledger, tolerance);
-            new Recovery(cluster, ledger, reader, auditor, operator, mistakes, destruction).check();
+            Recovery recovery = new Recovery(cluster, ledger, reader, auditor, operator, mistakes, destruction);
+            recovery.check();
+            if (backups.isPlanned()) {
+                recovery.checkRestore(backups);
+            }
         } finally {
             programs.forEach(SimulatedProcess::kill);
+            backups.stop();
             cluster.daemons.forEach(Daemon::shutDownMachine);
             mistakes.clones.forEach(Daemon::shutDownMachine);
         }

@@ -158,6 +158,11 @@ public final class S3BucketClient implements BucketClient {
         return gateways.get(current);
     }
 
+    /** Sends later calls to this gateway, as a load balancer does before another one is stopped. */
+    public void use(int gateway) {
+        current = gateway;
+    }
+
     private void nextGateway() {
         current = (current + 1) % gateways.size();
     }

@@ -1,44 +1,47 @@
 package io.ozone.integration.backup;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.ozone.client.VolumeOptions;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Tag;
-import java.util.stream.Stream;
-import io.ozone.harness.process.Spawner;
-import io.ozone.harness.cluster.Shape;
-import org.junit.jupiter.api.parallel.ResourceLock;
-import io.ozone.harness.Repository;
-import io.ozone.client.PutOptions;
-import io.ozone.harness.cluster.ProcessCluster;
-import java.nio.file.Path;
-import io.ozone.client.OzoneClient;
-import io.ozone.client.OzoneBucket;
-import java.util.Map;
-import java.util.List;
-import io.ozone.client.KeyInfo;
-import io.ozone.server.security.JoinSecrets;
-import io.ozone.harness.process.JavaCommand;
-import io.ozone.harness.Invocation;
-import java.time.Instant;
-import java.io.InputStream;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.time.Duration;
-import java.util.Comparator;
-import io.ozone.backup.ClusterCalls;
-import com.google.protobuf.ByteString;
-import io.ozone.client.BucketOptions;
-import java.util.Arrays;
-import java.util.ArrayList;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+
+import com.google.protobuf.ByteString;
+import io.ozone.backup.ClusterCalls;
+import io.ozone.client.BucketOptions;
+import io.ozone.client.KeyInfo;
+import io.ozone.client.OzoneBucket;
+import io.ozone.client.OzoneClient;
+import io.ozone.client.PutOptions;
+import io.ozone.client.VolumeOptions;
+import io.ozone.harness.Invocation;
+import io.ozone.harness.Repository;
 import io.ozone.harness.cluster.Daemon;
+import io.ozone.harness.cluster.ProcessCluster;
 import io.ozone.harness.cluster.Role;
+import io.ozone.harness.cluster.Shape;
+import io.ozone.harness.process.JavaCommand;
+import io.ozone.harness.process.Spawner;
+import io.ozone.server.security.JoinSecrets;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+
 /** The three disasters, each overcome with the commands that the manual prints. */
+@Tag("slow")
 @Timeout(1200)
 @ResourceLock(ProcessCluster.MACHINE)
 final class RestoreDrillsIT {
@@ -54,18 +57,29 @@ final class RestoreDrillsIT {
     private String manual;
 
     @Test
-    void aSecureClusterWithThreeOmsAndScmsOvercomesAllThree() throws IOException { drill(new Shape(3, 3, 1, 0), true); }
+    void aSecureClusterWithThreeOmsAndScmsOvercomesAllThree() throws IOException {
+        drill(new Shape(3, 3, 1, 0), true);
+    }
 
     @Tag("soak")
     @Test
-    void aPlainClusterWithOneOmAndScmOvercomesAllThree() throws IOException { drill(new Shape(1, 1, 3, 0), false); }
+    void aPlainClusterWithOneOmAndScmOvercomesAllThree() throws IOException {
+        drill(new Shape(1, 1, 3, 0), false);
+    }
 
     private void drill(Shape shape, boolean withSecurity) throws IOException {
         secure = withSecurity;
-        manual = Files.readString(Repository.resolve("docs/operating/backups.md")) + Files.readString(Repository.resolve("docs/operating/restoring.md"));
-        ProcessCluster.Builder builder = ProcessCluster.in(directory).shape(shape)
-            .with("ozone.backup.key.file", Files.writeString(directory.resolve("key"), "5f0c9d2e7b41a8366e1d4c0b9a7f3e28\n").toString())
-            .with("ozone.backup.interval", "200ms").with("ozone.block.deleting.unused.delay", "0s").with("ozone.security.refresh.interval", "2s");
+        manual = Files.readString(Repository.resolve("docs/operating/backups.md"))
+                + Files.readString(Repository.resolve("docs/operating/restoring.md"));
+        ProcessCluster.Builder builder = ProcessCluster.in(directory)
+                .shape(shape)
+                .with(
+                        "ozone.backup.key.file",
+                        Files.writeString(directory.resolve("key"), "5f0c9d2e7b41a8366e1d4c0b9a7f3e28\n")
+                                .toString())
+                .with("ozone.backup.interval", "200ms")
+                .with("ozone.block.deleting.unused.delay", "0s")
+                .with("ozone.security.refresh.interval", "2s");
         try (ProcessCluster started = (secure ? builder.secure() : builder).start()) {
             cluster = started;
             cluster.writeClientSite(directory.resolve("conf"));
@@ -83,7 +97,9 @@ final class RestoreDrillsIT {
 
     private void killTheBackupAndDamageIt() throws IOException {
         Process killed = start("killed", "ozone backup --to " + BACKUP + " --keep 7d");
-        await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(5)).until(() -> Files.exists(directory.resolve("backup/om/pieces")));
+        await().atMost(TIMEOUT)
+                .pollInterval(Duration.ofMillis(5))
+                .until(() -> Files.exists(directory.resolve("backup/om/pieces")));
         killed.destroyForcibly().onExit().join();
         run("ozone backup --once --to " + BACKUP);
         write("second");
@@ -92,10 +108,13 @@ final class RestoreDrillsIT {
         // The restores below must fall back to the first checkpoint.
         Path newest;
         try (Stream<Path> files = Files.walk(directory.resolve("backup/om"))) {
-            newest = files.filter(file -> file.getFileName().toString().startsWith("checkpoint-")).max(Comparator.comparing(file -> file.toFile().lastModified())).orElseThrow();
+            newest = files.filter(file -> file.getFileName().toString().startsWith("checkpoint-"))
+                    .max(Comparator.comparing(file -> file.toFile().lastModified()))
+                    .orElseThrow();
         }
         Files.write(newest, Arrays.copyOf(Files.readAllBytes(newest), 100));
-        Process verify = start("verify", "ozone backup verify " + BACKUP).onExit().join();
+        Process verify =
+                start("verify", "ozone backup verify " + BACKUP).onExit().join();
         assertThat(verify.exitValue()).isOne();
         assertThat(output("verify")).contains(newest.getFileName() + " of the backup is damaged");
     }
@@ -108,10 +127,24 @@ final class RestoreDrillsIT {
             client.bucket("vol1", "bucket1").deleteAll(List.copyOf(expected.keySet()));
         }
 
-        Process opened = start("open", "ozone backup open " + BACKUP + " --until 1h", "1h", before.toString(), "open", "open --listen 127.0.0.1:0");
+        Process opened = start(
+                "open",
+                "ozone backup open " + BACKUP + " --until 1h",
+                "1h",
+                before.toString(),
+                "open",
+                "open --listen 127.0.0.1:0");
         String address = awaitOutput(opened, "open", "It has the state").replaceFirst("(?s).* is up at (\\S+).*", "$1");
         Path fetched = directory.resolve("key1.bin");
-        await().atMost(TIMEOUT).untilAsserted(() -> admin("ozone sh key get o3://127.0.0.1:9864/vol1/bucket1/key1 key1.bin", "127.0.0.1:9864", address, "key1.bin", fetched.toString(), "bucket1/key1", "bucket1/first1"));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> admin(
+                        "ozone sh key get o3://127.0.0.1:9864/vol1/bucket1/key1 key1.bin",
+                        "127.0.0.1:9864",
+                        address,
+                        "key1.bin",
+                        fetched.toString(),
+                        "bucket1/key1",
+                        "bucket1/first1"));
         assertThat(fetched).hasContent(expected.get("first1"));
         opened.destroy();
 
@@ -132,10 +165,15 @@ final class RestoreDrillsIT {
     private void loseAllOmsAndScms() throws IOException {
         lose(Role.OM);
         lose(Role.SCM);
-        assertThat(run("ozone backup list " + BACKUP).lines().filter(line -> line.startsWith("OM"))).hasSize(2);
+        assertThat(run("ozone backup list " + BACKUP).lines().filter(line -> line.startsWith("OM")))
+                .hasSize(2);
         restore(Role.SCM, "ozone scm --restore " + BACKUP);
         if (secure) {
-            Files.writeString(directory.resolve("join-secret"), await().atMost(TIMEOUT).ignoreExceptions().until(() -> JoinSecrets.create(cluster.settings(), Duration.ofHours(1)), any -> true));
+            Files.writeString(
+                    directory.resolve("join-secret"),
+                    await().atMost(TIMEOUT)
+                            .ignoreExceptions()
+                            .until(() -> JoinSecrets.create(cluster.settings(), Duration.ofHours(1)), any -> true));
         }
         restore(Role.OM, "ozone om --restore " + BACKUP);
         admin("ozone admin container adopt");
@@ -175,7 +213,8 @@ final class RestoreDrillsIT {
         readAll();
         assertThat(admin("ozone admin restore status")).containsPattern("unconfirmed *: true");
         try (OzoneClient client = cluster.client()) {
-            assertThatThrownBy(() -> client.createVolume("vol2", VolumeOptions.DEFAULT)).hasMessageContaining("restore confirm");
+            assertThatThrownBy(() -> client.createVolume("vol2", VolumeOptions.DEFAULT))
+                    .hasMessageContaining("restore confirm");
         }
         admin("ozone admin restore confirm");
     }
@@ -186,14 +225,19 @@ final class RestoreDrillsIT {
             other.prepare(words("ozone " + role.command() + " --bootstrap").get(1));
             other.start();
         }
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(admin("ozone admin " + role.command() + " roles").lines().filter(line -> line.contains("FOLLOWER"))).hasSameSizeAs(others));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(admin("ozone admin " + role.command() + " roles")
+                                .lines()
+                                .filter(line -> line.contains("FOLLOWER")))
+                        .hasSameSizeAs(others));
     }
 
     private void write(String prefix) {
         try (OzoneClient client = cluster.client()) {
             for (int i = 0; i < 10; i++) {
                 expected.put(prefix + i, (prefix + i).repeat(1000 * i + 1));
-                client.bucket("vol1", "bucket1").put(prefix + i, ByteString.copyFromUtf8(expected.get(prefix + i)), PutOptions.DEFAULT);
+                client.bucket("vol1", "bucket1")
+                        .put(prefix + i, ByteString.copyFromUtf8(expected.get(prefix + i)), PutOptions.DEFAULT);
             }
         }
     }
@@ -201,7 +245,9 @@ final class RestoreDrillsIT {
     private void readAll() throws IOException {
         try (OzoneClient client = cluster.client()) {
             OzoneBucket bucket = client.bucket("vol1", "bucket1");
-            assertThat(bucket.list("", "", "", 0).keys()).extracting(KeyInfo::name).containsExactlyElementsOf(expected.keySet());
+            assertThat(bucket.list("", "", "", 0).keys())
+                    .extracting(KeyInfo::name)
+                    .containsExactlyElementsOf(expected.keySet());
             for (String key : expected.keySet()) {
                 try (InputStream in = bucket.get(key)) {
                     assertThat(in).hasContent(expected.get(key));
@@ -217,7 +263,10 @@ final class RestoreDrillsIT {
         for (int i = 0; i < replacements.length; i += 2) {
             line = line.replace(replacements[i], replacements[i + 1]);
         }
-        return Stream.of(line.replace(BACKUP, directory.resolve("backup").toString()).split(" ")).skip(1).toList();
+        return Stream.of(line.replace(BACKUP, directory.resolve("backup").toString())
+                        .split(" "))
+                .skip(1)
+                .toList();
     }
 
     private String admin(String command, String... replacements) {
@@ -227,13 +276,20 @@ final class RestoreDrillsIT {
     /** On the host of the first OM, as the manual says for a secure cluster. */
     private Process start(String name, String command, String... replacements) {
         List<String> arguments = new ArrayList<>(words(command, replacements));
-        arguments.addAll(List.of("--config", cluster.all(Role.OM).get(0).host().home().resolve("conf").toString()));
-        return Spawner.start(JavaCommand.of(JavaCommand.small(), arguments), Map.of("OZONE_LOG_DIR", directory.resolve("logs").toString()), directory.resolve(name + ".txt"));
+        arguments.addAll(List.of(
+                "--config",
+                cluster.all(Role.OM).get(0).host().home().resolve("conf").toString()));
+        return Spawner.start(
+                JavaCommand.of(JavaCommand.small(), arguments),
+                Map.of("OZONE_LOG_DIR", directory.resolve("logs").toString()),
+                directory.resolve(name + ".txt"));
     }
 
     private String run(String command) throws IOException {
         Files.deleteIfExists(directory.resolve("command.txt"));
-        assertThat(start("command", command).onExit().join().exitValue()).as("%s: %s", command, output("command")).isZero();
+        assertThat(start("command", command).onExit().join().exitValue())
+                .as("%s: %s", command, output("command"))
+                .isZero();
         return output("command");
     }
 
@@ -243,5 +299,7 @@ final class RestoreDrillsIT {
         return output(name);
     }
 
-    private String output(String name) throws IOException { return Files.readString(directory.resolve(name + ".txt")); }
+    private String output(String name) throws IOException {
+        return Files.readString(directory.resolve(name + ".txt"));
+    }
 }

@@ -29,10 +29,22 @@ final class EarlierClient implements BucketClient {
     private final Object client;
 
     /** @param events the file of the {@link EventLog} in which it notes surprises */
-    EarlierClient(ClassLoader release, Settings settings, String volume, String bucket, Path events)
+    EarlierClient(ClassLoader release, Api api, Settings settings, String volume, String bucket, Path events)
             throws ClassNotFoundException {
         Class<?> twin = release.loadClass(EarlierClient.class.getName());
-        client = invoke(twin, null, "connect", settings.given(), volume, bucket, events);
+        // Hadoop finds its classes through the thread's loader.
+        ClassLoader own = Thread.currentThread().getContextClassLoader();
+        Thread.currentThread().setContextClassLoader(release);
+        try {
+            client = invoke(twin, null, "connect", api.name(), settings.given(), volume, bucket, events);
+        } finally {
+            Thread.currentThread().setContextClassLoader(own);
+        }
+    }
+
+    enum Api {
+        JAVA,
+        HADOOP
     }
 
     /** Loads the libraries of a distribution, the tests and their harness. */
@@ -40,18 +52,23 @@ final class EarlierClient implements BucketClient {
         List<URL> path = new ArrayList<>();
         path.add(EarlierClient.class.getProtectionDomain().getCodeSource().getLocation());
         path.add(BucketClient.class.getProtectionDomain().getCodeSource().getLocation());
-        try (DirectoryStream<Path> jars = Files.newDirectoryStream(distribution.resolve("lib"), "*.jar")) {
-            for (Path jar : jars) {
-                path.add(jar.toUri().toURL());
+        for (String folder : List.of("lib", "lib/hadoop")) {
+            try (DirectoryStream<Path> jars = Files.newDirectoryStream(distribution.resolve(folder), "*.jar")) {
+                for (Path jar : jars) {
+                    path.add(jar.toUri().toURL());
+                }
             }
         }
         return new URLClassLoader(path.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
     }
 
     /** Runs in the release's class loader. */
-    static BucketClient connect(Map<String, String> settings, String volume, String bucket, Path events) {
+    static BucketClient connect(String api, Map<String, String> settings, String volume, String bucket, Path events)
+            throws IOException {
         Surprises surprises = new Surprises(new EventLog(events, History.start()));
-        return new JavaBucketClient(OzoneClient.connect(Settings.of(settings)), volume, bucket, surprises);
+        return Api.valueOf(api) == Api.HADOOP
+                ? new FileClient(settings, volume, bucket, surprises)
+                : new JavaBucketClient(OzoneClient.connect(Settings.of(settings)), volume, bucket, surprises);
     }
 
     @Override

@@ -23,6 +23,7 @@ import io.ozone.harness.load.Payload;
 import io.ozone.harness.load.S3BucketClient;
 import io.ozone.harness.load.Surprises;
 import io.ozone.wire.ContainerState;
+import io.ozone.wire.om.BucketLayout;
 import io.ozone.wire.scm.ContainerInfo;
 import io.ozone.wire.scm.OperationalState;
 import java.io.IOException;
@@ -38,9 +39,9 @@ import java.util.TreeMap;
 import org.awaitility.Awaitility;
 
 /**
- * One proof that an upgrade loses nothing: a cluster of an earlier release is restarted with this build, one daemon at
- * a time, while the earlier release's client and an S3 client work. It leaves {@code events.txt} in
- * {@code target/proof/NAME}, and when it fails also the logs of all hosts.
+ * One proof that an upgrade fails no request: the daemons of an earlier release are upgraded, rolled back and upgraded
+ * again, one at a time, and the upgrade is finalized. Meanwhile an S3 client and the earlier release's Java and Hadoop
+ * clients work. It leaves {@code events.txt} in {@code target/proof/NAME}, and when it fails also the logs of all hosts.
  */
 final class UpgradeProof implements AutoCloseable {
     private static final String VOLUME = "s3v";
@@ -51,7 +52,11 @@ final class UpgradeProof implements AutoCloseable {
     /** Changes that each client must get acknowledged at each stage. */
     private static final int ANSWERS = 3;
 
+    private static final List<Role> FORWARD = List.of(Role.SCM, Role.OM, Role.DATANODE, Role.GATEWAY);
+    private static final List<Role> BACKWARD = List.of(Role.GATEWAY, Role.DATANODE, Role.OM, Role.SCM);
+
     private final Path directory;
+    private final Path earlier;
     private final Path events;
     private final EventLog log;
     private final Surprises surprises;
@@ -63,7 +68,7 @@ final class UpgradeProof implements AutoCloseable {
     private boolean proven;
 
     /**
-     * @param clients those of the churn: the earlier release's, then S3
+     * @param clients those of the churn: first one of the earlier release
      * @param kept key to its write; these are never changed, so that data of every stage is there at the end
      */
     private record Bucket(String name, List<BucketClient> clients, Churn churn, Map<String, Long> kept) {}
@@ -76,13 +81,16 @@ final class UpgradeProof implements AutoCloseable {
         directory = Path.of("target", "proof", name).toAbsolutePath();
         Daemon.delete(directory);
         Files.createDirectories(directory);
+        this.earlier = earlier;
         events = directory.resolve("events.txt");
         log = new EventLog(events, History.start());
         surprises = new Surprises(log);
         release = EarlierClient.load(earlier);
         cluster = ProcessCluster.in(directory)
                 .distribution(earlier)
-                .shape(new Shape(3, 3, 4, 1))
+                .shape(new Shape(3, 3, 4, 2))
+                // A datanode that restarts on a busy machine must not count as lost.
+                .with("ozone.scm.dead.node.interval", "5m")
                 .with("ozone.om.ec.min.key.size", "0")
                 .with("ozone.scm.container.size", "32MB")
                 .with("ozone.scm.datanode.pipeline.limit", "2")
@@ -98,24 +106,40 @@ final class UpgradeProof implements AutoCloseable {
         log.note("the cluster of %s is up", earlier);
     }
 
-    void run(List<Role> order) throws ClassNotFoundException {
+    void run() throws ClassNotFoundException {
         try (OzoneClient client = cluster.client()) {
             client.createVolume(VOLUME, VolumeOptions.DEFAULT);
             client.setS3Secret(ACCESS_ID, SECRET, ACCESS_ID);
             startLoad(client, "copies", "3");
             startLoad(client, "stripes", "xor-2-1");
+            client.createBucket(VOLUME, "files", BucketOptions.DEFAULT.withLayout(BucketLayout.FILE_SYSTEM_OPTIMIZED));
+            startChurn(
+                    "files",
+                    List.of(new EarlierClient(
+                            release, EarlierClient.Api.HADOOP, cluster.settings(), VOLUME, "files", events)));
         }
         awaitServed(5 * ANSWERS);
         closeContainers();
-        order.forEach(this::upgrade);
+        FORWARD.forEach(role -> install(role, null));
+        assertThat(Invocation.output(cluster.settings(), "admin upgrade status"))
+                .contains("active=2")
+                .doesNotContain("active=3");
+        closeContainers();
+        // In the same order, so that old daemons of each role meet new ones of every other role.
+        FORWARD.forEach(role -> install(role, earlier));
+        closeContainers();
+        BACKWARD.forEach(role -> install(role, null));
+        Awaitility.await("the upgrade is finalized")
+                .atMost(LONGEST_WAIT)
+                .ignoreExceptions()
+                .untilAsserted(() -> Invocation.output(cluster.settings(), "admin upgrade finalize"));
+        log.note("the upgrade is finalized");
+        closeContainers();
         buckets.forEach(bucket -> bucket.churn.end());
         log.note("the load has ended: %s", figures());
 
-        long bytes = readBack();
-        // Only an upgraded SCM has the deletions repeated that datanodes miss while they restart.
-        if (order.indexOf(Role.SCM) < order.indexOf(Role.DATANODE)) {
-            awaitFreed(bytes);
-        }
+        assertThat(buckets).as("%s", figures()).allMatch(bucket -> bucket.churn.failures() == 0);
+        awaitFreed(readBack());
         space.awaitHealthy();
         log.note("every container is healthy");
         Daemon leaving = cluster.all(Role.DATANODE).get(0);
@@ -125,19 +149,35 @@ final class UpgradeProof implements AutoCloseable {
         log.note("%s is decommissioned", leaving.host());
         readBack();
         checkRows();
+        for (Role role : List.of(Role.OM, Role.SCM)) {
+            Daemon member = cluster.all(role).get(0);
+            member.install(earlier);
+            assertThat(member.refusal()).contains("layoutVersion");
+        }
+
         proven = true;
     }
 
     private void startLoad(OzoneClient client, String name, String scheme) throws ClassNotFoundException {
         client.createBucket(VOLUME, name, BucketOptions.DEFAULT.withReplication(Schemes.parse(scheme)));
-        List<BucketClient> clients = List.of(
-                new EarlierClient(release, cluster.settings(), VOLUME, name, events),
-                new S3BucketClient(cluster.s3Endpoints(), ACCESS_ID, SECRET, name, surprises));
+        S3BucketClient s3 = new S3BucketClient(cluster.s3Endpoints(), ACCESS_ID, SECRET, name, surprises);
+        // The first pipeline may take longer than this client waits.
+        Awaitility.await("the first write").atMost(LONGEST_WAIT).until(() -> s3.put("first", 1) == Outcome.DONE);
+        assertThat(s3.delete("first")).isEqualTo(Outcome.DONE_OR_NOT_FOUND);
+        startChurn(
+                name,
+                List.of(
+                        new EarlierClient(release, EarlierClient.Api.JAVA, cluster.settings(), VOLUME, name, events),
+                        s3));
+    }
+
+    private void startChurn(String name, List<BucketClient> clients) {
+
         Churn churn = new Churn(clients, 10L * buckets.size(), PAUSE, surprises);
         buckets.add(new Bucket(name, clients, churn, new TreeMap<>()));
     }
 
-    /** Has the earlier release close all containers that hold blocks. */
+    /** Has the running release close all containers that hold blocks. */
     private void closeContainers() {
         List<Long> ids = new ArrayList<>();
         for (ContainerInfo container : space.containers()) {
@@ -155,17 +195,22 @@ final class UpgradeProof implements AutoCloseable {
                 .untilAsserted(() -> assertThat(space.containers())
                         .filteredOn(container -> ids.contains(container.getRow().getId()))
                         .isNotEmpty()
-                        .allMatch(container -> container.getRow().getState() == ContainerState.CONTAINER_CLOSED));
+                        .extracting(container -> container.getRow().getState())
+                        .isSubsetOf(
+                                ContainerState.CONTAINER_CLOSED,
+                                ContainerState.CONTAINER_DELETING,
+                                ContainerState.CONTAINER_DELETED));
         log.note("the containers %s are closed", ids);
         awaitServed(ANSWERS);
     }
 
-    private void upgrade(Role role) {
+    /** @param distribution null = this build */
+    private void install(Role role, Path distribution) {
         if (role != Role.OM && role != Role.SCM) {
-            cluster.all(role).forEach(this::upgrade);
+            cluster.all(role).forEach(daemon -> install(daemon, distribution));
             return;
         }
-        // Each release must lead members of the other: a follower is upgraded first, and then takes over.
+        // Each release must lead members of the other: a follower changes first, and then takes over.
         groups.awaitWhole(role);
         List<Daemon> members = new ArrayList<>(cluster.all(role));
         Daemon leader = Awaitility.await("a leader")
@@ -174,30 +219,43 @@ final class UpgradeProof implements AutoCloseable {
                 .orElseThrow();
         members.remove(leader);
         members.add(leader);
-        upgrade(members.get(0));
+        install(members.get(0), distribution);
         Awaitility.await(members.get(0).host() + " leads")
                 .atMost(LONGEST_WAIT)
                 .ignoreExceptions()
                 .untilAsserted(() -> groups.transferTo(members.get(0)));
         log.note("%s leads", members.get(0).host());
         awaitServed(ANSWERS);
-        members.subList(1, members.size()).forEach(this::upgrade);
+        members.subList(1, members.size()).forEach(member -> install(member, distribution));
     }
 
-    private void upgrade(Daemon daemon) {
+    private void install(Daemon daemon, Path distribution) {
+        Role role = daemon.host().role();
+        if (role == Role.GATEWAY) {
+            useGateway(1 - cluster.all(role).indexOf(daemon));
+        }
         daemon.requireRunning();
         daemon.stop();
-        daemon.install(null);
+        daemon.install(distribution);
         daemon.start();
         daemon.awaitUp();
-        Role role = daemon.host().role();
         if (role == Role.DATANODE) {
             space.awaitReports(List.of(daemon));
         } else if (role != Role.GATEWAY) {
             groups.awaitWhole(role);
         }
         awaitServed(ANSWERS);
-        log.note("%s is upgraded: %s", daemon.host(), figures());
+        log.note("%s is %s: %s", daemon.host(), distribution == null ? "upgraded" : "rolled back", figures());
+    }
+
+    private void useGateway(int gateway) {
+        for (Bucket bucket : buckets) {
+            for (BucketClient client : bucket.clients) {
+                if (client instanceof S3BucketClient s3) {
+                    bucket.churn.whileIdle(() -> s3.use(gateway));
+                }
+            }
+        }
     }
 
     /** Waits until each client has made so many more changes, and then writes keys that stay. */
@@ -216,9 +274,9 @@ final class UpgradeProof implements AutoCloseable {
                 // Far above the numbers of the churn.
                 long write = 1_000_000L + bucket.kept.size();
                 String key = "kept/" + write;
-                Awaitility.await(key + " is written")
-                        .atMost(LONGEST_WAIT)
-                        .until(() -> bucket.clients.get(0).put(key, write) == Outcome.DONE);
+                assertThat(bucket.clients.get(0).put(key, write))
+                        .as("the write of %s", key)
+                        .isEqualTo(Outcome.DONE);
                 bucket.kept.put(key, write);
             }
         }
@@ -242,7 +300,7 @@ final class UpgradeProof implements AutoCloseable {
     }
 
     /**
-     * Reads every key with both clients, also those that must be absent.
+     * Reads every key with each client, also those that must be absent.
      *
      * @return bytes of all keys
      */
@@ -250,7 +308,7 @@ final class UpgradeProof implements AutoCloseable {
         long bytes = 0;
         for (Bucket bucket : buckets) {
             bytes += readBack(bucket, bucket.clients.get(0));
-            readBack(bucket, bucket.clients.get(1));
+            bucket.clients.stream().skip(1).forEach(client -> readBack(bucket, client));
         }
         // The earlier client has Surprises of its own, which write to the same log.
         assertThat(log.text().lines()).as("%s", directory).noneMatch(line -> line.contains("surprise: "));
@@ -278,9 +336,7 @@ final class UpgradeProof implements AutoCloseable {
         log.note("the containers hold only the bytes of the keys");
     }
 
-    /**
-     * Members that applied an entry with different releases may differ in new fields, but each keeps the invariants.
-     */
+    /** Members that applied an entry with different releases have the same rows. */
     private void checkRows() {
         List<String> found = Replicas.differences(
                 cluster,
@@ -290,7 +346,7 @@ final class UpgradeProof implements AutoCloseable {
                         new Replicas.Group(Role.SCM, "scm.db", io.ozone.scm.state.Invariants::violations)),
                 log);
         found.forEach(text -> log.note("%s", text));
-        assertThat(found).allMatch(text -> text.startsWith("table "));
+        assertThat(found).isEmpty();
     }
 
     /** Kills what still runs. Events stay, after a failure also the logs. */

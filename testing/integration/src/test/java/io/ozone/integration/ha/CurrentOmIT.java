@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.ozone.client.BucketOptions;
 import io.ozone.client.OzoneClient;
-import io.ozone.client.UploadOptions;
 import io.ozone.client.VolumeInfo;
 import io.ozone.client.VolumeOptions;
 import io.ozone.common.error.ErrorCode;
@@ -16,13 +14,10 @@ import io.ozone.common.time.Clock;
 import io.ozone.om.OmServer;
 import io.ozone.om.block.ScmCalls;
 import io.ozone.om.block.ServiceClaim;
-import io.ozone.raft.RaftNode;
 import io.ozone.scm.ScmServer;
 import io.ozone.wire.om.OmCommand;
-import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.PurgeKeysCommand;
 import io.ozone.wire.raft.Epoch;
-import io.ozone.wire.raft.GroupPeer;
 import io.ozone.wire.raft.GroupStatus;
 import io.ozone.wire.scm.OmClaim;
 import java.io.IOException;
@@ -31,7 +26,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -267,19 +261,20 @@ final class CurrentOmIT {
         restartScm("scm");
         startMembers(1, 2, 3);
         create(member(1), "before");
-        scm.close(); stopOms(); for (String om : List.of("om1", "om2", "om3")) {
+        scm.close();
+        stopOms();
+        for (String om : List.of("om1", "om2", "om3")) {
             rewindEpoch(om, Epoch.getDefaultInstance());
         }
 
         restartScm("scm.old");
         startMembers(1, 2);
         awaitEpochsOfAll();
-        
 
         // Without SCM the group begins no epoch, so the third member sees none before it leads.
         startMembers(3);
         awaitEpochsOfAll();
-        
+
         scm.close();
         stopOms();
         rewindEpoch("om3", Epoch.getDefaultInstance());
@@ -374,8 +369,6 @@ final class CurrentOmIT {
                     }));
         }
     }
-
-    
 
     /** Returns a term in which that member has led. */
     private long makeLeader(String id) {

@@ -43,7 +43,7 @@ class ArchitectureTest {
             Map.entry("datanode", List.of("raft", "kv", "server")),
             Map.entry("recon", List.of("om", "raft", "kv", "server")),
             Map.entry("backup", List.of("om", "scm", "raft", "kv", "server")),
-Map.entry("s3", List.of("client", "server")),
+            Map.entry("s3", List.of("client", "server")),
             Map.entry("cli", List.of("client", "kv"))));
 
     static Stream<String> modules() {

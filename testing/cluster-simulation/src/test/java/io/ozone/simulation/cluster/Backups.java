@@ -1,0 +1,185 @@
+package io.ozone.simulation.cluster;
+
+import io.ozone.backup.Archive;
+import io.ozone.backup.Backup;
+import io.ozone.backup.BackupSettings;
+import io.ozone.backup.ClusterCalls;
+import io.ozone.backup.Group;
+import io.ozone.backup.History.CheckpointName;
+import io.ozone.backup.Replay;
+import io.ozone.backup.Restore;
+import io.ozone.backup.Steps;
+import io.ozone.backup.Verification;
+import io.ozone.common.error.OzoneException;
+import io.ozone.common.settings.Environment;
+import io.ozone.common.settings.Settings;
+import io.ozone.simulation.cluster.Daemon.Role;
+import io.ozone.simulation.runtime.Scheduler;
+import io.ozone.simulation.runtime.SimulatedDisk;
+import io.ozone.simulation.runtime.SimulatedMachine;
+import io.ozone.simulation.runtime.SimulatedProcess;
+import io.ozone.wire.om.BackupStatusRequest;
+import io.ozone.wire.scm.RestoreStatusRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.ToLongFunction;
+
+/** A backup that runs through all faults, and a restore from it at the end. */
+final class Backups {
+    private static final String KEY = "5f0c9d2e7b41a8366e1d4c0b9a7f3e28";
+
+    private final Cluster cluster;
+    private final Ledger ledger;
+    private final Destruction destruction;
+    private final Journal journal;
+    private final Random random;
+    private final SimulatedMachine machine;
+    private final SimulatedDisk disk;
+    private final Settings settings;
+    private SimulatedProcess process;
+    private Backup running;
+    private boolean disturbed;
+    private long firstMillis;
+    /** Of the state that the backup had when it was stopped. */
+    private long lastMillis;
+
+    Backups(Cluster cluster, Ledger ledger, Destruction destruction) {
+        this.cluster = cluster;
+        this.ledger = ledger;
+        this.destruction = destruction;
+        journal = cluster.journal;
+        random = cluster.random;
+        machine = new SimulatedMachine("backup", cluster.newAddress());
+        disk = machine.addDisk(cluster.root.resolve("backup"), 1 << 30);
+        settings = cluster.settings()
+                .with(BackupSettings.DESTINATION, disk.root().toString())
+                .with(BackupSettings.INTERVAL, Plan.oneOf(random, "3s", "10s"))
+                .with(BackupSettings.CHECKPOINT_INTERVAL, "4m")
+                .with(BackupSettings.KEEP, Plan.oneOf(random, "10m", "1d"));
+    }
+
+    boolean isPlanned() {
+        return cluster.plan.faults().contains(Fault.DISTURBED_BACKUP);
+    }
+
+    private Archive archive() {
+        return Archive.open(settings, new Environment(Map.of(Archive.KEY_VARIABLE, KEY)));
+    }
+
+    /** Tries until the cluster lets it, as a service manager does. */
+    void start() {
+        running = null;
+        process = machine.start();
+        process.onUncaught(failure ->
+                journal.violation("the backup has a bug: %s at %s", failure, List.of(failure.getStackTrace())));
+        process.execute(() -> {
+            while (running == null) {
+                try {
+                    Backup backup = new Backup(settings, archive(), warning -> journal.detail("backup: %s", warning));
+                    backup.keepCurrent(false);
+                    running = backup;
+                } catch (OzoneException | InterruptedException e) {
+                    journal.detail("the backup does not start: %s", e.getMessage());
+                    Scheduler.delay(Duration.ofSeconds(20));
+                }
+            }
+        });
+    }
+
+    void disturb(Duration span) {
+        if (disturbed) {
+            return;
+        }
+        disturbed = true;
+        boolean cut = random.nextBoolean();
+        journal.note("the backup %s", cut ? "loses its power" : "is killed");
+        if (cut) {
+            machine.cutPower();
+        }
+        process.kill();
+        Scheduler.delay(span);
+        start();
+        disturbed = false;
+    }
+
+    void stop() {
+        if (process != null) {
+            process.kill();
+        }
+    }
+
+    /** Stops the backup when it has all that was acknowledged before the time. */
+    Optional<String> stopAfter(long millis) {
+        if (running == null || running.restorableMillis() <= millis) {
+            return Optional.of("it is behind");
+        }
+        lastMillis = running.restorableMillis();
+        stop();
+        machine.settleDisks();
+        Verification.of(archive(), Steps.QUIET).problems().forEach(problem -> journal.violation("%s", problem));
+        firstMillis = archive().histories(Group.OM).stream()
+                .flatMap(history -> history.checkpoints().stream())
+                .mapToLong(CheckpointName::millis)
+                .min()
+                .orElseThrow();
+        return Optional.empty();
+    }
+
+    /** Erases all OMs, in half of the seeds also all SCMs, and restores them to some time. */
+    void restore() {
+        // With a wrong clock, the times in the log are not those of the ledger.
+        boolean newest = cluster.plan.faults().contains(Fault.CLOCK_JUMP) || random.nextInt(4) == 0;
+        long until = newest ? Replay.NEWEST : random.nextLong(firstMillis, lastMillis + 1);
+        boolean withScm = random.nextBoolean();
+        List<Daemon> lost = cluster.daemons.stream()
+                .filter(daemon -> daemon.role == Role.OM || (withScm && daemon.role == Role.SCM))
+                .toList();
+        journal.note(
+                "%s are lost, and restored to %s", lost, newest ? "the newest state" : Instant.ofEpochMilli(until));
+        for (Daemon daemon : lost) {
+            daemon.shutDownMachine();
+            Directories.delete(daemon.systemDisk.root());
+            daemon.machine.settleDisks();
+            daemon.joins = true;
+        }
+        if (withScm) {
+            restore(cluster.all(Role.SCM).get(0), Restore::scm);
+        }
+        long reached = restore(cluster.all(Role.OM).get(0), restore -> restore.om(until));
+        // Faults may destroy more of a block that no key has than its replication tolerates.
+        ledger.rewind(
+                newest ? Long.MAX_VALUE : reached,
+                block -> !cluster.plan.severe()
+                        && !destruction.hasEverHit(block.container())
+                        && !cluster.mayBeBack.contains(block.container()));
+        lost.forEach(Daemon::start);
+    }
+
+    private long restore(Daemon daemon, ToLongFunction<Restore> action) {
+        daemon.joins = false;
+        SimulatedProcess command = daemon.machine.start();
+        long millis = CompletableFuture.supplyAsync(
+                        () -> action.applyAsLong(new Restore(
+                                daemon.ownSettings(),
+                                archive(),
+                                cluster.hasPostponedDeletions,
+                                warning -> journal.note("restore: %s", warning))),
+                        command)
+                .join();
+        command.kill();
+        return millis;
+    }
+
+    Optional<String> confirm() {
+        cluster.ask(scm -> scm.confirmRestore(RestoreStatusRequest.getDefaultInstance()));
+        try (ClusterCalls calls = new ClusterCalls(settings)) {
+            calls.om(om -> om.confirmRestore(BackupStatusRequest.getDefaultInstance()));
+        }
+        return Optional.empty();
+    }
+}
