@@ -12,6 +12,7 @@ import io.ozone.server.OpenParts;
 import io.ozone.server.PeriodicTasks;
 import io.ozone.wire.backup.BackupInfo;
 import io.ozone.wire.om.BackupStatus;
+import io.ozone.wire.om.DeletionHold;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -21,6 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -90,9 +93,7 @@ public final class Backup implements AutoCloseable {
     private BackupInfo info(Settings settings, Archive archive, Optional<BackupInfo> stored, BackupStatus status) {
         BackupInfo.Builder info = stored.map(BackupInfo::toBuilder)
                 .orElseGet(() -> BackupInfo.newBuilder()
-                        // The same after a crash before the first file, which would otherwise leave a second hold.
-                        .setId(archive.hash(ByteString.copyFromUtf8(status.getClusterId() + archive))
-                                .substring(0, 12))
+                        .setId(newId(archive, status))
                         .setClusterId(status.getClusterId())
                         .setOmService(status.getService()));
         Hold.requireSameService(info.build(), status);
@@ -108,6 +109,23 @@ public final class Backup implements AutoCloseable {
                     OmSettings.LONGEST_HOLD.name());
         }
         return info.setLongestHoldMillis(status.getLongestHoldMillis()).build();
+    }
+
+    /**
+     * The same after a crash before the first checkpoint, which would otherwise leave a second hold. But never that of a
+     * backup that was moved away from this place.
+     */
+    private static String newId(Archive archive, BackupStatus status) {
+        Set<String> taken = status.getHoldsList().stream()
+                .filter(hold -> hold.getBackedUpMillis() > 0)
+                .map(DeletionHold::getId)
+                .collect(Collectors.toSet());
+        return IntStream.iterate(0, number -> number + 1)
+                .mapToObj(number -> archive.hash(ByteString.copyFromUtf8(status.getClusterId() + archive + number))
+                        .substring(0, 12))
+                .filter(id -> !taken.contains(id))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Keeps adding checkpoints and deleting old ones, until {@link #close}. */
@@ -127,6 +145,30 @@ public final class Backup implements AutoCloseable {
      * @return the time of the newest state that can be restored, in milliseconds
      */
     public synchronized long update(boolean full) {
+        try {
+            copy(full);
+        } catch (OzoneException e) {
+            // The destination may be full, also of the pieces that this attempt has left.
+            toExpire.addAll(checkpoints.keySet());
+            try {
+                expire();
+            } catch (OzoneException second) {
+                e.addSuppressed(second);
+            }
+            throw e;
+        }
+        expire();
+
+        long millis = restorableMillis();
+        if (millis == 0) {
+            throw ErrorCode.NOT_READY.failure(
+                    "A log had a gap just now, so the backup needs another checkpoint; repeat the command");
+        }
+        hold.backedUp(millis);
+        return millis;
+    }
+
+    private void copy(boolean full) {
         logs.values().forEach(LogCopier::copy);
         checkpoints.forEach((group, copier) -> {
             if (full || copier.isDue(checkpointInterval)) {
@@ -135,18 +177,14 @@ public final class Backup implements AutoCloseable {
                 LOG.info("The backup has a new checkpoint of {}", group);
             }
         });
+    }
+
+    private void expire() {
         for (Group group : List.copyOf(toExpire)) {
             expiry.run(group);
             toExpire.remove(group);
             report();
         }
-        long millis = restorableMillis();
-        if (millis == 0) {
-            throw ErrorCode.NOT_READY.failure(
-                    "A log had a gap just now, so the backup needs another checkpoint; repeat the command");
-        }
-        hold.backedUp(millis);
-        return millis;
     }
 
     /** The time up to which both groups can be restored; 0 while one of them waits for a checkpoint. */

@@ -13,7 +13,7 @@ public final class BackupSettings {
             "The backup is stored in this directory, or below this S3 URL: https://HOST/BUCKET/PREFIX.");
     public static final Setting<List<Path>> KEY_FILE = Setting.paths(
             "ozone.backup.key.file",
-            null,
+            "",
             "This file has the key that encrypts the backup. If not set, the key comes from OZONE_BACKUP_KEY.");
     public static final Setting<Duration> KEEP = Setting.duration(
             "ozone.backup.keep",

@@ -14,6 +14,7 @@ import io.ozone.wire.raft.NewCheckpoint;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -70,7 +71,7 @@ final class CheckpointCopier {
                 || position.next().getAfterIndex() - lastName.index() > Math.max(LONGEST_LOG, bytes / BYTES_PER_ENTRY);
     }
 
-    /** @param full store all pieces again, as after damage */
+    /** @param full take nothing from earlier checkpoints, as after damage or a new root key */
     void copy(boolean full) {
         long history = log.copy().history();
         hold.requireCurrent();
@@ -80,7 +81,7 @@ final class CheckpointCopier {
                 .setTerm(checkpoint.getFiles().getTerm())
                 .setIndex(checkpoint.getFiles().getIndex())
                 .setNeedsHoldMillis(checkpoint.getBeforeMillis())
-                .addAllKeyFiles(keyFiles());
+                .addAllKeyFiles(keyFiles(full ? List.of() : last.getKeyFilesList()));
         copyFiles(checkpoint, present, manifest);
 
         LogCopier.Position position = log.copy();
@@ -145,9 +146,9 @@ final class CheckpointCopier {
     }
 
     /** A key stays in the backup when the only member that has it is down. Sealing keys are only ever added. */
-    private Collection<KeyFile> keyFiles() {
+    private Collection<KeyFile> keyFiles(List<KeyFile> earlier) {
         Map<String, KeyFile> byPath = new TreeMap<>();
-        for (KeyFile file : Iterables.concat(cluster.keyFiles(group, steps), last.getKeyFilesList())) {
+        for (KeyFile file : Iterables.concat(cluster.keyFiles(group, steps), earlier)) {
             byPath.merge(
                     file.getPath(),
                     file,

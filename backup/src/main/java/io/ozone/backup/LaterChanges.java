@@ -5,8 +5,10 @@ import io.ozone.backup.History.SegmentName;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.om.state.Rows;
 import io.ozone.wire.backup.Segment;
+import io.ozone.wire.om.BucketConfigurationKind;
 import io.ozone.wire.om.DeletionHold;
 import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.PutBucketConfigurationCommand;
 import io.ozone.wire.om.SetKeyLockCommand;
 import io.ozone.wire.raft.CommittedEntry;
 import java.util.Collection;
@@ -29,6 +31,9 @@ final class LaterChanges {
                 .flatMap(one -> one.segments().stream())
                 .filter(name -> name.history() > history || (name.history() == history && name.last() > index))
                 .toList();
+        if (histories.stream().anyMatch(one -> one.id() > history)) {
+            steps.warn("The later log has a gap, whose changes can't be listed");
+        }
         int done = 0;
         for (SegmentName name : later) {
             Archive.unlessDamaged(() -> archive.read(name))
@@ -72,6 +77,12 @@ final class LaterChanges {
                 warn("a new S3 secret of '" + command.getSetS3Secret().getAccessId() + "'");
             case SET_KEY_LOCK ->
                 warn("a change of the object lock of " + Rows.key(lock.getVolume(), lock.getBucket(), lock.getKey()));
+            case PUT_BUCKET_CONFIGURATION -> {
+                PutBucketConfigurationCommand put = command.getPutBucketConfiguration();
+                if (put.getConfiguration().getKind() == BucketConfigurationKind.OBJECT_LOCK) {
+                    warn("a change of the object lock of /" + put.getVolume() + "/" + put.getBucket());
+                }
+            }
             case DELETE_DELEGATION_TOKENS -> {
                 if (!command.getDeleteDelegationTokens().getExpired()) {
                     warn("the cancellation of the tokens "

@@ -7,6 +7,7 @@ import io.ozone.wire.backup.Segment;
 import io.ozone.wire.raft.CommittedEntry;
 import io.ozone.wire.raft.Updates;
 import io.ozone.wire.raft.UpdatesRequest;
+import io.ozone.wire.scm.RestoreStatusRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -104,6 +105,10 @@ final class LogCopier {
             ClusterVersion.requireActive("A backup", ClusterVersion.BACKUPS, ClusterVersion.OLDEST);
         }
         hold.requireCurrent();
+        if (group == Group.SCM) {
+            requireCurrentScm(gap.getNext());
+        }
+
         if (position.history > 0) {
             LOG.warn(
                     "The log of {} does not continue the backup. The times from its end to the next checkpoint can't be restored",
@@ -113,6 +118,22 @@ final class LogCopier {
                 Math.max(position.history + 1, gap.getTimeMillis()),
                 Segment.newBuilder().setNext(gap.getNext()),
                 gap.getTimeMillis());
+    }
+
+    /** A restore of SCM takes the newest history, so a wrong one must not become that. */
+    private void requireCurrentScm(UpdatesRequest next) {
+        if (cluster.scm(stub -> stub.getRestoreStatus(RestoreStatusRequest.getDefaultInstance()))
+                        .getRestoredMillis()
+                > 0) {
+            throw ErrorCode.READ_ONLY.failure(
+                    "The backup waits until the restore is confirmed: 'ozone admin restore confirm'");
+        }
+        // A restore raises the term.
+        if (!next.getGroupId().equals(position.next.getGroupId())
+                && next.getAfterTerm() < position.next.getAfterTerm()) {
+            throw ErrorCode.INVALID_STATE.failure(
+                    "These SCMs are older than those in the backup, which a restore has created. Stop the former SCMs");
+        }
     }
 
     private void store(Segment.Builder segment, long millis) {

@@ -236,6 +236,10 @@ public final class Replay {
                     "OM may have freed the blocks of keys that were deleted or overwritten between %s and %s"
                             .formatted(time(millis), time(heldFrom)),
                     "continues, and 'ozone backup check' then lists the unreadable keys");
+        } else if (millis < Clock.SYSTEM.millis() - info.getKeepMillis()) {
+            steps.warn(
+                    "The state of " + time(millis) + " is older than the backup keeps. If these files are a copy, the"
+                            + " hold may have moved on; 'ozone backup check' lists the unreadable keys after a restore");
         }
     }
 

@@ -67,7 +67,11 @@ public final class Restore {
                     result.history(),
                     result.replica().store().applied().index(),
                     steps);
-            OmRestore.prepare(result.replica(), later.holds(), result.millis(), leap.getAsLong());
+            long now = leap.getAsLong();
+            OmRestore.prepare(result.replica(), later.holds(), result.millis(), now);
+            if (replay.histories().stream().anyMatch(history -> history.id() > result.history())) {
+                OmRestore.holdForLaterHistories(result.replica(), now);
+            }
             return result.keyFiles();
         });
     }

@@ -44,8 +44,6 @@ record OmIdentity(Path directory, VersionFile version) {
     /** A leader that runs reports a new epoch to SCM every ten seconds. */
     private static final Duration SILENCE = Duration.ofSeconds(15);
 
-    private static final Duration LEAST_WATCH = Duration.ofSeconds(2);
-
     /** Initialises the directory with the cluster id that SCM reports. Does nothing when it is initialised. */
     static OmIdentity create(Settings settings, Entry entry) {
         Path file = VersionFile.pathIn(directory(settings), DAEMON);
@@ -113,8 +111,7 @@ record OmIdentity(Path directory, VersionFile version) {
         Optional<OmServiceRow> known = askScm(settings);
         if (known.isPresent()) {
             onWait.accept("proof that the OMs that it replaces have stopped");
-            long silentMillis = Math.max(0, Clock.SYSTEM.millis() - known.get().getHeardMillis());
-            pause(Math.max(LEAST_WATCH.toMillis(), SILENCE.toMillis() - silentMillis));
+            pause(SILENCE.toMillis());
             Optional<OmServiceRow> later = askScm(settings);
             if (!later.map(OmServiceRow::getEpoch).equals(known.map(OmServiceRow::getEpoch))) {
                 throw ErrorCode.CONFIGURATION.failure(

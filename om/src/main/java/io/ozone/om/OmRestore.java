@@ -99,6 +99,11 @@ public final class OmRestore {
         });
     }
 
+    /** Keeps all deleted blocks until the backup has dropped the histories from before this restore. */
+    public static void holdForLaterHistories(OfflineReplica<OmCommand, OmReply> replica, long nowMillis) {
+        replica.write(tx -> tx.put(OmTables.META, OmTables.LEFT_HISTORY, nowMillis));
+    }
+
     private static void submit(OfflineReplica<OmCommand, OmReply> replica, long nowMillis, OmCommand.Builder command) {
         OmReply reply = replica.submit(nowMillis, command.build());
         if (!reply.getError().isEmpty()) {

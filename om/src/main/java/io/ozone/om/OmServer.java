@@ -1,12 +1,14 @@
 package io.ozone.om;
 
 import io.grpc.BindableService;
+import io.grpc.ServerInterceptors;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
 import io.ozone.common.tls.Role;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.ReplicatedStoreOptions;
 import io.ozone.om.background.Proposals;
 import io.ozone.om.block.BlockSource;
@@ -55,6 +57,7 @@ import io.ozone.server.VersionFile.Entry;
 import io.ozone.server.audit.AuditLog;
 import io.ozone.server.audit.AuditedCalls;
 import io.ozone.server.security.ConsolePassService;
+import io.ozone.server.security.NoTokens;
 import io.ozone.server.security.ServerSecurity;
 import io.ozone.server.trace.Tracing;
 import io.ozone.wire.om.BackupStatus;
@@ -214,7 +217,7 @@ public final class OmServer implements AutoCloseable {
 
             // Blocks and their locations, from SCM.
 
-            claim = new ServiceClaim(identity.claim(configured), node, group::statuses, scm, founded, Clock.SYSTEM);
+            claim = new ServiceClaim(identity.claim(configured), node, scm, founded, Clock.SYSTEM);
             versions = new VersionFollower(node, group::statuses, scm);
             node.refuseCommands(this::obstacle);
             scm.guardWith(claim);
@@ -258,12 +261,12 @@ public final class OmServer implements AutoCloseable {
                                     service,
                                     new ConsolePassService(security),
                                     new BackupService(node, backupConstants(configured), addresses),
-                                    new LogFeedService(
+                                    withoutTokens(new LogFeedService(
                                             identity.version().clusterId(),
                                             node,
                                             admin::leaderAddress,
                                             listThreads,
-                                            security::keyFiles)),
+                                            security::keyFiles))),
                             settings,
                             security,
                             node,
@@ -279,7 +282,7 @@ public final class OmServer implements AutoCloseable {
             tasks = parts.add(new PeriodicTasks("om", TASK_THREADS, Clock.SYSTEM, metrics));
             new OmTasks(tasks, node, group, clock, scm, proposals, targets).schedule(settings, metrics);
             tasks.add(SERVICE_CLAIM, CLAIM_INTERVAL, claim::renew);
-            tasks.add(CLUSTER_VERSION, VERSION_INTERVAL, versions::run);
+            tasks.add(CLUSTER_VERSION, VERSION_INTERVAL, this::followVersion);
             onLeading = this::claimSoon;
             claimSoon();
             security.schedule(tasks, metrics);
@@ -325,7 +328,7 @@ public final class OmServer implements AutoCloseable {
 
     /** Runs the background task of that name in {@link OmTasks} now, in the calling thread. */
     void runTask(String name) throws Exception {
-        if (claim.obstacle().isPresent()) {
+        if (obstacle().isPresent()) {
             // An OM that has just started takes no commands before it has asked SCM.
             claim.renew();
         }
@@ -455,9 +458,22 @@ public final class OmServer implements AutoCloseable {
                 });
     }
 
+    /** A new group needs SCM's consent for the version, and the version for its first epoch. */
+    private void followVersion() throws InterruptedException {
+        if (node.version() < ClusterVersion.LATEST) {
+            claim.renew();
+            versions.run();
+            claim.renew();
+        }
+    }
+
     private void claimSoon() {
         tasks.trigger(SERVICE_CLAIM);
         tasks.trigger(CLUSTER_VERSION);
+    }
+
+    private static BindableService withoutTokens(LogFeedService feed) {
+        return () -> ServerInterceptors.intercept(feed, new NoTokens(LogFeedGrpc.getGetKeyFilesMethod()::equals));
     }
 
     /** Why this OM takes no commands as the leader; empty = it does. */
@@ -541,8 +557,8 @@ public final class OmServer implements AutoCloseable {
                 () -> claim.isRefused() ? 1 : 0);
         metrics.gauge(
                 "ozone.om.unprotected",
-                "Is 1 while this OM leads a group that SCM can't distinguish from a restored backup, because a"
-                        + " member is down or not upgraded.",
+                "Is 1 while this OM leads a group that SCM can't distinguish from a restored backup, because"
+                        + " its upgrade is not finalized.",
                 () -> claim.isUnprotected() ? 1 : 0);
         metrics.gauge(
                 "ozone.om.blocks.pooled",

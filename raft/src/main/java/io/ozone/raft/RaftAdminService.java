@@ -179,7 +179,6 @@ public final class RaftAdminService extends RaftAdminImplBase implements AutoClo
                 .setClusterId(clusterId)
                 .setSelf(toWire(self))
                 .setAppliedIndex(-1)
-                .setStoresEpochs(true)
                 .setVersions(ClusterVersion.report(0))
                 .setTimeMillis(clock.millis());
         RaftNode<?, ?> current = node;
@@ -187,7 +186,6 @@ public final class RaftAdminService extends RaftAdminImplBase implements AutoClo
             status.setLeaderId(current.leaderId().orElse(""))
                     .setTerm(current.term())
                     .setAppliedIndex(current.store().applied().index())
-                    .setEpochNumber(current.epoch().getNumber())
                     .setHasLog(current.hasLog())
                     .setVersions(ClusterVersion.report(current.version()))
                     .setGroupId(current.groupId().toString());

@@ -3,6 +3,7 @@ package io.ozone.scm;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
+import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
@@ -32,6 +33,7 @@ import io.ozone.server.VersionFile;
 import io.ozone.server.audit.AuditLog;
 import io.ozone.server.audit.AuditedCalls;
 import io.ozone.server.security.AdministratorsOnly;
+import io.ozone.server.security.NoTokens;
 import io.ozone.wire.scm.ScmCommand;
 import io.ozone.wire.scm.ScmReply;
 import java.net.InetSocketAddress;
@@ -337,6 +339,11 @@ public final class ScmServer implements AutoCloseable {
      * may merely be down when it returns without its log.
      */
     private static List<Peer> firstMembers(ScmIdentity identity, Peer self, int size, GroupCalls others) {
+        if (identity.version().isRestored() && !identity.wasMember() && others.groupExists()) {
+            throw ErrorCode.CONFIGURATION.failure(
+                    "This SCM was restored, but another one runs. Restore only one SCM. Move the directories of this one aside,"
+                            + " and run 'ozone scm --bootstrap'");
+        }
         List<Peer> members = FirstMembers.of(
                 identity.raftDirectory(),
                 identity.raftGroup(),
@@ -353,7 +360,7 @@ public final class ScmServer implements AutoCloseable {
     private BindableService feed(RaftAdminService admin) {
         LogFeedService feed =
                 new LogFeedService(version.clusterId(), node, admin::leaderAddress, calls, security::keyFiles);
-        return () -> ServerInterceptors.intercept(feed, new AdministratorsOnly(settings));
+        return () -> ServerInterceptors.intercept(feed, new AdministratorsOnly(settings), new NoTokens(method -> true));
     }
 
     private GrpcServer openServer(

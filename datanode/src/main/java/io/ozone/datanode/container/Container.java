@@ -11,8 +11,10 @@ import io.ozone.wire.BlockId;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.datanode.AppliedIndex;
 import io.ozone.wire.datanode.BlockRow;
+import io.ozone.wire.datanode.ChunkRow;
 import io.ozone.wire.datanode.ContainerStats;
 import io.ozone.wire.datanode.ExportedReplica;
+import io.ozone.wire.datanode.WriteChunk;
 import io.ozone.wire.scm.ContainerReport;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -379,6 +381,12 @@ public final class Container {
                     id, block.getLocalId(), bcsid, applied);
         }
         throw ErrorCode.BLOCK_NOT_FOUND.failure("Container %d has no block %d", id, block.getLocalId());
+    }
+
+    /** Whether an uncommitted block has this very chunk, and not only a repetition of it. */
+    public boolean hasOpenChunk(WriteChunk chunk) {
+        ChunkRow row = openBlocks.at(chunk.getBlock().getLocalId(), chunk.getOffset());
+        return row != null && row.getExtent().equals(chunk.getExtent());
     }
 
     /** Whether the block is committed here, or Storage Container Manager has had it deleted. */

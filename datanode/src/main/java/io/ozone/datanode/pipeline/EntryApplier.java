@@ -167,7 +167,7 @@ final class EntryApplier {
     /**
      * An earlier process may have skipped a replica's entries while it applied others to the same volume, so each
      * replica records its own last chunk. Without that record, the replica has got no chunk, or all from an earlier
-     * release; then only the end of its data tells.
+     * release; then only the end of its data tells. After a rollback, that release has left the record behind.
      */
     private boolean isInRows(Container container, WriteChunk chunk, long index) {
         if (!isRecorded(container, index)) {
@@ -175,12 +175,15 @@ final class EntryApplier {
         }
         ContainerStats stats = container.stats();
         long end = chunk.getExtent().getPosition() + chunk.getExtent().getLength();
+        boolean byEnd = end <= stats.getEnd() && (stats.getEnd() > 0 || index <= stats.getBcsid());
         return container
                 .volume()
                 .store()
                 .get(VolumeTables.APPLIED, VolumeTables.lastChunkOf(container.id()))
-                .map(last -> index <= last.getIndex())
-                .orElse(end <= stats.getEnd() && (stats.getEnd() > 0 || index <= stats.getBcsid()));
+                .map(last -> index <= last.getIndex()
+                        || (container.isOpen()
+                                && ((stats.getBcsid() > last.getIndex() && byEnd) || container.hasOpenChunk(chunk))))
+                .orElse(byEnd);
     }
 
     /**

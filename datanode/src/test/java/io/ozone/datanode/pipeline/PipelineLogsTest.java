@@ -28,11 +28,14 @@ import io.ozone.datanode.volume.SpaceGuard;
 import io.ozone.datanode.volume.VolumeTables;
 import io.ozone.datanode.volume.Volumes;
 import io.ozone.kv.Batch;
+import io.ozone.kv.Cursor;
+import io.ozone.kv.Store;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.ChecksumType;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.Pipeline;
+import io.ozone.wire.datanode.AppliedIndex;
 import io.ozone.wire.datanode.DeleteBlocksEntry;
 import io.ozone.wire.datanode.Extent;
 import io.ozone.wire.datanode.WriteRequest;
@@ -420,6 +423,29 @@ class PipelineLogsTest implements PipelineEvents {
 
     private Path log() {
         return directory.resolve("raft").resolve(id);
+    }
+
+    /** The earlier release does not keep a replica's record of its last chunk. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void chunksThatAnEarlierReleaseHasAppliedAfterARollbackAreNotFreedByAReplay(boolean committed) {
+        Store store = container().volume().store();
+        AppliedIndex left =
+                store.get(VolumeTables.APPLIED, VolumeTables.lastChunkOf(1)).orElseThrow();
+        write(block(7_000), 0, 7_000, committed);
+        Batch batch = store.batch();
+        batch.put(VolumeTables.APPLIED, VolumeTables.lastChunkOf(1), left);
+        store.write(batch);
+        store.flush();
+        kill();
+
+        start("a");
+        await().until(() -> pipelines.leads(id));
+        write(8_000);
+
+        try (Cursor<?, ?> freed = container().volume().store().scan(VolumeTables.RECLAIM, null, null)) {
+            assertThat(freed.next()).isFalse();
+        }
     }
 
     @Test

@@ -4,17 +4,15 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.common.time.Clock;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.om.state.OmTables;
-import io.ozone.raft.Peer;
 import io.ozone.raft.RaftNode;
 import io.ozone.wire.raft.Epoch;
-import io.ozone.wire.raft.GroupStatus;
 import io.ozone.wire.scm.OmClaim;
 import io.ozone.wire.scm.OmClaimReply;
 import io.ozone.wire.scm.OmServiceRow;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +20,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,8 +38,7 @@ import org.slf4j.LoggerFactory;
  * <i>confirmed</i>: SCM has accepted it, or a leader that it followed. A confirmed leader that can't reach SCM takes
  * commands, as far as they need no blocks.
  *
- * <p>A member that has run an earlier release has skipped epochs, so it may have none or an old one. As the leader,
- * it transfers leadership to a member with a later epoch. It never adopts that epoch, because a copy could do the same.
+ * <p>Members of an earlier release would skip epochs, so a group begins its first at cluster version 3.
  */
 public final class ServiceClaim {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceClaim.class);
@@ -51,11 +47,11 @@ public final class ServiceClaim {
 
     private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(30);
 
-    private record Refusal(long term, ErrorCode code, String message) {}
+    private record Refusal(long term, String message) {}
 
     private final OmClaim self;
     private final RaftNode<?, ?> node;
-    private final Supplier<List<GroupStatus>> others;
+
     private final ScmCalls scm;
     private final Clock clock;
     private final SecureRandom random = new SecureRandom();
@@ -69,7 +65,7 @@ public final class ServiceClaim {
     private volatile boolean stopping;
     private volatile long acceptedTerm = -1;
     private volatile Refusal refusal;
-    private volatile long warnedTerm = -1;
+
     // Guarded by this.
     private Epoch accepted;
     private long acceptedIndex;
@@ -81,19 +77,14 @@ public final class ServiceClaim {
 
     /**
      * @param self this OM's claim without an epoch
-     * @param others the statuses of the other OMs that answer
+     *
      * @param founded whether this process has founded the group
      */
-    public ServiceClaim(
-            OmClaim self,
-            RaftNode<?, ?> node,
-            Supplier<List<GroupStatus>> others,
-            ScmCalls scm,
-            boolean founded,
-            Clock clock) {
+    public ServiceClaim(OmClaim self, RaftNode<?, ?> node, ScmCalls scm, boolean founded, Clock clock) {
+
         this.self = self;
         this.node = node;
-        this.others = others;
+
         this.scm = scm;
         this.founding = founded;
         this.clock = clock;
@@ -103,10 +94,10 @@ public final class ServiceClaim {
     public Optional<OzoneException> obstacle() {
         Refusal last = refusal;
         if (last != null && last.term == node.term()) {
-            return Optional.of(last.code.failure("%s", last.message));
+            return Optional.of(ErrorCode.READ_ONLY.failure("%s", last.message));
         }
         // A second epoch shows that SCM has accepted the first.
-        if (founding && node.epoch().getNumber() < 2) {
+        if (founding && hasEpochs() && node.epoch().getNumber() < 2) {
             return Optional.of(ErrorCode.NOT_READY.failure("OM waits for SCM to record its new group"));
         }
         try {
@@ -202,7 +193,7 @@ public final class ServiceClaim {
             // The next epoch lifts the refusal, so an acceptance from before the refusal must not allow it.
             accepted = null;
         }
-        if (epoch.getNumber() == 0 && mayBeginFirstEpoch(term)) {
+        if (epoch.getNumber() == 0 && hasEpochs()) {
             epoch = begin(random.nextLong(), epoch);
         }
         if (epoch.getNumber() > 0 && !epoch.equals(accepted) && (self.hasReplaces() || node.isRefused())) {
@@ -217,70 +208,14 @@ public final class ServiceClaim {
         acceptedTerm = term;
         acceptedNanos = clock.nanos();
         refusal = null;
-        founding = false;
+        founding &= epoch.getNumber() == 0;
+
         confirmed = true;
         return epoch;
     }
 
-    /**
-     * Members of an earlier release skip epochs. So a group begins its first epoch when a majority runs this release
-     * and no running member is older; any later majority then includes a member with an epoch. A member that was away,
-     * and has skipped the epochs before its upgrade, leaves the leadership to such a member. If it can't,
-     * it begins no epoch but still reports to SCM, because it may be a copy whose settings name a live OM.
-     */
-    private boolean mayBeginFirstEpoch(long term) {
-        List<GroupStatus> statuses = otherMembers();
-        Optional<String> successor = transferToMemberAhead(statuses, term);
-        if (successor.isPresent()) {
-            throw missedEpochs(successor.get());
-        }
-        if (memberAhead(statuses).isPresent()) {
-            return false;
-        }
-        List<String> older = statuses.stream()
-                .filter(status -> !status.getStoresEpochs())
-                .map(ServiceClaim::idOf)
-                .toList();
-        if (!older.isEmpty() && warnedTerm != node.term()) {
-            warnedTerm = node.term();
-            LOG.warn(
-                    "SCM can't tell service {} from a backup of it until the OMs {} are upgraded. Start no OM on a"
-                            + " backup until then",
-                    self.getService(),
-                    older);
-        }
-        return older.isEmpty() && 2 * (statuses.size() + 1) > node.peers().size();
-    }
-
-    /** A failure counts as no answer, because it must not keep this OM from getting SCM's verdict. */
-    private List<GroupStatus> otherMembers() {
-        List<String> members = node.peers().stream().map(Peer::id).toList();
-        try {
-            return others.get().stream()
-                    .filter(status -> members.contains(idOf(status))
-                            && !idOf(status).equals(node.self().id()))
-                    .toList();
-        } catch (RuntimeException e) {
-            LOG.warn("Can't ask the other OMs for their epochs: {}", e.getMessage());
-            return List.of();
-        }
-    }
-
-    /** The member with the latest epoch, if that epoch is later than this OM's. */
-    private Optional<String> memberAhead(List<GroupStatus> statuses) {
-        long own = node.epoch().getNumber();
-        return statuses.stream()
-                .filter(status -> status.getEpochNumber() > own)
-                .max(Comparator.comparingLong(GroupStatus::getEpochNumber))
-                .map(ServiceClaim::idOf);
-    }
-
-    private static OzoneException missedEpochs(String leader) {
-        return OzoneException.notLeader("This OM has missed epochs of its group", leader);
-    }
-
-    private static String idOf(GroupStatus status) {
-        return status.getSelf().getId();
+    private boolean hasEpochs() {
+        return node.version() >= ClusterVersion.BACKUPS;
     }
 
     /** Returns the epoch that was reported last, which is of a new incarnation after a take-over. */
@@ -347,45 +282,21 @@ public final class ServiceClaim {
         acceptedTerm = -1;
         confirmed = false;
         followedTerm = -1;
-        if (refusal == null || refusal.term != term) {
-            refusal = new Refusal(term, ErrorCode.NOT_READY, "OM asks its group for a state that SCM accepts");
-        }
-        Optional<String> successor = transferToMemberAhead(otherMembers(), term);
-        if (successor.isPresent()) {
-            return missedEpochs(successor.get());
-        }
+
         String message = ("OM %s is read-only: %s. If this OM runs on a copy, stop it when you have looked. If it is"
                         + " to replace that state, stop all OMs of the service and run 'ozone om --take-over' on those"
                         + " that stay. Never give a copy another service id")
                 .formatted(self.getOm(), reason);
-        if (refusal.code != ErrorCode.READ_ONLY) {
+        if (refusal == null || refusal.term != term) {
             LOG.error("{}", message);
         }
-        refusal = new Refusal(term, ErrorCode.READ_ONLY, message);
-        // A leader without an epoch may only have skipped those of its group, so its refusal says nothing about the
-        // group.
+        refusal = new Refusal(term, message);
+        // A refusal names its epoch.
+
         if (!node.isRefused() && node.term() == term && epoch.getNumber() > 0) {
             await(node.recordRefusal(epoch));
         }
         return ErrorCode.READ_ONLY.failure("%s", message);
-    }
-
-    /** Returns the new leader. Only followers of this OM qualify, because the settings of a copy may name live OMs. */
-    private Optional<String> transferToMemberAhead(List<GroupStatus> statuses, long term) {
-        Optional<String> ahead = memberAhead(statuses.stream()
-                .filter(status -> status.getTerm() == term
-                        && status.getLeaderId().equals(node.self().id()))
-                .toList());
-        try {
-            ahead.ifPresent(node::transferLeadership);
-            return ahead;
-        } catch (RuntimeException e) {
-            LOG.warn(
-                    "OM {} has a later epoch, but did not take the leadership: {}",
-                    ahead.orElseThrow(),
-                    e.getMessage());
-            return Optional.empty();
-        }
     }
 
     private Epoch begin(long incarnation, Epoch previous) {

@@ -30,12 +30,11 @@ public final class DeletionHolds {
 
     /** Blocks that were deleted at this time or later must be kept. Until a confirmation, any time may be restored. */
     public static long heldFromMillis(Reader rows) {
-        return restoredMillis(rows) > 0
-                ? 0
-                : all(rows).stream()
-                        .mapToLong(DeletionHold::getFromMillis)
-                        .min()
-                        .orElse(NONE);
+        long from =
+                all(rows).stream().mapToLong(DeletionHold::getFromMillis).min().orElse(NONE);
+        boolean holdsLeftHistory =
+                from <= rows.get(OmTables.META, OmTables.LEFT_HISTORY).orElse(-1L);
+        return restoredMillis(rows) > 0 || holdsLeftHistory ? 0 : from;
     }
 
     /** The age of the backup's newest state; for a backup without one, the time since it began. */

@@ -134,7 +134,7 @@ public final class OmServices {
         if (!claim.hasEpoch() && !rows.isEmpty()) {
             throw ErrorCode.NOT_READY.failure(
                     "Service %s has no epoch yet, so SCM keeps the blocks of its deleted keys. Upgrade all of its"
-                            + " running OMs",
+                            + " OMs, and finalize the upgrade",
                     claim.getService());
         }
         if (rows.stream().anyMatch(row -> isOf(row, claim) && row.getUnconfirmed())) {

@@ -23,6 +23,7 @@ import io.ozone.kv.Reader;
 import io.ozone.om.OmRestore;
 import io.ozone.om.OmServer;
 import io.ozone.om.ReadOnlyOm;
+import io.ozone.om.state.DeletionHolds;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
 import io.ozone.om.tree.TreeReader;
@@ -302,6 +303,52 @@ final class BackupIT {
                 .toList();
     }
 
+    @Test
+    void aSecondRestoreKeepsTheBlocksOfTheHistoryThatItLeaves() throws Exception {
+        start();
+        put("key", "value");
+        long alive = backUp(false);
+        bucket.delete("key");
+        long deleted = backUp(false);
+        restoreOm(alive);
+        Invocation.output(settings, "admin restore confirm");
+        long aliveAgain = backUp(false);
+        restoreOm(deleted);
+        Invocation.output(settings, "admin restore confirm");
+
+        // Only the first history expires.
+        settings = settings.with(BackupSettings.KEEP, (System.currentTimeMillis() - aliveAgain) + "ms");
+        backUp(false);
+
+        assertThat(archive.histories(Group.OM)).hasSize(2);
+        assertThat(DeletionHolds.all(cluster.om().node().store().reader())
+                        .get(0)
+                        .getFromMillis())
+                .isGreaterThan(deleted);
+        assertThat(DeletionHolds.heldFromMillis(cluster.om().node().store().reader()))
+                .isZero();
+    }
+
+    @Test
+    void aNewBackupInThePlaceOfAMovedOneHasItsOwnHoldAndAFullOneStillExpires() throws Exception {
+        start("ozone.backup.checkpoint.interval", "0s");
+        backUp(false);
+        Files.move(directory.resolve("backup"), directory.resolve("moved"));
+        archive = Archive.open(
+                settings.with(
+                        BackupSettings.DESTINATION, directory.resolve("backup").toString()),
+                new Environment(Map.of(Archive.KEY_VARIABLE, KEY)));
+        backUp(false);
+        backUp(false);
+        assertThat(DeletionHolds.all(cluster.om().node().store().reader())).hasSize(2);
+
+        settings = settings.with(BackupSettings.KEEP, "0s");
+        archive = new Archive(
+                new Failing(new DirectoryDestination(directory.resolve("backup")), new AtomicInteger(), true), KEY);
+        assertThatThrownBy(() -> backUp(false)).hasMessageContaining("cut off");
+        assertThat(archive.histories(Group.OM).get(0).checkpoints()).hasSize(1);
+    }
+
     private Archive copyOfBackup() {
         Destination from = new DirectoryDestination(directory.resolve("backup"));
         Destination to = new DirectoryDestination(directory.resolve("copy"));
@@ -351,7 +398,8 @@ final class BackupIT {
             written.add("key" + (100 + limit));
             bucket.put(written.get(limit), ByteString.EMPTY, PutOptions.DEFAULT);
             archive = new Archive(
-                    new Failing(new DirectoryDestination(directory.resolve("backup")), new AtomicInteger(limit)), KEY);
+                    new Failing(new DirectoryDestination(directory.resolve("backup")), new AtomicInteger(limit), false),
+                    KEY);
             Throwable failure = org.assertj.core.api.Assertions.catchThrowable(() -> backUp(false));
             archive = intact;
             assertThat(Verification.of(archive, steps).problems()).isEmpty();
@@ -366,7 +414,7 @@ final class BackupIT {
         assertThat(keysAt(Replay.NEWEST, false)).isEqualTo(written);
     }
 
-    private record Failing(Destination real, AtomicInteger changesLeft) implements Destination {
+    private record Failing(Destination real, AtomicInteger changesLeft, boolean isOnlyFull) implements Destination {
         private void change() {
             if (changesLeft.getAndDecrement() <= 0) {
                 throw ErrorCode.IO_ERROR.failure("cut off");
@@ -391,7 +439,9 @@ final class BackupIT {
 
         @Override
         public void delete(String name) {
-            change();
+            if (!isOnlyFull) {
+                change();
+            }
             real.delete(name);
         }
     }

@@ -79,7 +79,7 @@ final class Cluster {
         addService("ozone.om", Role.OM, plan.oms());
         addService("ozone.scm", Role.SCM, plan.scms());
         site.put("ozone.scm.primordial.node.id", "scm1");
-        if (plan.faults().contains(Fault.FINALIZATION)) {
+        if (plan.beginsAtOldestVersion()) {
             site.put("ozone.scm.initial.cluster.version", Integer.toString(ClusterVersion.OLDEST));
         }
         daemons.forEach(daemon -> daemon.settings.putAll(site));

@@ -48,7 +48,7 @@ enum Fault {
     SUPPRESSED_CONTAINERS(Target.NONE),
     NEW_DISK(Target.DATANODE),
     NEW_DATANODE(Target.NONE),
-    /** The cluster begins at the oldest cluster version. */
+    /** The cluster usually begins at the oldest cluster version. */
     FINALIZATION(Target.NONE),
     /** A backup runs, and is killed or loses its power. In the end, OM is restored from it. */
     DISTURBED_BACKUP(Target.NONE),

@@ -5,6 +5,7 @@ import io.ozone.wire.Replication;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -148,6 +149,12 @@ record Plan(
         values.put("ozone.om.client.rpc.timeout", "40s");
         values.put("ozone.network.topology.aware.read", "false");
         return values;
+    }
+
+    /** That version has no protection against these mistakes. */
+    boolean beginsAtOldestVersion() {
+        return faults.contains(Fault.FINALIZATION)
+                && Collections.disjoint(faults, List.of(Fault.CLONED_OM, Fault.REINITIALIZED_OM, Fault.RESTORED_SCM));
     }
 
     boolean logsAllChunks() {

@@ -27,7 +27,9 @@ import io.ozone.wire.om.BucketLayout;
 import io.ozone.wire.scm.ContainerInfo;
 import io.ozone.wire.scm.OperationalState;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URLClassLoader;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -125,8 +127,8 @@ final class UpgradeProof implements AutoCloseable {
                 .contains("active=2")
                 .doesNotContain("active=3");
         closeContainers();
-        // In the same order, so that old daemons of each role meet new ones of every other role.
-        FORWARD.forEach(role -> install(role, earlier));
+        // The OMs go back under a new SCM, and the datanodes under an old one.
+        List.of(Role.OM, Role.SCM, Role.DATANODE, Role.GATEWAY).forEach(role -> install(role, earlier));
         closeContainers();
         BACKWARD.forEach(role -> install(role, null));
         Awaitility.await("the upgrade is finalized")
@@ -236,6 +238,10 @@ final class UpgradeProof implements AutoCloseable {
         }
         daemon.requireRunning();
         daemon.stop();
+
+        if (role == Role.DATANODE && distribution != null) {
+            forgetInventory(daemon);
+        }
         daemon.install(distribution);
         daemon.start();
         daemon.awaitUp();
@@ -246,6 +252,16 @@ final class UpgradeProof implements AutoCloseable {
         }
         awaitServed(ANSWERS);
         log.note("%s is %s: %s", daemon.host(), distribution == null ? "upgraded" : "rolled back", figures());
+    }
+
+    /** The manual's step for the rollback of a datanode. */
+    private static void forgetInventory(Daemon datanode) {
+        try (DirectoryStream<Path> found =
+                Files.newDirectoryStream(datanode.host().data().resolve("metadata"), "datanode-*")) {
+            assertThat(found.iterator()).toIterable().singleElement().satisfies(Daemon::delete);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void useGateway(int gateway) {

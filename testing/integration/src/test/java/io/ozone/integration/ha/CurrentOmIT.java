@@ -17,21 +17,16 @@ import io.ozone.om.block.ServiceClaim;
 import io.ozone.scm.ScmServer;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.PurgeKeysCommand;
-import io.ozone.wire.raft.Epoch;
-import io.ozone.wire.raft.GroupStatus;
 import io.ozone.wire.scm.OmClaim;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -39,12 +34,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.rocksdb.ColumnFamilyDescriptor;
-import org.rocksdb.ColumnFamilyHandle;
-import org.rocksdb.FlushOptions;
-import org.rocksdb.Options;
-import org.rocksdb.RocksDB;
-import org.rocksdb.RocksDBException;
 
 /** Copies, restores and second foundings of OM, with a real SCM. */
 @Timeout(120)
@@ -142,7 +131,7 @@ final class CurrentOmIT {
             OmServer follower =
                     oms.stream().filter(om -> !om.node().isLeader()).findAny().orElseThrow();
             OmClaim self = OmClaim.getDefaultInstance();
-            ServiceClaim claim = new ServiceClaim(self, follower.node(), List::of, calls, false, Clock.SYSTEM);
+            ServiceClaim claim = new ServiceClaim(self, follower.node(), calls, false, Clock.SYSTEM);
             assertThat(claim.obstacle()).isPresent();
             await().atMost(TIMEOUT).until(() -> {
                 claim.renew();
@@ -254,120 +243,26 @@ final class CurrentOmIT {
         assertThat(volumes(member(2))).containsExactly("before", "recovered");
     }
 
+    /** A member that is rolled back would skip epochs, and SCM would refuse it when it leads after its next upgrade. */
     @Test
-    void anUpgradedGroupNeedsNoDeadMemberForItsEpochsAndIsNotLedByOneThatHasSkippedThem() throws Exception {
+    void epochsBeginWhenTheUpgradeIsFinalizedAndThenRefuseOlderCopies() throws IOException {
         scm.close();
-        copy(directory.resolve("scm"), directory.resolve("scm.old"));
-        restartScm("scm");
-        startMembers(1, 2, 3);
-        create(member(1), "before");
-        scm.close();
-        stopOms();
-        for (String om : List.of("om1", "om2", "om3")) {
-            rewindEpoch(om, Epoch.getDefaultInstance());
-        }
+        Settings old = site.with(
+                        "ozone.metadata.dirs", directory.resolve("scm.old").toString())
+                .with("ozone.scm.initial.cluster.version", "2");
+        ScmServer.init(old);
+        scm = ScmServer.start(old);
+        OmServer live = start(single("live", 1));
+        create(single("live", 1), "before");
+        assertThat(live.node().epoch().getNumber()).isZero();
+        kill(live);
+        copy(directory.resolve("live"), directory.resolve("copy"));
 
-        restartScm("scm.old");
-        startMembers(1, 2);
-        awaitEpochsOfAll();
+        scm.finalizeUpgrade();
+        awaitReported(start(single("live", 1)));
 
-        // Without SCM the group begins no epoch, so the third member sees none before it leads.
-        startMembers(3);
-        awaitEpochsOfAll();
-
-        scm.close();
-        stopOms();
-        rewindEpoch("om3", Epoch.getDefaultInstance());
-        startMembers(1, 2, 3);
-        long term = await().atMost(TIMEOUT).ignoreExceptions().until(() -> makeLeader("om3"), any -> true);
-        await().atMost(TIMEOUT).until(() -> oms.get(0).node().term() > term);
-        restartScm("scm.old");
-
-        awaitEpochsOfAll();
-        assertThat(oms.stream().map(om -> om.node().epoch().getIncarnation()).distinct())
-                .hasSize(1);
-    }
-
-    /** A member of an earlier release gets an epoch with a snapshot, and skips the later ones. */
-    @Test
-    void aLeaderWithAnOutdatedEpochDoesNotGetItsGroupRefused() throws Exception {
-        startMembers(1, 2, 3);
-        create(member(1), "before");
-        Epoch outdated = await().atMost(TIMEOUT).until(() -> oms.get(0).node().epoch(), epoch -> epoch.getNumber() > 0);
-        awaitEpochsOfAll();
-        scm.close();
-        stopOms();
-        rewindEpoch("om3", outdated);
-        startMembers(1, 2, 3);
-        await().atMost(TIMEOUT).ignoreExceptions().until(() -> makeLeader("om3"), any -> true);
-        restartScm("scm");
-
-        awaitEpochsOfAll();
-        create(member(1), "after");
-        assertThat(oms).noneMatch(om -> om.node().isRefused());
-    }
-
-    @Test
-    void aCopyWithoutEpochsIsRefusedWhateverTheOtherMembersAnswer() throws Exception {
-        startMembers(1, 2, 3);
-        create(member(1), "before");
-        scm.close();
-        stopOms();
-        // Without SCM the group begins no epoch, so after this run the logs hold none that a copy could still apply.
-        startMembers(1, 2, 3);
-        await().atMost(TIMEOUT)
-                .ignoreExceptions()
-                .untilAsserted(() -> oms.stream()
-                        .filter(om -> om.node().isLeader())
-                        .findAny()
-                        .orElseThrow()
-                        .node()
-                        .readBarrier()
-                        .join());
-        stopOms();
-        List<Settings> copies = new ArrayList<>();
-        for (int node = 1; node <= 2; node++) {
-            copy(directory.resolve("om" + node), directory.resolve("copy" + node));
-            rewindEpoch("copy" + node, Epoch.getDefaultInstance());
-            // The address of om3 stays that of the live member.
-            copies.add(member(node)
-                    .with(
-                            "ozone.metadata.dirs",
-                            directory.resolve("copy" + node).toString())
-                    .with("ozone.om.address.service.om1", network + 11)
-                    .with("ozone.om.address.service.om2", network + 12));
-        }
-        restartScm("scm");
-        startMembers(1, 2, 3);
-        List<OmServer> copied = copies.stream().map(this::startSoon).toList().stream()
-                .map(CompletableFuture::join)
-                .toList();
-
-        await().atMost(TIMEOUT).until(() -> copied.stream().anyMatch(CurrentOmIT::isReadOnly));
-        assertThat(copied).allMatch(om -> om.node().epoch().getNumber() == 0);
-
-        List<String> addresses = List.of(network + "9:9863");
-        String cluster;
-        try (ScmCalls calls = new ScmCalls("", addresses, TIMEOUT)) {
-            cluster = calls.info().getClusterId();
-        }
-        try (ScmCalls calls = new ScmCalls(cluster, addresses, TIMEOUT)) {
-            OmClaim self = OmClaim.newBuilder()
-                    .setClusterId(cluster)
-                    .setService("service")
-                    .build();
-            Supplier<List<GroupStatus>> failing = () -> {
-                throw ErrorCode.WRONG_CLUSTER.failure("A peer belongs to another cluster");
-            };
-            await().atMost(TIMEOUT)
-                    .until(() -> copied.stream().anyMatch(om -> {
-                        ServiceClaim claim = new ServiceClaim(self, om.node(), failing, calls, false, Clock.SYSTEM);
-                        claim.renew();
-                        return claim.obstacle()
-                                .filter(e -> e.code() == ErrorCode.READ_ONLY)
-                                .isPresent();
-                    }));
-        }
+        OmServer copy = start(single("copy", 2));
+        await().atMost(TIMEOUT).until(() -> isReadOnly(copy));
     }
 
     /** Returns a term in which that member has led. */
@@ -409,29 +304,6 @@ final class CurrentOmIT {
             }
             return oms.stream().allMatch(om -> om.node().epoch().getNumber() >= number + 2);
         });
-    }
-
-    /** Leaves a stopped OM's store as an earlier release would have. */
-    private void rewindEpoch(String om, Epoch epoch) throws RocksDBException {
-        String path = directory.resolve(om).resolve("om.db").toString();
-        List<ColumnFamilyHandle> tables = new ArrayList<>();
-        try (Options options = new Options();
-                RocksDB db = RocksDB.open(
-                        path,
-                        RocksDB.listColumnFamilies(options, path).stream()
-                                .map(ColumnFamilyDescriptor::new)
-                                .toList(),
-                        tables)) {
-            for (ColumnFamilyHandle table : tables) {
-                if (new String(table.getName(), StandardCharsets.UTF_8).equals("epochTable")) {
-                    db.put(table, "current".getBytes(StandardCharsets.UTF_8), epoch.toByteArray());
-                }
-            }
-            try (FlushOptions flush = new FlushOptions()) {
-                db.flush(flush, tables);
-            }
-            tables.forEach(ColumnFamilyHandle::close);
-        }
     }
 
     private void restartScm(String name) {

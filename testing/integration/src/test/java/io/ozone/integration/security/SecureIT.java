@@ -33,6 +33,8 @@ import io.ozone.wire.Block;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.datanode.DatanodeDataGrpc;
 import io.ozone.wire.datanode.GetBlockRequest;
+import io.ozone.wire.raft.KeyFilesRequest;
+import io.ozone.wire.raft.LogFeedGrpc;
 import io.ozone.wire.security.CertificateRow;
 import io.ozone.wire.security.ListCertificatesRequest;
 import io.ozone.wire.security.ScmSecurityGrpc;
@@ -386,12 +388,19 @@ final class SecureIT {
     }
 
     @Test
-    void anAdministratorsTokenGetsNoJoinSecret() throws IOException {
+    void anAdministratorsTokenGetsNoJoinSecretAndNoKeys() throws IOException {
         Settings ada = cluster.clientSettings()
                 .with("ozone.security.token.file", withTokenOf("ada").given().get("ozone.security.token.file"));
 
         assertThatThrownBy(() -> JoinSecrets.create(ada, Duration.ofSeconds(30)))
                 .hasMessageContaining("outlive the token");
+        try (Channels channels = new Channels(ClientCredentials.of(ada))) {
+            for (String address : List.of(cluster.address("om.client"), cluster.address("scm.client"))) {
+                assertThatThrownBy(() -> LogFeedGrpc.newBlockingStub(channels.to(address))
+                                .getKeyFiles(KeyFilesRequest.getDefaultInstance()))
+                        .hasMessageContaining("outlive the token");
+            }
+        }
     }
 
     private static Settings withTokenOf(String user) throws IOException {
