@@ -29,8 +29,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The encrypted files of one backup. Each is sealed with AES-GCM for its name, so a file that is damaged, cut or renamed
- * can't be read. Only this class and {@link History} know the names.
+ * The encrypted files of one backup. Each is sealed with AES-GCM for its name, so a file that is damaged, cut or
+ * renamed can't be read. Only this class and {@link History} know the names.
  */
 public final class Archive {
     public static final String KEY_VARIABLE = "OZONE_BACKUP_KEY";

@@ -112,8 +112,8 @@ public final class Backup implements AutoCloseable {
     }
 
     /**
-     * The same after a crash before the first checkpoint, which would otherwise leave a second hold. But never that of a
-     * backup that was moved away from this place.
+     * The same after a crash before the first checkpoint, which would otherwise leave a second hold. But never that of
+     * a backup that was moved away from this place.
      */
     private static String newId(Archive archive, BackupStatus status) {
         Set<String> taken = status.getHoldsList().stream()

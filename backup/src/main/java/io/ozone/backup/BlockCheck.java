@@ -40,8 +40,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Compares the blocks that OM's rows refer to with those that datanodes have.
  *
- * <p>The datanodes are asked first, and OM's rows are read afterwards. A block is in a row before a client writes it, and
- * stays in one until SCM is told to delete it. So a listed block that no later row has can never be needed again.
+ * <p>The datanodes are asked first, and OM's rows are read afterwards. A block is in a row before a client writes it,
+ * and stays in one until SCM is told to delete it. So a listed block that no later row has can never be needed again.
  */
 public final class BlockCheck {
     private static final int BLOCKS_IN_COMMAND = 5_000;

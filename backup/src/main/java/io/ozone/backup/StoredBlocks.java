@@ -33,7 +33,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** The blocks that datanodes have in containers that take no more writes. They are kept on disk, since they are many. */
+/**
+ * The blocks that datanodes have in containers that take no more writes. They are kept on disk, since they are many.
+ */
 final class StoredBlocks implements AutoCloseable {
     private static final Table<byte[], Long> BLOCKS = new Table<>("blocks", Codec.BYTES, Codec.LONG);
     private static final long READABLE = 1;

@@ -46,8 +46,8 @@ public final class FirstMembers {
     }
 
     /**
-     * The id with which a peer starts that {@link #of} has given no members. A restore gives a group a new id, so that the
-     * former members can't overwrite it. A peer without a log takes that id over.
+     * The id with which a peer starts that {@link #of} has given no members. A restore gives a group a new id, so that
+     * the former members can't overwrite it. A peer without a log takes that id over.
      */
     public static UUID groupToJoin(Path raftDirectory, UUID own, GroupCalls others) {
         UUID found = RaftStart.hasLog(raftDirectory, own)

@@ -62,7 +62,8 @@ public final class OfflineReplica<C extends MessageLite, R extends MessageLite> 
 
     /**
      * Skips to a term and an index that no other history of the group has reached. Indexes name versions, uploads and
-     * directories, so they must not get a second meaning. The term lets datanodes tell a restored SCM from a deposed one.
+     * directories, so they must not get a second meaning. The term lets datanodes tell a restored SCM from a deposed
+     * one.
      *
      * @param highest the highest term and index that are known to be used
      */

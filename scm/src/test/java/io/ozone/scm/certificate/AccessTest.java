@@ -26,6 +26,7 @@ import io.ozone.wire.datanode.DatanodeCopiesGrpc;
 import io.ozone.wire.datanode.DatanodeDataGrpc;
 import io.ozone.wire.datanode.DatanodePipelinesGrpc;
 import io.ozone.wire.datanode.LaneGrpc;
+import io.ozone.wire.om.OmBackupsGrpc;
 import io.ozone.wire.om.OzoneManagerGrpc;
 import io.ozone.wire.raft.LogFeedGrpc;
 import io.ozone.wire.raft.RaftAdminGrpc;
@@ -92,6 +93,7 @@ class AccessTest {
     /** They have no methods of their own: who passes is told that the call is not implemented. */
     private static final List<BindableService> SERVICES = List.of(
             new OzoneManagerGrpc.OzoneManagerImplBase() {},
+            new OmBackupsGrpc.OmBackupsImplBase() {},
             new RaftAdminGrpc.RaftAdminImplBase() {},
             new ScmAdminGrpc.ScmAdminImplBase() {},
             new ScmBlocksGrpc.ScmBlocksImplBase() {},

@@ -41,7 +41,7 @@ final class AccessRules {
             Map.entry("ozone.datanode.Lane", Set.of(Party.ANYONE)),
             Map.entry("ozone.datanode.DatanodePipelines", Set.of(Party.DATANODES)),
             Map.entry("ozone.datanode.DatanodeCopies", Set.of(Party.DATANODES)),
-            Map.entry("ozone.datanode.DatanodeCopies/ListBlocks", Set.of(Party.DATANODES, Party.ADMINISTRATORS)),
+            Map.entry("ozone.datanode.DatanodeCopies/ListBlocks", Set.of(Party.DATANODES, Party.OM, Party.SCM)),
             Map.entry("ozone.security.Consoles", Set.of(Party.ADMINISTRATORS))));
 
     private AccessRules() {}

@@ -55,7 +55,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Backups of an embedded cluster, through the classes that the commands use. {@code RestoreDrillsIT} runs the commands. */
+/**
+ * Backups of an embedded cluster, through the classes that the commands use. {@code RestoreDrillsIT} runs the commands.
+ */
 @Tag("slow")
 @Timeout(240)
 final class BackupIT {

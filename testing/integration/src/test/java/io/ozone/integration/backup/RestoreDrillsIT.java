@@ -256,7 +256,9 @@ final class RestoreDrillsIT {
         }
     }
 
-    /** The words after "ozone" of a command that the manual prints, with this test's values in place of its examples. */
+    /**
+     * The words after "ozone" of a command that the manual prints, with this test's values in place of its examples.
+     */
     private List<String> words(String command, String... replacements) {
         assertThat(manual).contains(command);
         String line = command;

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * {@code -Dupgrade.from=DIR} is the unpacked distribution of the earlier release. Without it, the test builds the newest
- * release from git.
+ * {@code -Dupgrade.from=DIR} is the unpacked distribution of the earlier release. Without it, the test builds the
+ * newest release from git.
  */
 @Tag("soak")
 @ResourceLock(ProcessCluster.MACHINE)

@@ -43,7 +43,8 @@ import org.awaitility.Awaitility;
 /**
  * One proof that an upgrade fails no request: the daemons of an earlier release are upgraded, rolled back and upgraded
  * again, one at a time, and the upgrade is finalized. Meanwhile an S3 client and the earlier release's Java and Hadoop
- * clients work. It leaves {@code events.txt} in {@code target/proof/NAME}, and when it fails also the logs of all hosts.
+ * clients work. It leaves {@code events.txt} in {@code target/proof/NAME}, and when it fails also the logs of all
+ * hosts.
  */
 final class UpgradeProof implements AutoCloseable {
     private static final String VOLUME = "s3v";
