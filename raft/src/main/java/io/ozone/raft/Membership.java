@@ -2,6 +2,7 @@ package io.ozone.raft;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.time.Clock;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -24,6 +25,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.protocol.exceptions.TimeoutIOException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.IOUtils;
 
@@ -203,9 +205,22 @@ final class Membership {
     }
 
     long snapshot() {
-        RaftClientReply reply = check(() -> server.snapshotManagement(SnapshotManagementRequest.newCreate(
-                client, server.getId(), group(), calls.incrementAndGet(), TIMEOUT.toMillis())));
-        return reply.getLogIndex();
+        return check(this::requestSnapshot).getLogIndex();
+    }
+
+    /** Ratis does not cancel the timer of a finished request, which then fails whichever request is pending. */
+    private RaftClientReply requestSnapshot() throws IOException {
+        long start = Clock.SYSTEM.nanos();
+        while (true) {
+            try {
+                return server.snapshotManagement(SnapshotManagementRequest.newCreate(
+                        client, server.getId(), group(), calls.incrementAndGet(), TIMEOUT.toMillis()));
+            } catch (TimeoutIOException e) {
+                if (Clock.SYSTEM.nanos() - start >= TIMEOUT.toNanos()) {
+                    throw e;
+                }
+            }
+        }
     }
 
     private void change(List<RaftPeer> current, List<RaftPeer> wanted) {

@@ -83,6 +83,8 @@ final class BackupIT {
                 .set("ozone.block.deleting.unused.delay", "0s")
                 .set("hdds.scm.block.deleting.service.interval", "200ms")
                 .set("ozone.scm.pipeline.destroy.timeout", "1s")
+                .set("hdds.scm.pipeline.missing.timeout", "2s")
+                .set("hdds.scm.replication.under.replicated.interval", "1s")
                 .set("ozone.backup.interval", "100ms");
         for (int i = 0; i < more.length; i += 2) {
             builder.set(more[i], more[i + 1]);

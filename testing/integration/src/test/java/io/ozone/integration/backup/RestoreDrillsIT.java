@@ -163,6 +163,9 @@ final class RestoreDrillsIT {
     }
 
     private void loseAllOmsAndScms() throws IOException {
+        Path sealingKeys = cluster.all(Role.OM).get(0).host().data().resolve("metadata/certs/sealing-keys");
+        byte[] sealedBy = secure ? Files.readAllBytes(sealingKeys) : new byte[0];
+
         lose(Role.OM);
         lose(Role.SCM);
         assertThat(run("ozone backup list " + BACKUP).lines().filter(line -> line.startsWith("OM")))
@@ -184,9 +187,14 @@ final class RestoreDrillsIT {
         write("fourth");
         readAll();
         assertThat(run("ozone backup check")).contains("Unreadable: 0");
-        try (OzoneClient client = cluster.client()) {
-            assertThat(client.s3Secret("robot").secret()).isEqualTo("secret-of-robot");
+        if (secure) {
+            assertThat(sealingKeys).hasBinaryContent(sealedBy);
+        } else {
+            try (OzoneClient client = cluster.client()) {
+                assertThat(client.s3Secret("robot").secret()).isEqualTo("secret-of-robot");
+            }
         }
+
         if (cluster.all(Role.OM).size() > 1) {
             // The members that have joined carry the cluster without the restored ones.
             cluster.all(Role.OM).get(0).kill();
