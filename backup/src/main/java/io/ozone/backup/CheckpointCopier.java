@@ -63,6 +63,12 @@ final class CheckpointCopier {
     }
 
     boolean isDue(Duration interval) {
+        if (lastName.history() >= 0
+                && Archive.unlessDamaged(() -> archive.read(lastName)).isEmpty()) {
+            // The destination was emptied or unmounted, and the log alone restores nothing.
+            lastName = new CheckpointName(group, -1, -1, 0);
+        }
+
         LogCopier.Position position = log.position();
         long bytes =
                 last.getFilesList().stream().mapToLong(StoredFile::getLength).sum();

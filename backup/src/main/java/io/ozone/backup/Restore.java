@@ -67,11 +67,7 @@ public final class Restore {
                     result.history(),
                     result.replica().store().applied().index(),
                     steps);
-            long now = leap.getAsLong();
-            OmRestore.prepare(result.replica(), later.holds(), result.millis(), now);
-            if (replay.histories().stream().anyMatch(history -> history.id() > result.history())) {
-                OmRestore.holdForLaterHistories(result.replica(), now);
-            }
+            OmRestore.prepare(result.replica(), later.holds(), result.millis(), leap.getAsLong());
             return result.keyFiles();
         });
     }

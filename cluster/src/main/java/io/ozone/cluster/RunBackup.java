@@ -3,13 +3,17 @@ package io.ozone.cluster;
 import io.ozone.backup.Archive;
 import io.ozone.backup.Backup;
 import io.ozone.backup.BackupSettings;
+import io.ozone.backup.Group;
 import io.ozone.backup.Steps;
 import io.ozone.cli.Terminal;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Environment;
 import io.ozone.common.settings.Settings;
+import io.ozone.server.Ages;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -54,6 +58,11 @@ final class RunBackup extends DaemonCommand {
             description = "Keep every state up to this age (default: as before; 7d for a new backup).")
     private String keep;
 
+    @Option(
+            names = "--shorten",
+            description = "Confirm a --keep that is shorter than before. The older states are deleted.")
+    private boolean shorten;
+
     @Option(names = "--once", description = "Bring the backup up to date, and exit.")
     private boolean once;
 
@@ -72,7 +81,7 @@ final class RunBackup extends DaemonCommand {
         if (!settings.isSet(BackupSettings.OVERDUE_AFTER)) {
             settings = settings.with(BackupSettings.OVERDUE_AFTER, OVERDUE_AFTER_ONCE);
         }
-        Archive archive = Archive.open(settings, Environment.ofProcess());
+        Archive archive = open(settings);
         long millis;
         try (ShownSteps steps = new ShownSteps(Terminal.system());
                 Backup backup = new Backup(settings, archive, steps)) {
@@ -80,6 +89,27 @@ final class RunBackup extends DaemonCommand {
         }
         say("The backup in %s has the state of %s.".formatted(archive, Instant.ofEpochMilli(millis)));
         return 0;
+    }
+
+    /** A mistyped retention would delete the backup's past at once. */
+    private Archive open(Settings settings) {
+        Optional<String> given = settings.text(BackupSettings.KEEP.name()).map(String::strip);
+        if (given.filter(text -> text.matches("\\d+")).isPresent()) {
+            throw ErrorCode.INVALID_ARGUMENT.failure(
+                    "--keep and %s need a unit, as in %sd", BackupSettings.KEEP.name(), given.get());
+        }
+        Archive archive = Archive.open(settings, Environment.ofProcess());
+        Optional<Duration> stored =
+                archive.findInfo(archive.histories(Group.OM)).map(info -> Duration.ofMillis(info.getKeepMillis()));
+        if (given.isPresent()
+                && !shorten
+                && stored.filter(before -> settings.get(BackupSettings.KEEP).compareTo(before) < 0)
+                        .isPresent()) {
+            throw ErrorCode.INVALID_ARGUMENT.failure(
+                    "The backup keeps %s, and '%s' is shorter. To delete the older states, add --shorten",
+                    Ages.of(stored.get()), given.get());
+        }
+        return archive;
     }
 
     @Override
@@ -94,7 +124,7 @@ final class RunBackup extends DaemonCommand {
 
     @Override
     Running start(Settings settings) {
-        Archive archive = Archive.open(settings, Environment.ofProcess());
+        Archive archive = open(settings);
         try {
             Backup backup = new Backup(settings, archive, Steps.QUIET);
             return new Running(backup, archive.toString(), () -> backup.keepCurrent(full));

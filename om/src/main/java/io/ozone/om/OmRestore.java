@@ -82,6 +82,7 @@ public final class OmRestore {
         }
         replica.write(tx -> {
             tx.put(OmTables.META, OmTables.RESTORED, restoredMillis);
+            tx.put(OmTables.META, OmTables.LEFT_HISTORY, nowMillis);
             DeletionHolds.all(tx)
                     .forEach(hold -> tx.put(
                             OmTables.DELETION_HOLDS,
@@ -97,11 +98,6 @@ public final class OmRestore {
                                     .setCreatedMillis(restoredMillis)
                                     .build()));
         });
-    }
-
-    /** Keeps all deleted blocks until the backup has dropped the histories from before this restore. */
-    public static void holdForLaterHistories(OfflineReplica<OmCommand, OmReply> replica, long nowMillis) {
-        replica.write(tx -> tx.put(OmTables.META, OmTables.LEFT_HISTORY, nowMillis));
     }
 
     private static void submit(OfflineReplica<OmCommand, OmReply> replica, long nowMillis, OmCommand.Builder command) {

@@ -218,7 +218,8 @@ public final class OmServer implements AutoCloseable {
             // Blocks and their locations, from SCM.
 
             claim = new ServiceClaim(identity.claim(configured), node, scm, founded, Clock.SYSTEM);
-            versions = new VersionFollower(node, group::statuses, scm);
+            versions = new VersionFollower(
+                    node, group::statuses, scm, identity.claim(configured).hasReplaces());
             node.refuseCommands(this::obstacle);
             scm.guardWith(claim);
             ContainerLocations locations = new ContainerLocations(

@@ -9,6 +9,7 @@ import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.om.state.Versions;
 import io.ozone.wire.KeyValue;
 import io.ozone.wire.Replication;
@@ -77,7 +78,7 @@ class OmServerTest extends OneOmTest {
     }
 
     @Test
-    void anOmOfAnEarlierReleaseIsNotAddedButMayReportItsAddress() {
+    void anOmOfAnEarlierReleaseIsNotAddedAfterFinalizing() {
         AddPeerRequest.Builder request = AddPeerRequest.newBuilder()
                 .setPeer(GroupPeer.newBuilder()
                         .setId(om.node().self().id())
@@ -89,9 +90,12 @@ class OmServerTest extends OneOmTest {
             var admin = RaftAdminGrpc.newBlockingStub(channel);
             request.setClusterId(
                     admin.getGroup(GroupRequest.getDefaultInstance()).getClusterId());
-            assertThat(admin.addPeer(request.build()).getPeersCount()).isEqualTo(1);
-            assertThatThrownBy(() -> admin.addPeer(request.setEmpty(true).build()))
-                    .hasMessageContaining("runs an earlier release");
+            assertThatThrownBy(() -> admin.addPeer(request.build()))
+                    .hasMessageContaining("supports cluster version 2, but version 3 is active");
+            assertThat(admin.addPeer(request.setVersions(ClusterVersion.report(0))
+                                    .build())
+                            .getPeersCount())
+                    .isEqualTo(1);
         } finally {
             channel.shutdownNow();
         }

@@ -144,8 +144,7 @@ record ScmIdentity(Path directory, Optional<Path> ownRaftDirectory, VersionFile 
 
     /** The identity of an SCM that a restore creates. It is not written yet. */
     static ScmIdentity restored(Settings settings, String clusterId) {
-        VersionFile version = VersionFile.create(Clock.SYSTEM.millis(), clusterId, NodeType.SCM)
-                .with(Map.of(MEMBER, "true"));
+        VersionFile version = VersionFile.create(Clock.SYSTEM.millis(), clusterId, NodeType.SCM);
         return new ScmIdentity(
                 directory(settings),
                 settings.get(ScmSettings.RATIS_STORAGE_DIR).stream().findFirst(),

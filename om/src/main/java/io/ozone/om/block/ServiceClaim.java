@@ -5,6 +5,7 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.common.time.Clock;
 import io.ozone.common.version.ClusterVersion;
+import io.ozone.kv.Cursor;
 import io.ozone.om.state.OmTables;
 import io.ozone.raft.RaftNode;
 import io.ozone.wire.raft.Epoch;
@@ -20,6 +21,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,7 +58,7 @@ public final class ServiceClaim {
     private final Clock clock;
     private final SecureRandom random = new SecureRandom();
 
-    /** This process has founded the group, and SCM may not know the group yet. */
+    /** This process has founded the group or takes a service over, and SCM may not know the group yet. */
     private volatile boolean founding;
 
     /** SCM has accepted this OM or its leader, and has not refused this OM since. */
@@ -86,7 +88,7 @@ public final class ServiceClaim {
         this.node = node;
 
         this.scm = scm;
-        this.founding = founded;
+        this.founding = founded || (self.hasReplaces() && !hasEpochs());
         this.clock = clock;
     }
 
@@ -315,14 +317,26 @@ public final class ServiceClaim {
                 : self.toBuilder()
                         .setEpoch(epoch)
                         .addAllPredecessors(node.predecessors())
-                        .setEmpty(hasNoVolumes())
+                        .setEmpty(isEmpty())
                         .build();
     }
 
-    private boolean hasNoVolumes() {
-        try (var volumes = node.store().reader().scan(OmTables.VOLUMES, null, null)) {
-            return !volumes.next();
-        }
+    /**
+     * A copy that someone has emptied still has the blocks of the original, and must not be taken for a new
+     * service.
+     */
+    private boolean isEmpty() {
+        return Stream.of(
+                        OmTables.VOLUMES,
+                        OmTables.DELETED,
+                        OmTables.DELETED_DIRECTORIES,
+                        OmTables.OPEN_KEYS,
+                        OmTables.UPLOADS)
+                .allMatch(table -> {
+                    try (Cursor<?, ?> rows = node.store().reader().scan(table, null, null)) {
+                        return !rows.next();
+                    }
+                });
     }
 
     private static void await(CompletableFuture<Void> commit) {

@@ -26,10 +26,16 @@ public final class VersionFollower {
     private final RaftNode<OmCommand, OmReply> node;
     private final Supplier<List<GroupStatus>> others;
     private final ScmCalls scm;
+    private final boolean takesOver;
     private volatile boolean hasAsked;
 
-    /** @param others the statuses of the other OMs that answer */
-    public VersionFollower(RaftNode<OmCommand, OmReply> node, Supplier<List<GroupStatus>> others, ScmCalls scm) {
+    /**
+     * @param others the statuses of the other OMs that answer
+     * @param takesOver whether this OM may replace another group, which SCM refuses only after this one's first epoch
+     */
+    public VersionFollower(
+            RaftNode<OmCommand, OmReply> node, Supplier<List<GroupStatus>> others, ScmCalls scm, boolean takesOver) {
+        this.takesOver = takesOver;
         this.node = node;
         this.others = others;
         this.scm = scm;
@@ -38,7 +44,7 @@ public final class VersionFollower {
     /** A new group takes its first command at SCM's version. */
     public Optional<OzoneException> obstacle() {
         try {
-            return !hasAsked && node.version() < ClusterVersion.LATEST && isUnused()
+            return !hasAsked && node.version() < ClusterVersion.LATEST && (takesOver || isUnused())
                     ? Optional.of(ErrorCode.NOT_READY.failure("OM asks SCM for the cluster version"))
                     : Optional.empty();
         } catch (OzoneException e) {
@@ -52,10 +58,11 @@ public final class VersionFollower {
         }
         try {
             ClusterVersionReply reply = scm.clusterVersion();
-            // An empty namespace has nothing to roll back, so it waits for no absent member or datanode.
-            boolean unused = isUnused();
-            int version = Math.min(ClusterVersion.LATEST, unused ? reply.getOfScm() : reply.getOfDatanodes());
-            if (version > node.version() && isSupported(version, unused)) {
+            // An empty namespace has nothing to roll back, and a take-over must fence the former OMs. Neither waits for
+            // an absent member or datanode.
+            boolean atOnce = takesOver || isUnused();
+            int version = Math.min(ClusterVersion.LATEST, atOnce ? reply.getOfScm() : reply.getOfDatanodes());
+            if (version > node.version() && isSupported(version, atOnce)) {
                 new Proposals(node)
                         .propose(OmCommand.newBuilder()
                                 .setSetVersion(SetVersionCommand.newBuilder().setVersion(version))
@@ -71,9 +78,9 @@ public final class VersionFollower {
         }
     }
 
-    private boolean isSupported(int version, boolean unused) {
+    private boolean isSupported(int version, boolean atOnce) {
         List<GroupStatus> statuses = others.get();
-        return unused
+        return atOnce
                 ? statuses.stream().allMatch(status -> ClusterVersion.supports(status.getVersions(), version))
                 : node.findMemberWithout(version, statuses).isEmpty();
     }

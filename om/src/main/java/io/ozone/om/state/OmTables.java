@@ -115,7 +115,10 @@ public final class OmTables {
     /** Row of {@link #META}: the time of the restored state, until an administrator confirms the restore. */
     public static final String RESTORED = "#RESTORED";
 
-    /** Row of {@link #META}: when a restore has left out a whole later history, in which deleted keys may be alive. */
+    /**
+     * Row of {@link #META}: the time of the last restore. Keys that are deleted here may be alive in a history that it
+     * has left.
+     */
     public static final String LEFT_HISTORY = "#LEFT_HISTORY";
 
     /** Prefix of the rows of {@link #META} that {@link VacatedNames} keeps. */

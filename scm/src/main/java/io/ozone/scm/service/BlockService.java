@@ -1,6 +1,7 @@
 package io.ozone.scm.service;
 
 import io.grpc.stub.StreamObserver;
+import io.ozone.common.error.ErrorCode;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.scm.background.BlockDeletion;
@@ -71,6 +72,11 @@ public final class BlockService extends ScmBlocksGrpc.ScmBlocksImplBase {
     public void deleteBlocks(DeleteBlocksRequest request, StreamObserver<DeleteBlocksReply> observer) {
         try {
             gate.require(ScmEndpoints.BLOCK);
+            if (safeMode.isUnconfirmed()) {
+                // Until then, SCM has not passed the transaction ids that the datanodes report.
+                throw ErrorCode.NOT_READY.failure(
+                        "SCM was restored, and takes no deletions until 'ozone admin restore confirm'");
+            }
             services.requireCurrent(request);
             deletion.delete(request.getBlocksList(), request.getLengthsList()).whenComplete((reply, failure) -> {
                 if (failure != null) {

@@ -232,6 +232,7 @@ final class BackupIT {
         assertThat(warnings).containsExactly("The restore undoes the revocation of the S3 secret of 'robot'");
         assertThat(List.of(get(bucket, "deleted"), get(bucket, "overwritten"), get(bucket, "late")))
                 .containsExactly("first", "second", "third");
+        client.revokeS3Secret("robot");
         client.setReadOnly(false);
         assertThatThrownBy(() -> bucket.delete("late")).hasMessageContaining("ozone admin restore confirm");
         assertThatThrownBy(() -> backUp(false)).hasMessageContaining("until the restore is confirmed");
@@ -351,6 +352,19 @@ final class BackupIT {
                 new Failing(new DirectoryDestination(directory.resolve("backup")), new AtomicInteger(), true), KEY);
         assertThatThrownBy(() -> backUp(false)).hasMessageContaining("cut off");
         assertThat(archive.histories(Group.OM).get(0).checkpoints()).hasSize(1);
+    }
+
+    @Test
+    void aRunningBackupNoticesThatItsDestinationWasEmptied() throws Exception {
+        start();
+        put("key", "value");
+        try (Backup running = new Backup(settings, archive, steps)) {
+            running.update(false);
+            Files.move(directory.resolve("backup"), directory.resolve("unmounted"));
+            put("later", "value");
+            running.update(false);
+        }
+        assertThat(keysAt(Replay.NEWEST, false)).containsExactly("key", "later");
     }
 
     private Archive copyOfBackup() {

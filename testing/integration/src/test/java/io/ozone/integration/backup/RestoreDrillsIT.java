@@ -102,6 +102,13 @@ final class RestoreDrillsIT {
                 .until(() -> Files.exists(directory.resolve("backup/om/pieces")));
         killed.destroyForcibly().onExit().join();
         run("ozone backup --once --to " + BACKUP);
+        for (String keep : List.of("30", "3M")) {
+            Process mistyped = start("mistyped", "ozone backup --to " + BACKUP + " --keep 7d", "7d", keep)
+                    .onExit()
+                    .join();
+            assertThat(mistyped.exitValue()).isNotZero();
+        }
+        assertThat(output("mistyped")).contains("add --shorten");
         write("second");
         run("ozone backup --once --full --to " + BACKUP);
 
@@ -170,7 +177,14 @@ final class RestoreDrillsIT {
         lose(Role.SCM);
         assertThat(run("ozone backup list " + BACKUP).lines().filter(line -> line.startsWith("OM")))
                 .hasSize(2);
+        List<Daemon> mistaken = cluster.all(Role.SCM).stream().skip(2).toList();
+        mistaken.forEach(
+                scm -> scm.prepare("--restore", directory.resolve("backup").toString()));
         restore(Role.SCM, "ozone scm --restore " + BACKUP);
+        for (Daemon scm : mistaken) {
+            assertThat(scm.refusal()).contains("Restore only one SCM");
+            scm.wipe();
+        }
         if (secure) {
             Files.writeString(
                     directory.resolve("join-secret"),
