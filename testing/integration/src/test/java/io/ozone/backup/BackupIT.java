@@ -49,6 +49,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullUnmarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,6 +59,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Backups of an embedded cluster, through the classes that the commands use. {@code RestoreDrillsIT} runs the commands.
  */
+@NullUnmarked
 @Tag("slow")
 @Timeout(240)
 final class BackupIT {
