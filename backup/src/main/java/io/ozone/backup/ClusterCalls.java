@@ -53,7 +53,7 @@ public final class ClusterCalls implements AutoCloseable {
     public ClusterCalls(Settings settings) {
         List<String> named = OmEndpoints.named(settings);
         oms = named.isEmpty() ? List.of(OmEndpoints.LOCAL) : named;
-        scms = ScmEndpoints.CLIENT.of(settings);
+        scms = ScmEndpoints.CLIENT.ofOrLocal(settings);
         channels = new Channels(ClientCredentials.of(settings));
         om = new LeaderCalls("OM", channels, oms, RetryPolicy.growing(SEARCH, ATTEMPT), (waited, reason) -> {});
         scm = new LeaderCalls("SCM", channels, scms, RetryPolicy.growing(SEARCH, ATTEMPT), (waited, reason) -> {});

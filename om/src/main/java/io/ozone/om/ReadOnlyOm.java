@@ -48,7 +48,7 @@ public final class ReadOnlyOm implements AutoCloseable {
             security.schedule(parts.add(new PeriodicTasks("backup", 1, Clock.SYSTEM, metrics)), metrics);
             ScmCalls scm = parts.add(new ScmCalls(
                     clusterId,
-                    ScmEndpoints.BLOCK.of(settings),
+                    ScmEndpoints.BLOCK.ofOrLocal(settings),
                     settings.get(OmSettings.SCM_DEADLINE),
                     security.credentials()));
             ReadOnlyService service = new ReadOnlyService(

@@ -62,6 +62,14 @@ public enum ScmEndpoints {
                 "No address of SCM is set: set ozone.scm.names to its host, or %s", addressName);
     }
 
+    /** As {@link #of}, for commands: without an address in the settings, they call the SCM of {@code ozone local}. */
+    public List<String> ofOrLocal(Settings settings) {
+        return of(
+                split(settings, "ozone.scm.names").isEmpty()
+                        ? settings.with("ozone.scm.names", "localhost")
+                        : settings);
+    }
+
     /** host:port of the service at one node. */
     public String of(ServiceNodes group, ServiceNodes.Node node) {
         return Units.format(group.endpoint(node, addressName, portName, standardPort));
