@@ -5,16 +5,21 @@ import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
 import io.ozone.backup.History.CheckpointName;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.tls.Pem;
+import io.ozone.scm.certificate.AuthorityFiles;
 import io.ozone.server.security.ServerSecurity;
 import io.ozone.wire.backup.Manifest;
 import io.ozone.wire.backup.StoredFile;
 import io.ozone.wire.raft.CheckpointFile;
 import io.ozone.wire.raft.KeyFile;
 import io.ozone.wire.raft.NewCheckpoint;
+import java.security.GeneralSecurityException;
+import java.security.InvalidKeyException;
+import java.security.SignatureException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -77,7 +82,7 @@ final class CheckpointCopier {
                 || position.next().getAfterIndex() - lastName.index() > Math.max(LONGEST_LOG, bytes / BYTES_PER_ENTRY);
     }
 
-    /** @param full take nothing from earlier checkpoints, as after damage or a new root key */
+    /** @param full store all pieces again, as after damage */
     void copy(boolean full) {
         long history = log.copy().history();
         hold.requireCurrent();
@@ -87,7 +92,7 @@ final class CheckpointCopier {
                 .setTerm(checkpoint.getFiles().getTerm())
                 .setIndex(checkpoint.getFiles().getIndex())
                 .setNeedsHoldMillis(checkpoint.getBeforeMillis())
-                .addAllKeyFiles(keyFiles(full ? List.of() : last.getKeyFilesList()));
+                .addAllKeyFiles(keyFiles());
         copyFiles(checkpoint, present, manifest);
 
         LogCopier.Position position = log.copy();
@@ -152,9 +157,9 @@ final class CheckpointCopier {
     }
 
     /** A key stays in the backup when the only member that has it is down. Sealing keys are only ever added. */
-    private Collection<KeyFile> keyFiles(List<KeyFile> earlier) {
+    private Collection<KeyFile> keyFiles() {
         Map<String, KeyFile> byPath = new TreeMap<>();
-        for (KeyFile file : Iterables.concat(cluster.keyFiles(group, steps), earlier)) {
+        for (KeyFile file : Iterables.concat(cluster.keyFiles(group, steps), last.getKeyFilesList())) {
             byPath.merge(
                     file.getPath(),
                     file,
@@ -164,6 +169,26 @@ final class CheckpointCopier {
                             ? other
                             : first);
         }
+        KeyFile root = byPath.get(AuthorityFiles.ROOT_FILE);
+        KeyFile authority = byPath.get(AuthorityFiles.AUTHORITY_FILE);
+        if (root != null && authority != null && isReplaced(root, authority)) {
+            byPath.remove(AuthorityFiles.ROOT_FILE);
+        }
         return byPath.values();
+    }
+
+    private static boolean isReplaced(KeyFile root, KeyFile authority) {
+        try {
+            certificateOf(authority).verify(certificateOf(root).getPublicKey());
+            return false;
+        } catch (SignatureException | InvalidKeyException e) {
+            return true;
+        } catch (GeneralSecurityException e) {
+            throw ErrorCode.CORRUPT.failure("A key file of SCM can't be read: %s", e.getMessage());
+        }
+    }
+
+    private static X509Certificate certificateOf(KeyFile file) throws GeneralSecurityException {
+        return Pem.parse(file.getContent().toStringUtf8()).certificates().get(0);
     }
 }

@@ -26,7 +26,9 @@ interface Destination {
         }
         if (text.isBlank() || text.matches("(?i)(?!file:)\\w+://.*")) {
             throw ErrorCode.INVALID_ARGUMENT.failure(
-                    "'%s' is no place for a backup: name a directory, or https://HOST/BUCKET/PREFIX for S3", text);
+                    "'%s' is no place for a backup: name a directory, or https://HOST/BUCKET/PREFIX for S3",
+                    // A URL may contain a password.
+                    text.replaceFirst("://.*", "://..."));
         }
         return new DirectoryDestination(Units.parsePath(text).toAbsolutePath().normalize());
     }

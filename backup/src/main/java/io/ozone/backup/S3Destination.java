@@ -37,6 +37,9 @@ final class S3Destination implements Destination {
             Pattern.compile("(?i)(https?)://([\\w.:\\[\\]-]+)/([\\w.-]+)((?:/[\\w.~-]+)*)/?");
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int ATTEMPTS = 5;
+    /** About three minutes, because one failed piece discards the whole checkpoint. */
+    private static final int PUT_ATTEMPTS = 14;
+
     private static final int SHOWN_CHARS = 300;
 
     private final HttpClient http = HttpClient.newBuilder()
@@ -135,25 +138,35 @@ final class S3Destination implements Destination {
     }
 
     private HttpResponse<byte[]> send(String method, String key, String query, byte[] body) {
+        int attempts = method.equals("PUT") ? PUT_ATTEMPTS : ATTEMPTS;
         for (int attempt = 1; ; attempt++) {
             try {
                 // The timeout of a request would end with the head of its response.
                 HttpResponse<byte[]> response = http.sendAsync(
                                 request(method, key, query, body), HttpResponse.BodyHandlers.ofByteArray())
                         .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-                if (response.statusCode() < 500 || attempt == ATTEMPTS) {
+                if (!isTransient(response) || attempt == attempts) {
                     return response;
                 }
             } catch (ExecutionException | TimeoutException e) {
-                if (attempt == ATTEMPTS) {
+                if (attempt == attempts) {
                     throw ErrorCode.IO_ERROR.failure("%s does not answer: %s", this, Rpc.unwrap(e));
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw ErrorCode.NOT_READY.failure("The backup was stopped");
             }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100L << attempt));
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100L << Math.min(attempt, 8)));
         }
+    }
+
+    private static boolean isTransient(HttpResponse<byte[]> response) {
+        int status = response.statusCode();
+        return status >= 500
+                || status == 408
+                || status == 429
+                || (status == 400
+                        && new String(response.body(), StandardCharsets.UTF_8).contains("<Code>RequestTimeout<"));
     }
 
     private HttpRequest request(String method, String key, String query, byte[] body) {

@@ -21,6 +21,7 @@ import io.ozone.server.ServerSettings;
 import io.ozone.server.audit.AuditLog;
 import io.ozone.server.audit.AuditedCalls;
 import io.ozone.server.security.AdministratorsOnly;
+import io.ozone.server.security.NoTokens;
 import io.ozone.server.security.OwnCertificate;
 import io.ozone.server.security.ServerSecurity;
 import io.ozone.wire.om.Services;
@@ -63,8 +64,10 @@ public final class ReadOnlyOm implements AutoCloseable {
                     OmServer.blockTokens(settings, security));
             ExecutorService threads = DaemonThreads.pool("backup-calls", THREADS);
             parts.add(threads::shutdownNow);
-            // The backup's ACLs may have been revoked since, so they grant nothing.
-            BindableService guarded = () -> ServerInterceptors.intercept(service, new AdministratorsOnly(settings));
+            // The backup's ACLs may have been revoked since, so they grant nothing. Nor does it know which tokens were
+            // cancelled.
+            BindableService guarded = () -> ServerInterceptors.intercept(
+                    service, new AdministratorsOnly(settings), new NoTokens(method -> true));
             server = parts.add(GrpcServer.open(
                     "The opened backup (--listen)",
                     address.getHostString(),

@@ -10,7 +10,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.rpc.Rpc;
 import java.util.function.Predicate;
 
-/** Refuses callers with a delegation token, for methods that return keys which would outlive the token. */
+/** Refuses callers with a delegation token, for methods whose results would outlive the token. */
 public final class NoTokens implements ServerInterceptor {
     private final Predicate<MethodDescriptor<?, ?>> guarded;
 
@@ -26,7 +26,7 @@ public final class NoTokens implements ServerInterceptor {
             return next.startCall(call, headers);
         }
         StatusRuntimeException refusal = Rpc.toStatus(ErrorCode.PERMISSION_DENIED.failure(
-                "A token can't get the cluster's keys, because they would outlive the token. Run the command on the host of"
+                "A token can't make this call, because its result would outlive the token. Run the command on the host of"
                         + " an OM without OZONE_TOKEN_FILE, or sign in with Kerberos"));
         call.close(refusal.getStatus(), refusal.getTrailers());
         return new ServerCall.Listener<>() {};
