@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Reader;
+import io.ozone.om.command.key.SyncedFiles;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
 import io.ozone.om.state.Versions;
@@ -59,11 +60,16 @@ final class ConditionModel {
         } else if (command.hasCommitKey()) {
             CommitKeyCommand commit = command.getCommitKey();
             String row = Rows.openKey(commit.getVolume(), commit.getBucket(), commit.getKey(), commit.getSession());
-            if (rows.get(OmTables.OPEN_KEYS, row)
+            // A synced file that was renamed is committed under its new name.
+            rows.get(OmTables.OPEN_KEYS, row)
                     .filter(open -> open.getPartNumber() == 0)
-                    .isPresent()) {
-                before(commit.getCondition(), value(rows, commit.getVolume(), commit.getBucket(), commit.getKey()));
-            }
+                    .ifPresent(open -> before(
+                            commit.getCondition(),
+                            value(
+                                    rows,
+                                    commit.getVolume(),
+                                    commit.getBucket(),
+                                    SyncedFiles.nameOf(open, commit.getKey()))));
         } else if (command.hasCompleteMultipartUpload()) {
             CompleteMultipartUploadCommand complete = command.getCompleteMultipartUpload();
             String row =

@@ -2,6 +2,7 @@ package io.ozone.om;
 
 import com.google.protobuf.ByteString;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Table;
@@ -104,6 +105,31 @@ public final class RandomCommands {
         return handedOut;
     }
 
+    private OmCommand backupCommand() {
+        String id = "backup" + random.nextInt(2);
+        long from = nowMillis - random.nextInt(100_000);
+        OmCommand.Builder command = OmCommand.newBuilder();
+        switch (random.nextInt(7)) {
+            case 0 -> command.getSetVersionBuilder().setVersion(ClusterVersion.LATEST);
+            case 1 -> command.getReleaseHoldBuilder().setId(id);
+            case 2 -> command.getLimitHoldsBuilder().setFromMillis(from);
+            case 3 -> command.getConfirmRestoreBuilder();
+            case 4 ->
+                command.getFreeOrphansBuilder()
+                        .addBlocksBuilder()
+                        .setContainerId(Integer.MAX_VALUE)
+                        .setLocalId(random.nextLong(1L << 40, 1L << 50));
+            default ->
+                command.getHoldDeletionsBuilder()
+                        .setWriterMillis(random.nextInt(5_000))
+                        .getHoldBuilder()
+                        .setId(id)
+                        .setWriter(1 + random.nextInt(2))
+                        .setFromMillis(from);
+        }
+        return command.build();
+    }
+
     /** @param timeMillis stamp with which the command will be applied */
     public OmCommand next(Reader rows, long timeMillis) {
         nowMillis = timeMillis;
@@ -115,6 +141,9 @@ public final class RandomCommands {
         boolean readOnly = rows.contains(OmTables.META, OmTables.READ_ONLY);
         if (random.nextInt(readOnly ? 4 : 200) == 0) {
             return Commands.readOnly(!readOnly);
+        }
+        if (random.nextInt(60) == 0) {
+            return backupCommand();
         }
         if (random.nextInt(4) == 0) {
             return uploadCommand(rows);
