@@ -77,9 +77,9 @@ final class OpenApi {
             schema.put("type", "string");
         } else if (plain == boolean.class) {
             schema.put("type", "boolean");
-                } else if (plain == int.class) {
+        } else if (plain == int.class) {
             schema.put("type", "integer").put("format", "int32");
-} else if (plain == long.class || plain == Long.class) {
+        } else if (plain == long.class || plain == Long.class) {
             schema.put("type", "integer").put("format", "int64");
         } else {
             throw new IllegalArgumentException("no schema for " + type);
