@@ -53,7 +53,15 @@ class ClusterSimulation {
 
     private static void run(long seed) throws InterruptedException, IOException {
         long start = System.nanoTime();
-        Run.Result result = Run.of(seed);
+                Run.Result result;
+        try {
+            result = Run.of(seed);
+        } catch (AssertionError e) {
+            // Maven names the failures only after the last seed, which may be hours away.
+            System.out.println("FAILED " + e.getMessage());
+            throw e;
+        }
+
         Scheduler.Summary summary = result.summary();
         System.out.printf(
                 "Seed %d: %d s simulated in %d ms, %d turns, checks: %s%n",
