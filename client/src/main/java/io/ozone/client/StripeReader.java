@@ -30,6 +30,9 @@ final class StripeReader implements RangeReader {
     /** The shards that have not failed: the doubtful ones last, else those with data first. The first ones are used. */
     private final List<ShardReader> usable;
 
+    /** Why the others have failed. The last one is usually a dead datanode, and the first one the surprise. */
+    private final List<String> reasons = new ArrayList<>();
+
     /** Bytes of the range that are decoded and not returned yet. */
     private final Queue<ByteBuffer> decoded = new ArrayDeque<>();
 
@@ -79,12 +82,14 @@ final class StripeReader implements RangeReader {
                 }
                 current.close();
                 usable.remove(current);
+                reasons.add("; index " + current.index() + ": " + e.getMessage());
+
                 if (usable.size() < layout.code().getData()) {
                     throw new OzoneException(
                             e.code(),
                             "Fewer than " + layout.code().getData() + " of the " + layout.indexes()
-                                    + " shards of block " + Datanodes.name(location) + " can be read; "
-                                    + e.getMessage(),
+                                    + " shards of block " + Datanodes.name(location) + " can be read"
+                                    + String.join("", reasons),
                             e);
                 }
             }
