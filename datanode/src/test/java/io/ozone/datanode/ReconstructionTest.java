@@ -173,21 +173,25 @@ class ReconstructionTest {
     }
 
     private Optional<String> compute(Replication code) {
+        return compute(code, List.of(1, 3, 4, 5));
+    }
+
+    private Optional<String> compute(Replication code, List<Integer> sources) {
+
         CopyContainerCommand.Builder copy = CopyContainerCommand.newBuilder()
                 .setContainerId(container)
                 .setReplicaIndex(INDEX)
                 .setCode(code.getCode())
                 .setUrgent(true);
-        List.of(1, 3, 4, 5)
-                .forEach(index -> copy.addShardsBuilder()
-                        .setDatanode(
-                                index == silent
-                                        ? nodes.server(index - 1).self().toBuilder()
-                                                .setReplicationPort(FreePort.on("127.0.0.1"))
-                                                .build()
-                                        : nodes.server(index - 1).self())
-                        .setReplicaIndex(index)
-                        .setWhole(true));
+        sources.forEach(index -> copy.addShardsBuilder()
+                .setDatanode(
+                        index == silent
+                                ? nodes.server(index - 1).self().toBuilder()
+                                        .setReplicationPort(FreePort.on("127.0.0.1"))
+                                        .build()
+                                : nodes.server(index - 1).self())
+                .setReplicaIndex(index)
+                .setWhole(true));
         nodes.scm.send(
                 nodes.server(TARGET).uuid(),
                 DatanodeCommand.newBuilder().setCopyContainer(copy).build());
@@ -247,6 +251,14 @@ class ReconstructionTest {
         fillAndClose();
 
         assertThat(compute(Schemes.parse("xor-2-1-512k"))).get().asString().contains("container adopt");
+        assertThat(report()).isEmpty();
+    }
+
+    @Test
+    void tooFewSourcesGiveNoReplicaWhoseBlocksAreAllLost() {
+        fillAndClose();
+
+        assertThat(compute(CODE, List.of(1, 3))).get().asString().contains("only 2 of the 3");
         assertThat(report()).isEmpty();
     }
 

@@ -294,6 +294,10 @@ final class SimulatedCluster {
     }
 
     private void close(SimulatedDatanode node, CloseContainerCommand command) {
+        if (node.slowToClose) {
+            return;
+        }
+
         List<SimulatedDatanode> living = group(node, command.getPipelineId());
         if (striped.contains(command.getPipelineId())
                 && !living.isEmpty()

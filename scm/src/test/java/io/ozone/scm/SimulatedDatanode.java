@@ -128,6 +128,8 @@ final class SimulatedDatanode {
     /** Whether it leaves the deletions of replicas that it is told unfinished. */
     boolean slowToDelete;
 
+    boolean slowToClose;
+
     boolean toldToDelete;
 
     /** The last command to delete a replica; null = there was none. */

@@ -156,6 +156,30 @@ class StripedRepairTest {
         assertWhole(block);
     }
 
+    /** After a power failure, datanodes return one by one. An index that is computed too early has no blocks. */
+    @Test
+    void anIndexIsComputedOnlyFromEnoughClosedOnesAndThoseThatStillCloseAreSourcesToo() {
+        BlockId block = write(1000);
+        List<SimulatedDatanode> holders = holders(block);
+        scm.cluster.datanodes.forEach(node -> node.stalled = true);
+        scm.cluster.die(holders.get(0));
+        for (SimulatedDatanode node : holders.subList(1, 3)) {
+            node.slowToClose = true;
+            node.replicas.get(block.getContainerId()).state = ContainerState.CONTAINER_OPEN;
+        }
+        scm.live(Duration.ofMinutes(3));
+        assertThat(scm.cluster.datanodes).allMatch(node -> node.copying.isEmpty());
+
+        holders.get(1).replicas.get(block.getContainerId()).state = ContainerState.CONTAINER_CLOSED;
+        scm.live(Duration.ofSeconds(30));
+        assertThat(scm.cluster.datanodes)
+                .flatMap(node -> node.copying.values())
+                .singleElement()
+                .satisfies(copy -> assertThat(copy.getShardsList())
+                        .extracting(shard -> shard.getWhole())
+                        .containsExactly(true, true, true, false));
+    }
+
     @Test
     void aSuppressedLossIsNotReportedAlthoughSomeIndexesAreLeft() {
         BlockId block = write(1000);

@@ -65,6 +65,7 @@ public final class Reconstruction {
 
     /** @throws OzoneException when the replica was not made */
     public void run() {
+        requireEnoughSources();
         List<BlockList> lists = lists();
         // SCM sends the later deletions again.
         long deleted =
@@ -88,6 +89,19 @@ public final class Reconstruction {
             having.forEach(BlockList::advance);
         }
         replica.finish();
+    }
+
+    /** With fewer, every block would look lost. An SCM of an earlier release leaves out replicas that still close. */
+    private void requireEnoughSources() {
+        long named = command.getShardsList().stream()
+                .map(ShardSource::getReplicaIndex)
+                .distinct()
+                .count();
+        if (named < command.getCode().getData()) {
+            throw ErrorCode.NOT_READY.failure(
+                    "SCM has named only %d of the %d indexes that it takes to compute another",
+                    named, command.getCode().getData());
+        }
     }
 
     private List<BlockList> lists() {

@@ -214,6 +214,10 @@ final class Copies {
         // A copy reads a fraction of what it takes to compute the index.
         boolean copied = verdict.sources().stream()
                 .anyMatch(source -> source.index() == index && source.health() == NodeHealth.HEALTHY);
+        if (!copied
+                && readableIndexes(replicas) < row.getReplication().getCode().getData()) {
+            return "the repair waits until more datanodes have closed their replicas";
+        }
         if ((copied ? same : free).isEmpty()) {
             return "the copy waits until a datanode that has a replica is done with others";
         }
@@ -238,9 +242,17 @@ final class Copies {
         start(
                 copied
                         ? CopyCommands.copy(row, same, verdict.lives() <= 1)
-                        : CopyCommands.compute(row, index, free, verdict),
+                        : CopyCommands.compute(row, index, free, verdict, replicas),
                 target.get(0));
         return "";
+    }
+
+    private static long readableIndexes(List<Replica> replicas) {
+        return replicas.stream()
+                .filter(replica -> replica.index() > 0 && replica.isReachable() && !replica.isWritable())
+                .map(Replica::index)
+                .distinct()
+                .count();
     }
 
     /** Sources that can serve one more copy: healthy datanodes first, those with the fewest copies first. */

@@ -25,14 +25,18 @@ final class CopyCommands {
                 .build();
     }
 
-    /** Replicas that are not whole come last: each may still have the shard that others lack. */
-    static CopyContainerCommand compute(ContainerRow row, int index, List<Replica> preferred, Verdict verdict) {
+    /**
+     * Names every replica that can be reached, because the datanode reports a block as lost when too few of the named
+     * ones have it. Those that are not whole come last.
+     */
+    static CopyContainerCommand compute(
+            ContainerRow row, int index, List<Replica> preferred, Verdict verdict, List<Replica> all) {
         CopyContainerCommand.Builder command = of(row, index, verdict.lives() <= 1)
                 .setCode(row.getReplication().getCode());
-        Stream.of(preferred, verdict.sources(), verdict.surplus())
+        Stream.of(preferred, verdict.sources(), all)
                 .flatMap(List::stream)
                 .distinct()
-                .filter(replica -> replica.index() > 0)
+                .filter(replica -> replica.index() > 0 && replica.isReachable())
                 // The list of a silent datanode is not waited for.
                 .forEach(replica -> command.addShardsBuilder()
                         .setDatanode(replica.datanode())
