@@ -99,7 +99,11 @@ final class BlockReader {
 
     private void notice(OzoneException failure) {
         datanodes.notices().waiting(Duration.ofNanos(System.nanoTime() - stuckSinceNanos), failure);
-        catchingUp |= failure.code() == ErrorCode.BLOCK_NOT_COMMITTED;
+        // A member of a pipeline has no replica until it applies the container's first entry, perhaps after an
+        // election.
+        catchingUp |= failure.code() == ErrorCode.BLOCK_NOT_COMMITTED
+                || (failure.code() == ErrorCode.CONTAINER_NOT_FOUND
+                        && !location.getPipeline().getId().isEmpty());
     }
 
     /** Degraded reads succeed, so OM would else keep naming a lost replica long after its repair. */

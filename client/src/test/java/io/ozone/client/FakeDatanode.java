@@ -52,6 +52,9 @@ final class FakeDatanode extends DatanodeDataGrpc.DatanodeDataImplBase implement
     final List<BlockId> damageReports = new CopyOnWriteArrayList<>();
     /** Reads that find a replica which has not applied the block yet. */
     final AtomicInteger readsBeforeCaughtUp = new AtomicInteger();
+
+    volatile ErrorCode whileBehind = ErrorCode.BLOCK_NOT_COMMITTED;
+
     /** Chunks taken before the process dies; the last of them is applied but not answered. */
     final AtomicInteger chunksBeforeDeath = new AtomicInteger(Integer.MAX_VALUE);
 
@@ -202,7 +205,7 @@ final class FakeDatanode extends DatanodeDataGrpc.DatanodeDataImplBase implement
             return;
         }
         if (readsBeforeCaughtUp.getAndDecrement() > 0) {
-            Rpc.fail(replies, ErrorCode.BLOCK_NOT_COMMITTED.failure("this replica is behind"));
+            Rpc.fail(replies, whileBehind.failure("this replica is behind"));
             return;
         }
         FakePipeline.FakeBlock block = hasNoBlocks ? null : find(request.getBlock());

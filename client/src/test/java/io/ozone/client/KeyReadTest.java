@@ -17,6 +17,8 @@ import java.util.Arrays;
 import java.util.Random;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class KeyReadTest {
     private static final int MB = 1 << 20;
@@ -129,14 +131,17 @@ class KeyReadTest {
         }
     }
 
-    @Test
-    void replicasThatCatchUpAfterARestartAreWaitedFor() throws IOException {
+    /** The followers of a dead leader apply its last entries, which may create the container, after an election. */
+    @ParameterizedTest
+    @EnumSource(names = {"BLOCK_NOT_COMMITTED", "CONTAINER_NOT_FOUND"})
+    void replicasThatCatchUpAreWaitedFor(ErrorCode whileBehind) throws IOException {
         Settings settings = Settings.defaults()
                 .with(ClientSettings.READ_MAX_RETRIES, 1)
                 .with(ClientSettings.READ_RETRY_INTERVAL, "1ms");
         try (FakeCluster cluster = new FakeCluster(settings)) {
             byte[] data = FakeCluster.bytes(MB, 6);
             cluster.stream("k", data, MB);
+            cluster.first.members.forEach(member -> member.whileBehind = whileBehind);
             cluster.first.members.forEach(member -> member.readsBeforeCaughtUp.set(20));
             assertThat(cluster.read("k")).isEqualTo(data);
         }
