@@ -102,6 +102,7 @@ final class BlockReader {
         // A member of a pipeline has no replica until it applies the container's first entry, perhaps after an
         // election.
         catchingUp |= failure.code() == ErrorCode.BLOCK_NOT_COMMITTED
+                || failure.code() == ErrorCode.NOT_READY
                 || (failure.code() == ErrorCode.CONTAINER_NOT_FOUND
                         && !location.getPipeline().getId().isEmpty());
     }

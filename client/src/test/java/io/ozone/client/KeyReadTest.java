@@ -133,7 +133,7 @@ class KeyReadTest {
 
     /** The followers of a dead leader apply its last entries, which may create the container, after an election. */
     @ParameterizedTest
-    @EnumSource(names = {"BLOCK_NOT_COMMITTED", "CONTAINER_NOT_FOUND"})
+    @EnumSource(names = {"BLOCK_NOT_COMMITTED", "CONTAINER_NOT_FOUND", "NOT_READY"})
     void replicasThatCatchUpAreWaitedFor(ErrorCode whileBehind) throws IOException {
         Settings settings = Settings.defaults()
                 .with(ClientSettings.READ_MAX_RETRIES, 1)
