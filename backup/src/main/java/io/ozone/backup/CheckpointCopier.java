@@ -1,28 +1,20 @@
 package io.ozone.backup;
 
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
 import io.ozone.backup.History.CheckpointName;
 import io.ozone.common.error.ErrorCode;
-import io.ozone.common.tls.Pem;
-import io.ozone.scm.certificate.AuthorityFiles;
-import io.ozone.server.security.ServerSecurity;
+import io.ozone.common.time.Clock;
 import io.ozone.wire.backup.Manifest;
 import io.ozone.wire.backup.StoredFile;
 import io.ozone.wire.raft.CheckpointFile;
 import io.ozone.wire.raft.KeyFile;
 import io.ozone.wire.raft.NewCheckpoint;
-import java.security.GeneralSecurityException;
-import java.security.InvalidKeyException;
-import java.security.SignatureException;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 
 /** Adds checkpoints of one group to the backup. Pieces that the previous checkpoint has are not stored again. */
 final class CheckpointCopier {
@@ -30,6 +22,7 @@ final class CheckpointCopier {
     private static final long LONGEST_LOG = 1_000_000;
 
     private static final long BYTES_PER_ENTRY = 1_000;
+    private static final Duration KEY_CHECK_INTERVAL = Duration.ofMinutes(5);
 
     private final Group group;
     private final ClusterCalls cluster;
@@ -39,6 +32,7 @@ final class CheckpointCopier {
     private final Steps steps;
     private volatile CheckpointName lastName;
     private Manifest last = Manifest.getDefaultInstance();
+    private long nextKeyCheckNanos = Clock.SYSTEM.nanos();
 
     CheckpointCopier(Group group, ClusterCalls cluster, Archive archive, Hold hold, LogCopier log, Steps steps) {
         this.group = group;
@@ -79,7 +73,8 @@ final class CheckpointCopier {
                 last.getFilesList().stream().mapToLong(StoredFile::getLength).sum();
         return position.history() != lastName.history()
                 || position.millis() - lastName.millis() >= interval.toMillis()
-                || position.next().getAfterIndex() - lastName.index() > Math.max(LONGEST_LOG, bytes / BYTES_PER_ENTRY);
+                || position.next().getAfterIndex() - lastName.index() > Math.max(LONGEST_LOG, bytes / BYTES_PER_ENTRY)
+                || hasNewKeys();
     }
 
     /** @param full store all pieces again, as after damage */
@@ -156,39 +151,18 @@ final class CheckpointCopier {
         return stored.build();
     }
 
-    /** A key stays in the backup when the only member that has it is down. Sealing keys are only ever added. */
-    private Collection<KeyFile> keyFiles() {
-        Map<String, KeyFile> byPath = new TreeMap<>();
-        for (KeyFile file : Iterables.concat(cluster.keyFiles(group, steps), last.getKeyFilesList())) {
-            byPath.merge(
-                    file.getPath(),
-                    file,
-                    (first, other) -> file.getPath().equals(ServerSecurity.SEALING_KEYS)
-                                    && other.getContent().size()
-                                            > first.getContent().size()
-                            ? other
-                            : first);
-        }
-        KeyFile root = byPath.get(AuthorityFiles.ROOT_FILE);
-        KeyFile authority = byPath.get(AuthorityFiles.AUTHORITY_FILE);
-        if (root != null && authority != null && isReplaced(root, authority)) {
-            byPath.remove(AuthorityFiles.ROOT_FILE);
-        }
-        return byPath.values();
+    private List<KeyFile> keyFiles() {
+        return KeyFiles.merge(cluster.keyFiles(group, steps), last.getKeyFilesList());
     }
 
-    private static boolean isReplaced(KeyFile root, KeyFile authority) {
-        try {
-            certificateOf(authority).verify(certificateOf(root).getPublicKey());
+    /** Keys are not in the log, so only a checkpoint saves a new one. */
+    private boolean hasNewKeys() {
+        long now = Clock.SYSTEM.nanos();
+        if (now - nextKeyCheckNanos < 0) {
             return false;
-        } catch (SignatureException | InvalidKeyException e) {
-            return true;
-        } catch (GeneralSecurityException e) {
-            throw ErrorCode.CORRUPT.failure("A key file of SCM can't be read: %s", e.getMessage());
         }
-    }
-
-    private static X509Certificate certificateOf(KeyFile file) throws GeneralSecurityException {
-        return Pem.parse(file.getContent().toStringUtf8()).certificates().get(0);
+        boolean changed = KeyFiles.differ(keyFiles(), last.getKeyFilesList());
+        nextKeyCheckNanos = changed ? now : now + KEY_CHECK_INTERVAL.toNanos();
+        return changed;
     }
 }

@@ -118,11 +118,21 @@ public final class Replay {
             if (group == Group.OM) {
                 requireHeld(millis);
             }
-            return new Result<>(replica, history.id(), millis, manifest.getKeyFilesList());
+            return new Result<>(replica, history.id(), millis, newestKeyFiles());
         } catch (RuntimeException e) {
             replica.close();
             throw e;
         }
+    }
+
+    /** An earlier checkpoint may have a root that was replaced since, and lack a key that its log needs. */
+    private List<KeyFile> newestKeyFiles() {
+        return Lists.reverse(histories).stream()
+                .flatMap(history -> Lists.reverse(history.checkpoints()).stream())
+                .flatMap(name -> Archive.unlessDamaged(() -> archive.read(name)).stream())
+                .findFirst()
+                .orElseThrow()
+                .getKeyFilesList();
     }
 
     private Optional<Manifest> tryFetch(CheckpointName name, Path directory) throws IOException {

@@ -79,6 +79,14 @@ public final class Restore {
         return run(replay, scm.files(), scm.version(), ScmRestore::open, (result, leap) -> {
             ScmRestore.prepare(result.replica(), result.millis(), leap.getAsLong());
             List<KeyFile> chosen = scm.choose(result.keyFiles());
+            if (chosen.isEmpty() && scm.wouldCreateRoot()) {
+                replay.refuse(
+                        ErrorCode.INVALID_STATE,
+                        "Security is on, but the backup has no key of SCM. Put the cluster's root key into "
+                                + scm.files().metadataDirectory().resolve(AuthorityFiles.ROOT_FILE),
+                        "continues; SCM then creates a new root, and all daemons must join again");
+            }
+
             if (chosen.stream().anyMatch(file -> file.getPath().equals(AuthorityFiles.AUTHORITY_FILE))) {
                 steps.warn("The backup lacks the cluster's root key. Put it into " + AuthorityFiles.ROOT_FILE
                         + " before other SCMs join");

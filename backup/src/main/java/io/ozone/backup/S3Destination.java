@@ -36,9 +36,11 @@ final class S3Destination implements Destination {
     private static final Pattern URL =
             Pattern.compile("(?i)(https?)://([\\w.:\\[\\]-]+)/([\\w.-]+)((?:/[\\w.~-]+)*)/?");
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
-    private static final int ATTEMPTS = 5;
-    /** About three minutes, because one failed piece discards the whole checkpoint. */
-    private static final int PUT_ATTEMPTS = 14;
+    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    /** One failed piece discards the whole checkpoint. */
+    private static final Duration PUT_PATIENCE = Duration.ofMinutes(3);
+    /** Short, because the cluster purges its logs while a segment waits. */
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
 
     private static final int SHOWN_CHARS = 300;
 
@@ -138,25 +140,26 @@ final class S3Destination implements Destination {
     }
 
     private HttpResponse<byte[]> send(String method, String key, String query, byte[] body) {
-        int attempts = method.equals("PUT") ? PUT_ATTEMPTS : ATTEMPTS;
-        for (int attempt = 1; ; attempt++) {
+        long deadline = Clock.SYSTEM.nanos() + (method.equals("PUT") ? PUT_PATIENCE : PATIENCE).toNanos();
+        for (long pauseMillis = 200; ; pauseMillis = Math.min(2 * pauseMillis, LONGEST_PAUSE.toMillis())) {
+            boolean last = Clock.SYSTEM.nanos() - deadline >= 0;
             try {
                 // The timeout of a request would end with the head of its response.
                 HttpResponse<byte[]> response = http.sendAsync(
                                 request(method, key, query, body), HttpResponse.BodyHandlers.ofByteArray())
                         .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-                if (!isTransient(response) || attempt == attempts) {
+                if (!isTransient(response) || last) {
                     return response;
                 }
             } catch (ExecutionException | TimeoutException e) {
-                if (attempt == attempts) {
+                if (last) {
                     throw ErrorCode.IO_ERROR.failure("%s does not answer: %s", this, Rpc.unwrap(e));
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw ErrorCode.NOT_READY.failure("The backup was stopped");
             }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100L << Math.min(attempt, 8)));
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMillis));
         }
     }
 

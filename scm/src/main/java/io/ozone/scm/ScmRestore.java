@@ -1,6 +1,7 @@
 package io.ozone.scm;
 
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.Settings;
 import io.ozone.kv.Cursor;
 import io.ozone.raft.GroupFiles;
@@ -20,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** SCM's part in a restore: where its files belong, and how the restored rows must change. */
 public final class ScmRestore {
@@ -57,10 +59,23 @@ public final class ScmRestore {
 
     /** With the root's key, SCM signs a new authority for its host. Without it, SCM needs a former authority. */
     public List<KeyFile> choose(List<KeyFile> stored) {
-        boolean hasRoot = settings.get(ScmSettings.ROOT_KEY).stream().anyMatch(Files::isReadable)
-                || stored.stream().anyMatch(file -> file.getPath().equals(AuthorityFiles.ROOT_FILE));
+        boolean hasRoot =
+                hasOwnRoot() || stored.stream().anyMatch(file -> file.getPath().equals(AuthorityFiles.ROOT_FILE));
         String wanted = hasRoot ? AuthorityFiles.ROOT_FILE : AuthorityFiles.AUTHORITY_FILE;
         return stored.stream().filter(file -> file.getPath().equals(wanted)).toList();
+    }
+
+    /** Whether security is on, and this host has no key that the cluster's daemons could trust. */
+    public boolean wouldCreateRoot() {
+        return settings.get(SecuritySettings.ENABLED)
+                && !hasOwnRoot()
+                && Stream.of(AuthorityFiles.ROOT_FILE, AuthorityFiles.AUTHORITY_FILE)
+                        .map(files().metadataDirectory()::resolve)
+                        .noneMatch(Files::exists);
+    }
+
+    private boolean hasOwnRoot() {
+        return settings.get(ScmSettings.ROOT_KEY).stream().anyMatch(Files::isReadable);
     }
 
     /** Closes all pipelines, because datanodes may have closed them and their containers since. */

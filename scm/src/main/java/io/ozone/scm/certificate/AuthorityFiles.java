@@ -80,6 +80,8 @@ public final class AuthorityFiles {
         files.root = root.map(Authority::new).orElse(null);
         files.own = new Authority(
                 own.orElseGet(() -> files.ownFile.request(request -> files.signAuthority(request, clusterId))));
+        files.root = root.map(Authority::new).filter(files::isOwnRoot).orElse(null);
+
         return files;
     }
 
@@ -88,18 +90,22 @@ public final class AuthorityFiles {
         AuthorityFiles files = new AuthorityFiles(settings, directory, host, clock);
         files.own = new Authority(
                 files.ownFile.read().orElseGet(() -> ServerSecurity.join(settings, files.ownFile, files::keepRoot)));
-        // A file of an earlier cluster in this directory must not sign for this one.
+
         files.root = files.rootFile
                 .read()
                 .or(() -> settings.get(ScmSettings.ROOT_KEY).stream().anyMatch(Files::isReadable)
                         ? ExternalRoot.read(settings)
                         : Optional.empty())
                 .map(Authority::new)
-                .filter(root -> root.certificate()
-                        .getPublicKey()
-                        .equals(files.roots().get(0).getPublicKey()))
+                .filter(files::isOwnRoot)
                 .orElse(null);
         return files;
+    }
+
+    /** The root of an earlier cluster, or one that was replaced, must not sign for this cluster. */
+    private boolean isOwnRoot(Authority found) {
+        X509Certificate issuer = own.key().certificates().get(1);
+        return found.certificate().getPublicKey().equals(issuer.getPublicKey());
     }
 
     private void keepRoot(String pem) {

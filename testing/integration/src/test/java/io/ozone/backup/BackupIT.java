@@ -28,7 +28,9 @@ import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
 import io.ozone.om.tree.TreeReader;
 import io.ozone.raft.OfflineReplica;
+import io.ozone.scm.certificate.AuthorityFiles;
 import io.ozone.wire.BlockId;
+import io.ozone.wire.backup.Manifest;
 import io.ozone.wire.om.BucketLayout;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
@@ -354,6 +356,32 @@ final class BackupIT {
                 new Failing(new DirectoryDestination(directory.resolve("backup")), new AtomicInteger(), true), KEY);
         assertThatThrownBy(() -> backUp(false)).hasMessageContaining("cut off");
         assertThat(archive.histories(Group.OM).get(0).checkpoints()).hasSize(1);
+    }
+
+    @Test
+    void aRestoreOfScmTakesTheNewestKeysAndMakesNoNewRootUnasked() throws Exception {
+        start();
+        backUp(false);
+        put("key", "value");
+        backUp(true);
+        cluster.killScm();
+        Settings secure = settings.with("ozone.security.enabled", "true")
+                .with("ozone.metadata.dirs", directory.resolve("new-scm").toString());
+        assertThatThrownBy(() -> new Restore(secure, archive, false, steps).scm())
+                .hasMessageContaining("the backup has no key of SCM");
+
+        // Only the newest checkpoint has a root, and a piece of it is missing.
+        Map.Entry<CheckpointName, Manifest> newest =
+                archive.findLastManifest(archive.histories(Group.SCM).get(0)).orElseThrow();
+        Manifest.Builder changed = newest.getValue().toBuilder();
+        changed.addKeyFilesBuilder().setPath(AuthorityFiles.ROOT_FILE).setContent(ByteString.copyFromUtf8("new"));
+        changed.getFilesBuilder(0).addPieces("missing");
+        archive.write(newest.getKey(), changed.build().toByteString());
+        new Restore(secure, archive, false, steps).scm();
+
+        assertThat(warnings).anyMatch(warning -> warning.contains("can't be used"));
+        assertThat(directory.resolve("new-scm").resolve(AuthorityFiles.ROOT_FILE))
+                .hasContent("new");
     }
 
     @Test
