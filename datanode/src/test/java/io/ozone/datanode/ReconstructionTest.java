@@ -67,6 +67,8 @@ class ReconstructionTest {
     private final long container = CONTAINERS.incrementAndGet();
     /** The index whose datanode does not answer; 0 = none. */
     private int silent;
+    /** The index that SCM does not call whole; 0 = none. */
+    private int notWhole;
 
     @BeforeAll
     static void start(@TempDir Path directory) {
@@ -191,7 +193,7 @@ class ReconstructionTest {
                                         .build()
                                 : nodes.server(index - 1).self())
                 .setReplicaIndex(index)
-                .setWhole(true));
+                .setWhole(index != notWhole));
         nodes.scm.send(
                 nodes.server(TARGET).uuid(),
                 DatanodeCommand.newBuilder().setCopyContainer(copy).build());
@@ -330,6 +332,29 @@ class ReconstructionTest {
                 .until(() -> report(INDEX).getDataChecksum() == report(1).getDataChecksum());
         assertThat(read(INDEX - 1, 8)).isEqualTo(missing.getData());
         assertThat(report(INDEX).getKeyCount()).isEqualTo(LENGTHS.size() + 1);
+    }
+
+    /** Otherwise it would later be taken for a witness that the block was never acknowledged. */
+    @Test
+    void anIndexThatLacksALostBlockLearnsOfTheLossInAMerge() {
+        List<WriteRequest> shards = shards(8, 900_000, false);
+        write(List.of(shards.get(0), shards.get(2)));
+        fillAndClose();
+        notWhole = 4;
+        assertThat(compute(CODE, List.of(1, 3, 4))).isEmpty();
+        assertThat(report().orElseThrow().getLostBlocksList()).containsExactly(8L);
+
+        ReconcileContainerCommand.Builder merge = ReconcileContainerCommand.newBuilder()
+                .setContainerId(container)
+                .setCode(CODE.getCode())
+                .setMergeOnly(true)
+                .addAllPeerIndexes(List.of(1, INDEX, 3));
+        List.of(0, TARGET, 2).forEach(node -> merge.addPeers(nodes.server(node).self()));
+        nodes.scm.send(
+                nodes.server(3).uuid(),
+                DatanodeCommand.newBuilder().setReconcileContainer(merge).build());
+
+        Datanodes.await().until(() -> report(4).getLostBlocksList().equals(List.of(8L)));
     }
 
     @Test

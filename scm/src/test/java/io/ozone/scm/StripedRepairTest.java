@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Erasure-coded containers in virtual time, on eight datanodes in four racks. */
@@ -156,28 +157,29 @@ class StripedRepairTest {
         assertWhole(block);
     }
 
-    /** After a power failure, datanodes return one by one. An index that is computed too early has no blocks. */
-    @Test
-    void anIndexIsComputedOnlyFromEnoughClosedOnesAndThoseThatStillCloseAreSourcesToo() {
+    /** After a power failure, datanodes return one by one. An index that is computed too early lacks blocks. */
+    @ParameterizedTest
+    @EnumSource(names = {"CONTAINER_OPEN", "CONTAINER_QUASI_CLOSED", "CONTAINER_UNHEALTHY"})
+    void anIndexIsNotComputedWhileTheReplicasThatItNeedsStillCloseOrAreOffline(ContainerState state) {
         BlockId block = write(1000);
         List<SimulatedDatanode> holders = holders(block);
         scm.cluster.datanodes.forEach(node -> node.stalled = true);
-        scm.cluster.die(holders.get(0));
-        for (SimulatedDatanode node : holders.subList(1, 3)) {
-            node.slowToClose = true;
-            node.replicas.get(block.getContainerId()).state = ContainerState.CONTAINER_OPEN;
-        }
-        scm.live(Duration.ofMinutes(3));
+                holders.subList(0, 3).forEach(scm.cluster::die);
+        scm.live(LONG);
+
+        holders.get(2).slowToClose = true;
+        SimulatedDatanode.Replica late = holders.get(2).replicas.get(block.getContainerId());
+        late.state = state;
+        late.diskFailed = state == ContainerState.CONTAINER_UNHEALTHY;
+                scm.cluster.comeBack(holders.get(2));
+scm.live(Duration.ofMinutes(3));
         assertThat(scm.cluster.datanodes).allMatch(node -> node.copying.isEmpty());
 
-        holders.get(1).replicas.get(block.getContainerId()).state = ContainerState.CONTAINER_CLOSED;
-        scm.live(Duration.ofSeconds(30));
-        assertThat(scm.cluster.datanodes)
-                .flatMap(node -> node.copying.values())
-                .singleElement()
-                .satisfies(copy -> assertThat(copy.getShardsList())
-                        .extracting(shard -> shard.getWhole())
-                        .containsExactly(true, true, true, false));
+        late.state = ContainerState.CONTAINER_CLOSED;
+        late.diskFailed = false;
+        scm.cluster.datanodes.forEach(node -> node.stalled = false);
+        scm.live(LONG);
+        assertWhole(block);
     }
 
     @Test

@@ -267,6 +267,30 @@ public final class BlockChanges {
     }
 
     /**
+     * Records that a block which this replica lacks can't be computed. Without the mark, the replica would pass for a
+     * witness that the block was never acknowledged.
+     *
+     * @return false when the replica has too many such marks
+     */
+    public static boolean markLost(Container container, long localId) {
+        synchronized (container) {
+            ContainerStats stats = container.stats();
+            if (container.isDeleted()
+                    || stats.getLostBlocksList().contains(localId)
+                    || DeletedBlocks.contains(container, localId)) {
+                return true;
+            }
+            if (stats.getLostBlocksCount() >= IncomingReplica.MAX_LOST_BLOCKS) {
+                return false;
+            }
+            container.commit(
+                    container.volume().store().batch(),
+                    stats.toBuilder().addLostBlocks(localId).build());
+            return true;
+        }
+    }
+
+    /**
      * Adds a block that another replica has. Its data is on stable storage.
      *
      * @return false when the block is deleted, or the replica has it or takes no blocks

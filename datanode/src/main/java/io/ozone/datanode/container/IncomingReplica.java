@@ -43,7 +43,7 @@ public final class IncomingReplica implements AutoCloseable {
     /** Where the page cache must be used, syncing often keeps the disk from being busy for seconds at the end. */
     private static final long SYNC_BYTES = 32 << 20;
 
-    private static final int MAX_LOST_BLOCKS = 10_000;
+    static final int MAX_LOST_BLOCKS = 10_000;
 
     private final Containers containers;
     private final Volume volume;

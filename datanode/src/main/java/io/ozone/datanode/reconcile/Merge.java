@@ -142,7 +142,7 @@ final class Merge {
             }
         } else if (contested || !DeletedBlocks.contains(container, localId)) {
             List<ShardSource> holders = having.stream().map(BlockList::source).toList();
-            // With fewer shards the block is the rest of a failed write.
+            // With fewer shards the block is the rest of a failed write, unless a peer knows that it is lost.
             if (peers.suffice(holders)) {
                 detach();
                 Optional<BlockRow> row = peers.fetch(localId, holders::contains, this::append);
@@ -152,6 +152,9 @@ final class Merge {
                                 .setContested(contested || block.getContested())
                                 .build()));
                 complete &= row.isPresent();
+            } else if (listing.stream().anyMatch(list -> list.entry().getLost())) {
+                detach();
+                complete &= BlockChanges.markLost(container, localId);
             }
         }
     }

@@ -5,6 +5,10 @@ import io.ozone.wire.Datanode;
 import io.ozone.wire.scm.ContainerReport;
 import io.ozone.wire.scm.NodeHealth;
 import io.ozone.wire.scm.OperationalState;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** A replica as its datanode last reported it, with the state of that datanode. */
 public record Replica(Datanode datanode, ContainerReport report, NodeHealth health, OperationalState service) {
@@ -59,6 +63,19 @@ public record Replica(Datanode datanode, ContainerReport report, NodeHealth heal
 
     public boolean isWritable() {
         return state() == ContainerState.CONTAINER_OPEN || state() == ContainerState.CONTAINER_CLOSING;
+    }
+
+    /** Whether a shard's replica is not closed yet, and needs no other replica to become whole. */
+    public boolean isClosing() {
+        return isWritable() || (state() == ContainerState.CONTAINER_QUASI_CLOSED && !report.getIncomplete());
+    }
+
+    /** In ascending order. */
+    public static Set<Integer> indexes(List<Replica> replicas) {
+        return replicas.stream()
+                .map(Replica::index)
+                .filter(index -> index > 0)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Host name, and what is special about datanode and replica. */

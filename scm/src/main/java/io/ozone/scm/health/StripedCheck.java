@@ -1,5 +1,7 @@
 package io.ozone.scm.health;
 
+import static io.ozone.scm.health.Replica.indexes;
+
 import io.ozone.scm.topology.Placement;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.Datanode;
@@ -11,9 +13,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -61,13 +61,6 @@ final class StripedCheck {
         return replicas.stream().filter(condition).toList();
     }
 
-    private static Set<Integer> indexes(List<Replica> replicas) {
-        return replicas.stream()
-                .map(Replica::index)
-                .filter(index -> index > 0)
-                .collect(Collectors.toCollection(TreeSet::new));
-    }
-
     private List<Integer> without(Set<Integer> present) {
         return IntStream.rangeClosed(1, factor)
                 .filter(index -> !present.contains(index))
@@ -83,7 +76,7 @@ final class StripedCheck {
         if (indexes(reachable).size() < code.getData() || sources.isEmpty()) {
             return lost(lacking);
         }
-        Set<Integer> closing = indexes(only(reachable, replica -> replica.serves() && isClosing(replica)));
+        Set<Integer> closing = indexes(only(reachable, replica -> replica.serves() && replica.isClosing()));
         List<Integer> wanted =
                 lacking.stream().filter(index -> !closing.contains(index)).toList();
         List<Long> lostBlocks = sources.stream()
@@ -182,15 +175,9 @@ final class StripedCheck {
                 lacking.stream().filter(indexes(sources)::contains).toList());
     }
 
-    private static boolean isClosing(Replica replica) {
-        return replica.isWritable()
-                || replica.state() == ContainerState.CONTAINER_QUASI_CLOSED
-                        && !replica.report().getIncomplete();
-    }
-
     /** Replicas that will never be whole. */
     private List<Replica> useless() {
-        return only(reachable, replica -> !sources.contains(replica) && !isClosing(replica));
+        return only(reachable, replica -> !sources.contains(replica) && !replica.isClosing());
     }
 
     private int extra() {

@@ -200,24 +200,37 @@ final class Copies {
         // There may be datanodes for only some. A damaged or leaving replica still has its index for most blocks.
         wanted.sort(Comparator.comparing(
                 index -> replicas.stream().anyMatch(replica -> replica.index() == index && replica.hasBlocks())));
-        String hindrance = "";
-        for (int i = 0; i < wanted.size() && hindrance.isEmpty(); i++) {
-            hindrance = startIndex(row, verdict, replicas, wanted.get(i));
+        boolean waits = !canCompute(row, verdict, replicas) && wanted.removeIf(index -> !canCopy(verdict, index));
+        for (int index : wanted) {
+            String hindrance = startIndex(row, verdict, replicas, index);
+            if (!hindrance.isEmpty()) {
+                return hindrance;
+            }
         }
-        return hindrance;
+        return waits ? "the repair waits for replicas that are still closing, or offline" : "";
+    }
+
+    /** A copy reads a fraction of what it takes to compute the index. */
+    private static boolean canCopy(Verdict verdict, int index) {
+        return verdict.sources().stream()
+                .anyMatch(source -> source.index() == index && source.health() == NodeHealth.HEALTHY);
+    }
+
+    /** Damaged replicas are the last resort, because each block that they lack is then reported as lost. */
+    private static boolean canCompute(ContainerRow row, Verdict verdict, List<Replica> replicas) {
+        int needed = row.getReplication().getCode().getData();
+        List<Replica> online = replicas.stream()
+                .filter(replica -> replica.isReachable() && !replica.report().getDiskFailed())
+                .toList();
+        return Replica.indexes(verdict.sources()).size() >= needed
+                || (Replica.indexes(online).size() >= needed && online.stream().noneMatch(Replica::isClosing));
     }
 
     private String startIndex(ContainerRow row, Verdict verdict, List<Replica> replicas, int index) {
         List<Replica> free = sources(row, verdict);
         List<Replica> same =
                 free.stream().filter(source -> source.index() == index).toList();
-        // A copy reads a fraction of what it takes to compute the index.
-        boolean copied = verdict.sources().stream()
-                .anyMatch(source -> source.index() == index && source.health() == NodeHealth.HEALTHY);
-        if (!copied
-                && readableIndexes(replicas) < row.getReplication().getCode().getData()) {
-            return "the repair waits until more datanodes have closed their replicas";
-        }
+        boolean copied = canCopy(verdict, index);
         if ((copied ? same : free).isEmpty()) {
             return "the copy waits until a datanode that has a replica is done with others";
         }
@@ -245,14 +258,6 @@ final class Copies {
                         : CopyCommands.compute(row, index, free, verdict, replicas),
                 target.get(0));
         return "";
-    }
-
-    private static long readableIndexes(List<Replica> replicas) {
-        return replicas.stream()
-                .filter(replica -> replica.index() > 0 && replica.isReachable() && !replica.isWritable())
-                .map(Replica::index)
-                .distinct()
-                .count();
     }
 
     /** Sources that can serve one more copy: healthy datanodes first, those with the fewest copies first. */

@@ -26,7 +26,7 @@ final class CopyCommands {
     }
 
     /**
-     * Names every replica that can be reached, because the datanode reports a block as lost when too few of the named
+     * Names every replica that can be read, because the datanode reports a block as lost when too few of the named
      * ones have it. Those that are not whole come last.
      */
     static CopyContainerCommand compute(
@@ -36,7 +36,7 @@ final class CopyCommands {
         Stream.of(preferred, verdict.sources(), all)
                 .flatMap(List::stream)
                 .distinct()
-                .filter(replica -> replica.index() > 0 && replica.isReachable())
+                .filter(replica -> replica.index() > 0 && replica.isReachable() && !replica.isWritable())
                 // The list of a silent datanode is not waited for.
                 .forEach(replica -> command.addShardsBuilder()
                         .setDatanode(replica.datanode())
