@@ -1,18 +1,22 @@
 package io.ozone.backup;
 
 import com.google.common.collect.Iterables;
+import com.google.protobuf.ByteString;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.tls.Pem;
+import io.ozone.common.token.SealingKeys;
 import io.ozone.scm.certificate.AuthorityFiles;
 import io.ozone.server.security.ServerSecurity;
 import io.ozone.wire.raft.KeyFile;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** Which of the key files of a group's members a checkpoint keeps. */
 final class KeyFiles {
@@ -30,7 +34,7 @@ final class KeyFiles {
         Map<String, KeyFile> byPath = new TreeMap<>();
         for (KeyFile file : all) {
             if (!file.getPath().equals(AuthorityFiles.ROOT_FILE)
-                    || trusted.map(rootOf(file)::equals).orElse(true)) {
+                    || trusted.map(root -> root.equals(rootOf(file))).orElse(true)) {
                 byPath.merge(file.getPath(), file, KeyFiles::better);
             }
         }
@@ -38,10 +42,26 @@ final class KeyFiles {
     }
 
     private static KeyFile better(KeyFile first, KeyFile other) {
-        return first.getPath().equals(ServerSecurity.SEALING_KEYS)
-                        && other.getContent().size() > first.getContent().size()
-                ? other
-                : first;
+        if (!first.getPath().equals(ServerSecurity.SEALING_KEYS)) {
+            return first;
+        }
+        List<ByteString> own = split(first);
+        List<ByteString> others = split(other);
+        if (others.size() > own.size() && others.containsAll(own)) {
+            return other;
+        }
+        // The last key is the one that seals.
+        List<ByteString> all = new ArrayList<>(others);
+        all.removeAll(own);
+        all.addAll(own);
+        return first.toBuilder().setContent(ByteString.copyFrom(all)).build();
+    }
+
+    private static List<ByteString> split(KeyFile sealingKeys) {
+        ByteString content = sealingKeys.getContent();
+        return IntStream.range(0, content.size() / SealingKeys.KEY_BYTES)
+                .mapToObj(i -> content.substring(i * SealingKeys.KEY_BYTES, (i + 1) * SealingKeys.KEY_BYTES))
+                .toList();
     }
 
     /** Each SCM has its own authority and its own certificate of the root, and any of them restores the cluster. */
@@ -63,12 +83,12 @@ final class KeyFiles {
                 .map(KeyFiles::rootOf);
     }
 
-    /** The key at the end of the file's chain of certificates. */
+    /** The key of the root itself, or the one that has signed an authority. */
     private static PublicKey rootOf(KeyFile file) {
         try {
             List<X509Certificate> chain =
                     Pem.parse(file.getContent().toStringUtf8()).certificates();
-            return Iterables.getLast(chain).getPublicKey();
+            return chain.get(Math.min(1, chain.size() - 1)).getPublicKey();
         } catch (GeneralSecurityException e) {
             throw ErrorCode.CORRUPT.failure("The file %s of SCM can't be read: %s", file.getPath(), e.getMessage());
         }

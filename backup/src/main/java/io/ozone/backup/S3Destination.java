@@ -36,7 +36,8 @@ final class S3Destination implements Destination {
     private static final Pattern URL =
             Pattern.compile("(?i)(https?)://([\\w.:\\[\\]-]+)/([\\w.-]+)((?:/[\\w.~-]+)*)/?");
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final int FEWEST_ATTEMPTS = 5;
+
     /** One failed piece discards the whole checkpoint. */
     private static final Duration PUT_PATIENCE = Duration.ofMinutes(3);
     /** Short, because the cluster purges its logs while a segment waits. */
@@ -140,9 +141,9 @@ final class S3Destination implements Destination {
     }
 
     private HttpResponse<byte[]> send(String method, String key, String query, byte[] body) {
-        long deadline = Clock.SYSTEM.nanos() + (method.equals("PUT") ? PUT_PATIENCE : PATIENCE).toNanos();
-        for (long pauseMillis = 200; ; pauseMillis = Math.min(2 * pauseMillis, LONGEST_PAUSE.toMillis())) {
-            boolean last = Clock.SYSTEM.nanos() - deadline >= 0;
+        long deadline = Clock.SYSTEM.nanos() + (method.equals("PUT") ? PUT_PATIENCE.toNanos() : 0);
+        for (int attempt = 1; ; attempt++) {
+            boolean last = attempt >= FEWEST_ATTEMPTS && Clock.SYSTEM.nanos() - deadline >= 0;
             try {
                 // The timeout of a request would end with the head of its response.
                 HttpResponse<byte[]> response = http.sendAsync(
@@ -159,7 +160,8 @@ final class S3Destination implements Destination {
                 Thread.currentThread().interrupt();
                 throw ErrorCode.NOT_READY.failure("The backup was stopped");
             }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMillis));
+            LockSupport.parkNanos(
+                    Math.min(LONGEST_PAUSE.toNanos(), TimeUnit.MILLISECONDS.toNanos(100L << Math.min(attempt, 5))));
         }
     }
 

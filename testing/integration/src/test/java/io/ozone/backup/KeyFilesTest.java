@@ -51,22 +51,32 @@ final class KeyFilesTest {
         assertThat(KeyFiles.merge(List.of(now.authority), former.both())).containsExactly(now.authority);
     }
 
+    private static List<KeyFile> sealing(String letters) {
+        return List.of(KeyFile.newBuilder()
+                .setPath(ServerSecurity.SEALING_KEYS)
+                .setContent(ByteString.copyFromUtf8(letters.replaceAll(".", "$0".repeat(32))))
+                .build());
+    }
+
+    @Test
+    void noSealingKeyIsEverDroppedAndTheNewestStaysLast() {
+        assertThat(KeyFiles.merge(sealing("a"), sealing("ab"))).isEqualTo(sealing("ab"));
+        assertThat(KeyFiles.merge(sealing("ab"), sealing("a"))).isEqualTo(sealing("ab"));
+        assertThat(KeyFiles.merge(sealing("c"), sealing("ab"))).isEqualTo(sealing("abc"));
+        assertThat(KeyFiles.merge(sealing("c"), sealing("abc"))).isEqualTo(sealing("abc"));
+    }
+
     @Test
     void onlyAnotherRootOrOtherSealingKeysNeedACheckpoint() throws IOException {
         Keys first = create("first");
         Files.delete(directory.resolve("first").resolve(AuthorityFiles.AUTHORITY_FILE));
         Keys renewed = create("first");
-        KeyFile.Builder sealing = KeyFile.newBuilder().setPath(ServerSecurity.SEALING_KEYS);
 
         assertThat(renewed.authority).isNotEqualTo(first.authority);
         assertThat(KeyFiles.differ(renewed.both(), first.both())).isFalse();
         assertThat(KeyFiles.differ(create("other").both(), first.both())).isTrue();
         assertThat(KeyFiles.differ(first.both(), List.of(first.authority))).isTrue();
         assertThat(KeyFiles.differ(first.both(), List.of())).isTrue();
-        assertThat(KeyFiles.differ(
-                        List.of(sealing.setContent(ByteString.copyFromUtf8("a")).build()),
-                        List.of(sealing.setContent(ByteString.copyFromUtf8("ab"))
-                                .build())))
-                .isTrue();
+        assertThat(KeyFiles.differ(sealing("a"), sealing("ab"))).isTrue();
     }
 }
