@@ -164,16 +164,21 @@ class StripedRepairTest {
         BlockId block = write(1000);
         List<SimulatedDatanode> holders = holders(block);
         scm.cluster.datanodes.forEach(node -> node.stalled = true);
-                holders.subList(0, 3).forEach(scm.cluster::die);
+        holders.subList(0, 3).forEach(scm.cluster::die);
         scm.live(LONG);
 
         holders.get(2).slowToClose = true;
         SimulatedDatanode.Replica late = holders.get(2).replicas.get(block.getContainerId());
         late.state = state;
         late.diskFailed = state == ContainerState.CONTAINER_UNHEALTHY;
-                scm.cluster.comeBack(holders.get(2));
-scm.live(Duration.ofMinutes(3));
+        scm.cluster.comeBack(holders.get(2));
+        scm.live(Duration.ofMinutes(3));
         assertThat(scm.cluster.datanodes).allMatch(node -> node.copying.isEmpty());
+        assertThat(scm.inspect(block.getContainerId()).getHealth())
+                .isEqualTo(
+                        late.diskFailed
+                                ? ContainerHealth.CONTAINER_MISSING
+                                : ContainerHealth.CONTAINER_UNDER_REPLICATED);
 
         late.state = ContainerState.CONTAINER_CLOSED;
         late.diskFailed = false;

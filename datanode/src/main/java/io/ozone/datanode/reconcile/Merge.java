@@ -143,16 +143,18 @@ final class Merge {
         } else if (contested || !DeletedBlocks.contains(container, localId)) {
             List<ShardSource> holders = having.stream().map(BlockList::source).toList();
             // With fewer shards the block is the rest of a failed write, unless a peer knows that it is lost.
+            Optional<BlockRow> row = Optional.empty();
             if (peers.suffice(holders)) {
                 detach();
-                Optional<BlockRow> row = peers.fetch(localId, holders::contains, this::append);
+                row = peers.fetch(localId, holders::contains, this::append);
                 row.ifPresent(block -> fetched.put(
                         localId,
                         block.toBuilder()
                                 .setContested(contested || block.getContested())
                                 .build()));
                 complete &= row.isPresent();
-            } else if (listing.stream().anyMatch(list -> list.entry().getLost())) {
+            }
+            if (row.isEmpty() && listing.stream().anyMatch(list -> list.entry().getLost())) {
                 detach();
                 complete &= BlockChanges.markLost(container, localId);
             }

@@ -30,6 +30,11 @@ public record Replica(Datanode datanode, ContainerReport report, NodeHealth heal
         return health != NodeHealth.DEAD;
     }
 
+    /** Whether its datanode is not dead, and has its disk. */
+    public boolean isOnline() {
+        return isReachable() && !report.getDiskFailed();
+    }
+
     /** Whether the datanode is in service and will stay. */
     public boolean serves() {
         return isReachable() && service == OperationalState.IN_SERVICE;
@@ -52,9 +57,7 @@ public record Replica(Datanode datanode, ContainerReport report, NodeHealth heal
 
     /** Whether it can be read and has blocks, damaged or not, or knows of lost ones. */
     public boolean hasBlocks() {
-        return isReachable()
-                && !report.getDiskFailed()
-                && (report.getKeyCount() > 0 || report.getLostBlocksCount() > 0);
+        return isOnline() && (report.getKeyCount() > 0 || report.getLostBlocksCount() > 0);
     }
 
     public boolean isDamaged() {

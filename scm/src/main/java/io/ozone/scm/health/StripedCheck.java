@@ -32,6 +32,8 @@ final class StripedCheck {
     private final Placement placement;
     private final List<Replica> replicas;
     private final List<Replica> reachable;
+    private final List<Replica> online;
+
     private final List<Replica> counted;
     private final List<Replica> sources;
 
@@ -42,6 +44,7 @@ final class StripedCheck {
         this.placement = placement.of(row.getReplication());
         this.replicas = replicas;
         this.reachable = only(replicas, Replica::isReachable);
+        this.online = only(replicas, Replica::isOnline);
         List<Replica> closed =
                 only(replicas, replica -> replica.state() == ContainerState.CONTAINER_CLOSED && replica.index() > 0);
         // When all have missed a deletion, those that have missed the fewest are the best there are.
@@ -73,7 +76,7 @@ final class StripedCheck {
             return verdict(ContainerHealth.CONTAINER_EMPTY, "it has no blocks", "SCM deletes the container", List.of());
         }
         List<Integer> lacking = lacking();
-        if (indexes(reachable).size() < code.getData() || sources.isEmpty()) {
+        if (indexes(online).size() < code.getData() || sources.isEmpty()) {
             return lost(lacking);
         }
         Set<Integer> closing = indexes(only(reachable, replica -> replica.serves() && replica.isClosing()));
@@ -162,13 +165,13 @@ final class StripedCheck {
     /** What is left is still copied from datanodes that leave. */
     private Verdict lost(List<Integer> lacking) {
         List<Replica> dead = only(replicas, replica -> !replica.isReachable());
-        boolean damaged = indexes(reachable).size() >= code.getData();
+        boolean damaged = indexes(online).size() >= code.getData();
         return verdict(
                 damaged ? ContainerHealth.CONTAINER_UNHEALTHY : ContainerHealth.CONTAINER_MISSING,
                 damaged
                         ? "none of its replicas is whole"
                         : "it needs " + code.getData() + " of its " + factor + " indexes, and live datanodes have only "
-                                + indexes(reachable),
+                                + indexes(online),
                 dead.isEmpty()
                         ? "Start dead datanodes, and mount failed disks again. Restore the keys that still can't be read from a backup"
                         : "Start " + HealthCheck.names(dead) + ", which had a replica",

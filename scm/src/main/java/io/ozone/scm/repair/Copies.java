@@ -219,9 +219,7 @@ final class Copies {
     /** Damaged replicas are the last resort, because each block that they lack is then reported as lost. */
     private static boolean canCompute(ContainerRow row, Verdict verdict, List<Replica> replicas) {
         int needed = row.getReplication().getCode().getData();
-        List<Replica> online = replicas.stream()
-                .filter(replica -> replica.isReachable() && !replica.report().getDiskFailed())
-                .toList();
+        List<Replica> online = replicas.stream().filter(Replica::isOnline).toList();
         return Replica.indexes(verdict.sources()).size() >= needed
                 || (Replica.indexes(online).size() >= needed && online.stream().noneMatch(Replica::isClosing));
     }
