@@ -53,7 +53,7 @@ class ClusterSimulation {
 
     private static void run(long seed) throws InterruptedException, IOException {
         long start = System.nanoTime();
-                Run.Result result;
+        Run.Result result;
         try {
             result = Run.of(seed);
         } catch (AssertionError e) {

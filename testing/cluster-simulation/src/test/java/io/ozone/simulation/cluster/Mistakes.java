@@ -112,6 +112,7 @@ final class Mistakes {
                             ? Plan.oneOf(
                                     random, Schemes.parse("rs-3-2"), Schemes.parse("xor-2-1"), Schemes.parse("rs-6-3"))
                             : Plan.STRIPED);
+            operator.exitSafeMode();
         });
     }
 

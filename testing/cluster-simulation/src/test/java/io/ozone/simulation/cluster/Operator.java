@@ -269,6 +269,10 @@ final class Operator {
         cluster.ask(scm -> scm.adoptContainers(
                 AdoptContainersRequest.newBuilder().setReplication(code).build()));
         cluster.ask(scm -> scm.adoptContainers(AdoptContainersRequest.getDefaultInstance()));
+    }
+
+    void exitSafeMode() {
+
         cluster.ask(scm -> scm.exitSafeMode(ExitSafeModeRequest.getDefaultInstance()));
     }
 }

@@ -95,8 +95,10 @@ final class Recovery {
         }
         backups.restore();
         await("all daemons run again", this::findMissingDaemon);
-        await("the restored keys can be read", this::findUnreadableKey);
+        await("the restored keys can be read", this::readAllKeys);
         await("the restore is confirmed", backups::confirm);
+        await("the restored keys can be read after that", this::findUnreadableKey);
+
         for (Replication replication : cluster.plan.replications()) {
             await("the restored cluster takes writes", () -> write(replication));
         }
@@ -226,7 +228,13 @@ final class Recovery {
     private Optional<String> findUnreadableKey() {
         if (mistakes.hasRestoredScm) {
             operator.adoptContainers(Plan.STRIPED);
+            operator.exitSafeMode();
         }
+        return readAllKeys();
+    }
+
+    private Optional<String> readAllKeys() {
+
         for (Ledger.Key key : ledger.keys()) {
             Optional<String> failure = reader.read(key, false);
             if (failure.isPresent() && !ledger.isGivenUp(key)) {
