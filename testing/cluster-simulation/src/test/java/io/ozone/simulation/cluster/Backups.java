@@ -162,12 +162,14 @@ final class Backups {
 
     private long restore(Daemon daemon, ToLongFunction<Restore> action) {
         daemon.joins = false;
+        // A clock that was ahead has left times in the backup for which a restore would have to wait.
+        boolean force = cluster.plan.faults().contains(Fault.CLOCK_JUMP);
         SimulatedProcess command = daemon.machine.start();
         long millis = CompletableFuture.supplyAsync(
                         () -> action.applyAsLong(new Restore(
                                 daemon.ownSettings(),
                                 archive(),
-                                cluster.hasPostponedDeletions,
+                                force,
                                 warning -> journal.note("restore: %s", warning))),
                         command)
                 .join();
