@@ -209,6 +209,34 @@ class ReconcileTest {
         }
     }
 
+    /** Nothing shows that it has all blocks. But a damaged replica is never copied, and this one is the last. */
+    @Test
+    void aLastReplicaWhoseDamageIsGoneCanBeCopiedAgainButIsNotCalledComplete() throws IOException {
+        try (Datanodes nodes = new Datanodes(directory, 2, FAST)) {
+            fill(nodes);
+            damage(nodes, 0, 2);
+            DatanodeCommand alone = DatanodeCommand.newBuilder()
+                    .setReconcileContainer(
+                            ReconcileContainerCommand.newBuilder().setContainerId(CONTAINER))
+                    .build();
+            nodes.scm.send(nodes.server(0).uuid(), alone);
+            ContainerLifeTest.awaitState(nodes, 0, CONTAINER, ContainerState.CONTAINER_UNHEALTHY);
+
+            deleteBlock(nodes, 0, 31, 3);
+            Datanodes.await().until(() -> {
+                nodes.scm.send(nodes.server(0).uuid(), alone);
+                return report(nodes, 0).getState() == ContainerState.CONTAINER_QUASI_CLOSED;
+            });
+            assertThat(report(nodes, 0).getIncomplete()).isTrue();
+            assertThat(report(nodes, 0).getLogTerm()).isZero();
+
+            Datanodes.await().until(() -> {
+                reconcile(nodes, 0, 1);
+                return isClosed(nodes, 0);
+            });
+        }
+    }
+
     @Test
     void aLostBlockIsFetchedAndSurvivesARestart() {
         try (Datanodes nodes = new Datanodes(directory, 2, FAST)) {

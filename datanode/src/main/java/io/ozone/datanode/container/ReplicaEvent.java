@@ -26,7 +26,9 @@ public enum ReplicaEvent {
             CONTAINER_QUASI_CLOSED, CONTAINER_UNHEALTHY,
             CONTAINER_CLOSED, CONTAINER_UNHEALTHY)),
     /** The replica has all blocks of a closed container again, and its data is whole. */
-    MEND(Map.of(CONTAINER_UNHEALTHY, CONTAINER_CLOSED));
+    MEND(Map.of(CONTAINER_UNHEALTHY, CONTAINER_CLOSED)),
+    /** Its data is whole again, so it can be copied. Nothing shows that it has all blocks. */
+    SALVAGE(Map.of(CONTAINER_UNHEALTHY, CONTAINER_QUASI_CLOSED));
 
     private final Map<ContainerState, ContainerState> transitions;
 

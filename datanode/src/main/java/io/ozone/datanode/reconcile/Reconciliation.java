@@ -7,6 +7,7 @@ import io.ozone.datanode.container.ChunkRun;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.container.DataFile;
+import io.ozone.datanode.container.Provenance;
 import io.ozone.datanode.container.ReplicaEvent;
 import io.ozone.datanode.pipeline.Detachment;
 import io.ozone.datanode.scan.DiskReader;
@@ -79,6 +80,19 @@ final class Reconciliation {
             close(outcome == Merge.Outcome.LIKE_INTACT, ReplicaEvent.FORCE_CLOSE);
         } else if (container.isDamaged() && verified) {
             close(outcome != Merge.Outcome.INCOMPLETE, ReplicaEvent.MEND);
+            if (outcome != Merge.Outcome.INCOMPLETE || peers.count() == 0) {
+                salvage();
+            }
+        }
+    }
+
+    /** No peer can give it more. A damaged replica is never copied, so its blocks would keep their few copies. */
+    private void salvage() {
+        if (container.isDamaged()
+                && container.replicaIndex() == 0
+                && command.getCode().getData() == 0
+                && Containers.inspect(container).isEmpty()) {
+            container.change(ReplicaEvent.SALVAGE, Provenance.WITHOUT_LOG);
         }
     }
 

@@ -85,7 +85,7 @@ final class Reconciliations {
         boolean settled = row.getState() != ContainerState.CONTAINER_CLOSED
                 || verdict.isHealthy() && verdict.reason().isEmpty();
         List<Replica> replicas = settled ? List.of() : replicas(row);
-        if (replicas.size() > 1 && hasLostData(verdict)) {
+        if (!replicas.isEmpty() && hasLostData(verdict)) {
             scanOnce(row, replicas);
         }
         if (replicas.size() < 2 || !mayDiffer(verdict, replicas)) {
