@@ -131,6 +131,7 @@ final class Destruction {
                     .toList()
                     .stream()
                     .anyMatch(first -> first != datanode);
+            wasSevere |= hit.stream().anyMatch(replica -> isLastProof(census, replica, hit));
             latestOfOpen = hitsOpen ? Scheduler.elapsed() : latestOfOpen;
             record(datanode, containers);
             census.replicas().stream()
@@ -139,6 +140,15 @@ final class Destruction {
                     .forEach(outdatedProofs::add);
         }
         return allowed;
+    }
+
+    /** The others may have all blocks of keys, but SCM can't know that the last writes of this one were garbage. */
+    private static boolean isLastProof(Census census, Replica replica, List<Replica> hit) {
+        return replica.index == 0
+                && replica.isClosed()
+                && census.replicas().stream()
+                        .filter(other -> other.container == replica.container && !hit.contains(other))
+                        .noneMatch(other -> other.isClosed() && other.isSound());
     }
 
     private void record(Daemon datanode, List<Long> containers) {
