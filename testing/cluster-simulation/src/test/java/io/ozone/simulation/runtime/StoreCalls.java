@@ -11,6 +11,8 @@ import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
@@ -85,8 +87,12 @@ public final class StoreCalls {
     @Replaces(Checkpoint.class)
     public static Checkpoint create(RocksDB database) throws RocksDBException {
         FileCalls.requireAlive();
-        for (Object table : (List<?>) Fields.read(database, "ownedColumnFamilyHandles")) {
-            database.compactRange((ColumnFamilyHandle) table);
+        // Without force, files that don't overlap are only moved.
+        try (CompactRangeOptions all =
+                new CompactRangeOptions().setBottommostLevelCompaction(BottommostLevelCompaction.kForce)) {
+            for (Object table : (List<?>) Fields.read(database, "ownedColumnFamilyHandles")) {
+                database.compactRange((ColumnFamilyHandle) table, null, null, all);
+            }
         }
         return Checkpoint.create(database);
     }
