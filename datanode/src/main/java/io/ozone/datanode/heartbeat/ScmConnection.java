@@ -56,6 +56,8 @@ final class ScmConnection implements Runnable {
     private long intervalMillis;
     private boolean registered;
     private int failures;
+    private long calls;
+
     private ErrorCode lastFailure;
     private long nodeReportedNanos;
     private long containersReportedNanos;
@@ -124,7 +126,8 @@ final class ScmConnection implements Runnable {
         try {
             RegisterReply reply = ScmDatanodesGrpc.newBlockingStub(channels.to(address))
                     .withDeadlineAfter(timing.extra.toMillis(), TimeUnit.MILLISECONDS)
-                    .register(state.registration());
+                    .register(
+                            state.registration().toBuilder().setNumber(++calls).build());
             queue.requeue(batch.withoutContainers());
             registered = true;
             if (reply.getHeartbeatMillis() > 0) {
@@ -235,6 +238,7 @@ final class ScmConnection implements Runnable {
                     .sendHeartbeat(state.heartbeat(batch, withNode, withAll)
                             .mergeFrom(pipelines)
                             .setTerm(term)
+                            .setNumber(++calls)
                             .build());
         } catch (RuntimeException e) {
             received(new Response(null, Rpc.fromStatus(e), batch, reports));

@@ -41,6 +41,11 @@ final class Node {
     final int number;
     /** Containers of which it has a replica. Guarded by this. */
     final Roaring64Bitmap replicas = new Roaring64Bitmap();
+    /** The process that has registered. */
+    volatile long process;
+    /** Of that process's latest registration or heartbeat with reports of replicas. */
+    volatile long reportNumber;
+
     /** When it last reported all replicas. Guarded by this. */
     long allReportedMillis;
     /** When it last reported a replica, for those that it has reported since then. Guarded by this. */

@@ -101,9 +101,17 @@ public final class Nodes {
     public Changes register(RegisterRequest request) {
         reportedIds.add(request);
         String uuid = request.getDatanode().getUuid();
+        Node known = nodes.get(uuid);
+        if (known != null && known.process == request.getProcess() && request.getNumber() < known.reportNumber) {
+            return new Changes(false, List.of(), List.of());
+        }
+
         Node node = new Node(
                 request.getDatanode(), names.number(uuid), request.getNode(), byId(request.getPipelinesList()));
         node.versions = ClusterVersion.of(request.getVersions());
+        node.process = request.getProcess();
+        node.reportNumber = request.getNumber();
+
         beat(node);
         Node before = nodes.put(uuid, node);
         retireOthersAt(request.getDatanode());
@@ -140,6 +148,14 @@ public final class Nodes {
         synchronized (node) {
             boolean returned = health(node) != NodeHealth.HEALTHY;
             beat(node);
+            // The call has timed out, so the datanode has repeated its reports. They must not replace later ones.
+            if (heartbeat.getNumber() < node.reportNumber) {
+                return Optional.of(new Changes(returned, List.of(), List.of()));
+            }
+            if (heartbeat.getFullContainerReport()
+                    || heartbeat.getContainersCount() + heartbeat.getGoneContainersCount() > 0) {
+                node.reportNumber = heartbeat.getNumber();
+            }
             if (heartbeat.hasNode()) {
                 node.report = heartbeat.getNode();
             }

@@ -52,6 +52,32 @@ class NodesTest {
         assertThat(nodes.reportedMillis("dn2", 1)).isZero();
     }
 
+    /** A call that has timed out can still arrive, after later ones. */
+    @Test
+    void aLateReportDoesNotBringADeletedReplicaBack() {
+        RegisterRequest.Builder registration = RegisterRequest.newBuilder()
+                .setDatanode(Datanode.newBuilder().setUuid("dn1"))
+                .setProcess(7)
+                .setNumber(1)
+                .addContainers(report(1));
+        Heartbeat empty = Heartbeat.newBuilder().setDatanodeUuid("dn1").build();
+        nodes.register(registration.build());
+        nodes.heartbeat(empty.toBuilder().setNumber(3).addGoneContainers(1).build());
+
+        nodes.heartbeat(empty.toBuilder().setNumber(2).addContainers(report(1)).build());
+        assertThat(nodes.containersOf("dn1")).isEmpty();
+        nodes.register(registration.build());
+        assertThat(nodes.containersOf("dn1")).isEmpty();
+
+        // A heartbeat without reports may overtake one with them.
+        nodes.heartbeat(empty.toBuilder().setNumber(5).build());
+        nodes.heartbeat(empty.toBuilder().setNumber(4).addContainers(report(2)).build());
+        assertThat(nodes.containersOf("dn1")).containsExactly(2L);
+
+        nodes.register(registration.setProcess(8).build());
+        assertThat(nodes.containersOf("dn1")).containsExactly(1L);
+    }
+
     @Test
     void aPauseOfScmItselfMakesNoDatanodeDead() {
         nodes.register(RegisterRequest.newBuilder()
