@@ -15,9 +15,13 @@ final class RemovalWatch {
     private final Cluster cluster;
     private final Ledger ledger;
     private final Destruction destruction;
+    private final List<Daemon> clones;
+
     private final Executor observer = SimulatedProcess.current();
 
-    RemovalWatch(Cluster cluster, Ledger ledger, Destruction destruction) {
+    RemovalWatch(Cluster cluster, Ledger ledger, Destruction destruction, List<Daemon> clones) {
+        this.clones = clones;
+
         this.cluster = cluster;
         this.ledger = ledger;
         this.destruction = destruction;
@@ -49,6 +53,14 @@ final class RemovalWatch {
                 .forEach(erased -> blocks.forEach(block -> check(census, erased, block)));
     }
 
+    /** A clone takes the place of a datanode that SCM can't hear, and then receives replicas. */
+    private boolean hasMovedToClone(long container) {
+        return clones.stream()
+                .anyMatch(clone -> clone.role == Daemon.Role.DATANODE
+                        && clone.keeps(container)
+                        && !cluster.datanode(clone.uuid).keeps(container));
+    }
+
     private void check(Census census, Replica erased, BlockName block) {
         Predicate<Copy> stays = copy -> copy.replica() != erased;
         if (census.reserve(block, Copy::intact) >= 0 && census.reserve(block, stays.and(Copy::intact)) < 0) {
@@ -62,6 +74,7 @@ final class RemovalWatch {
                 && !erased.datanode.seesErrors
                 && census.reserve(block, stays) < promised
                 && !destruction.hasHitProof(erased)
+                && !hasMovedToClone(erased.container)
                 && !destruction.hasTakenRow(erased.datanode, block)) {
             cluster.journal.violation(
                     "%s erases an intact replica that is not surplus: block %s is on %s",

@@ -113,7 +113,7 @@ public final class Run {
         script.onUncaught(this::crashed);
         SmallLimits.choose(random);
         journal.setFilter(moments);
-        Consumer<Path> replicas = new RemovalWatch(cluster, ledger, destruction)::beforeRemoval;
+        Consumer<Path> replicas = new RemovalWatch(cluster, ledger, destruction, mistakes.clones)::beforeRemoval;
         cluster.beforeRemoval(replicas.andThen(new LogWatch(cluster, ledger)::beforeRemoval));
         try {
             startCluster();
