@@ -80,10 +80,16 @@ final class Auditor {
         }
     }
 
+    /** The census does not see clones. */
+    private boolean isOnClone(ReplicaInfo listed) {
+        Daemon original = cluster.datanode(listed.getDatanode().getUuid());
+        return !listed.getDatanode().getHost().equals(original.machine.address());
+    }
+
     private void checkAddress(ReplicaInfo listed, Duration start) {
         Daemon datanode = cluster.datanode(listed.getDatanode().getUuid());
-        if (!listed.getDatanode().getHost().equals(datanode.machine.address())
-                && tolerance.wasHeard(datanode, tolerance.lastFault(datanode), start)) {
+        if (isOnClone(listed) && tolerance.wasHeard(datanode, tolerance.lastFault(datanode), start)) {
+
             journal.violation(
                     "SCM sends the readers of %s to %s",
                     datanode, listed.getDatanode().getHost());
@@ -93,7 +99,8 @@ final class Auditor {
     private void checkHealthy(ContainerInfo info, BlockName block, Census census, Duration start) {
         journal.count("healthy blocks");
         long holders = info.getReplicasList().stream()
-                .filter(listed -> !lacks(cluster.datanode(listed.getDatanode().getUuid()), block, census, start))
+                .filter(listed -> isOnClone(listed)
+                        || !lacks(cluster.datanode(listed.getDatanode().getUuid()), block, census, start))
                 .map(listed -> listed.getReport().getReplicaIndex() > 0
                         ? listed.getReport().getReplicaIndex()
                         : listed)
