@@ -2,6 +2,7 @@ package io.ozone.backup;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.time.Clock;
 import io.ozone.wire.backup.BackupInfo;
 import io.ozone.wire.om.BackupStatus;
 import io.ozone.wire.om.DeletionHold;
@@ -45,23 +46,25 @@ final class Hold {
 
     /** Waits until the lease of a killed process has expired. Fails when that process turns out to be alive. */
     void acquire(Steps steps) throws InterruptedException {
-        long seenUntil = 0;
-        while (!tryAcquire()) {
-            DeletionHold other = find(cluster.status()).orElse(own);
-            if (seenUntil == 0) {
-                steps.warn("Another process has written this backup lately; waiting to see whether it has stopped");
-            } else if (other.getWriterUntilMillis() > seenUntil) {
+        if (tryAcquire(0)) {
+            return;
+        }
+        steps.warn("Another process has written this backup lately; waiting to see whether it has stopped");
+        DeletionHold other = find(cluster.status()).orElse(own);
+        long overNanos = Clock.SYSTEM.nanos() + TimeUnit.MILLISECONDS.toNanos(other.getWriterMillis());
+        while (!tryAcquire(Clock.SYSTEM.nanos() - overNanos >= 0 ? other.getRenewals() : 0)) {
+            DeletionHold now = find(cluster.status()).orElse(other);
+            if (now.getRenewals() != other.getRenewals() && now.getWriterMillis() > 0) {
                 throw ErrorCode.INVALID_STATE.failure(
                         "Another process writes the backup in %s", other.getDestination());
             }
-            seenUntil = other.getWriterUntilMillis();
             TimeUnit.NANOSECONDS.sleep(lease.toNanos() / 30);
         }
     }
 
-    private boolean tryAcquire() {
+    private boolean tryAcquire(long lastRenewal) {
         try {
-            renew();
+            send(lease, lastRenewal);
             return true;
         } catch (OzoneException e) {
             if (e.code() != ErrorCode.ATOMIC_WRITE_CONFLICT) {
@@ -72,7 +75,7 @@ final class Hold {
     }
 
     BackupStatus renew() {
-        return send(lease);
+        return send(lease, 0);
     }
 
     /** Proves that this process may change the backup, and that OM has the cluster's current state. */
@@ -98,16 +101,17 @@ final class Hold {
     /** Keeps the blocks held, and lets the next process begin at once. */
     void finish() {
         if (acquired) {
-            send(Duration.ZERO);
+            send(Duration.ZERO, 0);
         }
     }
 
-    private synchronized BackupStatus send(Duration writerTime) {
+    private synchronized BackupStatus send(Duration writerTime, long lastRenewal) {
         // A restored OM has an older hold, and does not know that the blocks before the backup's were freed.
         long from = Math.max(wantedFromMillis.get(), info.getHeldFromMillis());
         BackupStatus status = cluster.om(stub -> stub.holdDeletions(HoldDeletionsCommand.newBuilder()
                 .setHold(own.toBuilder().setFromMillis(from).setBackedUpMillis(backedUpMillis.get()))
                 .setWriterMillis(writerTime.toMillis())
+                .setLastRenewal(lastRenewal)
                 .build()));
         requireSameService(info, status);
         acquired = true;

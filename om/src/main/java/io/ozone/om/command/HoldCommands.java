@@ -25,7 +25,9 @@ final class HoldCommands {
                         .setFromMillis(now)
                         .setCreatedMillis(now)
                         .build());
-        if (stored.getWriter() != wanted.getWriter() && stored.getWriterUntilMillis() > now) {
+        if (stored.getWriter() != wanted.getWriter()
+                && stored.getWriterUntilMillis() > now
+                && stored.getRenewals() != command.getLastRenewal()) {
             throw new Refusal(
                     ErrorCode.ATOMIC_WRITE_CONFLICT, "Another process writes the backup in " + stored.getDestination());
         }
@@ -37,6 +39,8 @@ final class HoldCommands {
                         .setBackedUpMillis(
                                 Math.max(stored.getBackedUpMillis(), Math.min(wanted.getBackedUpMillis(), now)))
                         .setWriterUntilMillis(now + command.getWriterMillis())
+                        .setWriterMillis(command.getWriterMillis())
+                        .setRenewals(stored.getRenewals() + 1)
                         .setCreatedMillis(stored.getCreatedMillis())
                         .build());
         return OmReply.getDefaultInstance();

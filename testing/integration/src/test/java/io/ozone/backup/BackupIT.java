@@ -32,6 +32,8 @@ import io.ozone.scm.certificate.AuthorityFiles;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.backup.Manifest;
 import io.ozone.wire.om.BucketLayout;
+import io.ozone.wire.om.DeletionHold;
+import io.ozone.wire.om.HoldDeletionsCommand;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.ReleaseHoldCommand;
@@ -49,6 +51,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullUnmarked;
@@ -404,6 +407,26 @@ final class BackupIT {
                 .flatMap(group -> from.list(group.directory()).stream())
                 .forEach(name -> to.put(name, from.get(name).orElseThrow()));
         return new Archive(to, KEY);
+    }
+
+    /** The lease of an hour stands for one that does not expire, because OM's time stands still. */
+    @Test
+    void aLeaseEndsForWhoeverNamesItsLastRenewal() {
+        start();
+        HoldDeletionsCommand.Builder first = HoldDeletionsCommand.newBuilder().setWriterMillis(3_600_000);
+        first.getHoldBuilder().setId("id").setWriter(1);
+        HoldDeletionsCommand.Builder second = first.clone();
+        second.getHoldBuilder().setWriter(2);
+        try (ClusterCalls calls = new ClusterCalls(settings)) {
+            Function<HoldDeletionsCommand.Builder, DeletionHold> send =
+                    command -> calls.om(om -> om.holdDeletions(command.build())).getHolds(0);
+            second.setLastRenewal(send.apply(first).getRenewals());
+            long renewed = send.apply(first).getRenewals();
+
+            assertThatThrownBy(() -> send.apply(second)).hasMessageContaining("Another process");
+            assertThat(send.apply(second.setLastRenewal(renewed)).getWriter()).isEqualTo(2);
+            assertThatThrownBy(() -> send.apply(first)).hasMessageContaining("Another process");
+        }
     }
 
     @Test
