@@ -7,6 +7,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.time.Clock;
 import io.ozone.wire.backup.Manifest;
 import io.ozone.wire.backup.StoredFile;
+import io.ozone.wire.om.BackupStatus;
 import io.ozone.wire.raft.CheckpointFile;
 import io.ozone.wire.raft.KeyFile;
 import io.ozone.wire.raft.NewCheckpoint;
@@ -80,7 +81,7 @@ final class CheckpointCopier {
     /** @param full store all pieces again, as after damage */
     void copy(boolean full) {
         long history = log.copy().history();
-        hold.requireCurrent();
+        BackupStatus before = hold.requireCurrent();
         Set<String> present = full ? Set.of() : archive.list(group).pieces();
         NewCheckpoint checkpoint = cluster.takeCheckpoint(group);
         Manifest.Builder manifest = Manifest.newBuilder()
@@ -98,7 +99,7 @@ final class CheckpointCopier {
                     "The log of %s had a gap while its checkpoint was copied; the next attempt begins anew", group);
         }
         // If another process has taken over meanwhile, it may have deleted the new pieces.
-        hold.requireCurrent();
+        hold.requireUnbrokenSince(before);
         CheckpointName name = new CheckpointName(group, history, manifest.getIndex(), checkpoint.getAfterMillis());
         Manifest complete = manifest.setInfo(hold.info()).build();
         archive.write(name, complete.toByteString());

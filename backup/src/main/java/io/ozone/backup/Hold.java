@@ -89,6 +89,16 @@ final class Hold {
         return status;
     }
 
+    /** As {@link #requireCurrent}, and no other process has had the hold since the call that has returned this. */
+    void requireUnbrokenSince(BackupStatus before) {
+        if (!find(requireCurrent())
+                .map(DeletionHold::getWriters)
+                .equals(find(before).map(DeletionHold::getWriters))) {
+            throw ErrorCode.NOT_READY.failure(
+                    "Another process has written the backup meanwhile; the next attempt begins anew");
+        }
+    }
+
     /** Lets OM free the blocks that were deleted earlier, from the next renewal on. */
     void advanceTo(long millis) {
         wantedFromMillis.accumulateAndGet(millis, Math::max);

@@ -39,7 +39,7 @@ final class S3Destination implements Destination {
     private static final int FEWEST_ATTEMPTS = 5;
 
     /** One failed piece discards the whole checkpoint. */
-    private static final Duration PUT_PATIENCE = Duration.ofMinutes(3);
+    private static final Duration PUT_RETRY_TIME = Duration.ofMinutes(3);
     /** Short, because the cluster purges its logs while a segment waits. */
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
 
@@ -141,7 +141,7 @@ final class S3Destination implements Destination {
     }
 
     private HttpResponse<byte[]> send(String method, String key, String query, byte[] body) {
-        long deadline = Clock.SYSTEM.nanos() + (method.equals("PUT") ? PUT_PATIENCE.toNanos() : 0);
+        long deadline = Clock.SYSTEM.nanos() + (method.equals("PUT") ? PUT_RETRY_TIME.toNanos() : 0);
         for (int attempt = 1; ; attempt++) {
             boolean last = attempt >= FEWEST_ATTEMPTS && Clock.SYSTEM.nanos() - deadline >= 0;
             try {

@@ -41,6 +41,7 @@ final class HoldCommands {
                         .setWriterUntilMillis(now + command.getWriterMillis())
                         .setWriterMillis(command.getWriterMillis())
                         .setRenewals(stored.getRenewals() + 1)
+                        .setWriters(stored.getWriters() + (stored.getWriter() == wanted.getWriter() ? 0 : 1))
                         .setCreatedMillis(stored.getCreatedMillis())
                         .build());
         return OmReply.getDefaultInstance();

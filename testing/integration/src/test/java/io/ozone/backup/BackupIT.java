@@ -30,7 +30,9 @@ import io.ozone.om.tree.TreeReader;
 import io.ozone.raft.OfflineReplica;
 import io.ozone.scm.certificate.AuthorityFiles;
 import io.ozone.wire.BlockId;
+import io.ozone.wire.backup.BackupInfo;
 import io.ozone.wire.backup.Manifest;
+import io.ozone.wire.om.BackupStatus;
 import io.ozone.wire.om.BucketLayout;
 import io.ozone.wire.om.DeletionHold;
 import io.ozone.wire.om.HoldDeletionsCommand;
@@ -426,6 +428,22 @@ final class BackupIT {
             assertThatThrownBy(() -> send.apply(second)).hasMessageContaining("Another process");
             assertThat(send.apply(second.setLastRenewal(renewed)).getWriter()).isEqualTo(2);
             assertThatThrownBy(() -> send.apply(first)).hasMessageContaining("Another process");
+        }
+    }
+
+    @Test
+    void aProcessNoticesThatAnotherHadItsHoldMeanwhile() throws Exception {
+        start();
+        backUp(false);
+        BackupInfo info = archive.info(archive.histories(Group.OM));
+        try (ClusterCalls calls = new ClusterCalls(settings)) {
+            Hold paused = new Hold(calls, info, "here", TIMEOUT, Duration.ZERO);
+            BackupStatus before = paused.requireCurrent();
+            paused.requireUnbrokenSince(before);
+
+            backUp(true);
+
+            assertThatThrownBy(() -> paused.requireUnbrokenSince(before)).hasMessageContaining("meanwhile");
         }
     }
 
