@@ -228,7 +228,7 @@ class ReconcileTest {
                 return report(nodes, 0).getState() == ContainerState.CONTAINER_QUASI_CLOSED;
             });
             assertThat(report(nodes, 0).getIncomplete()).isTrue();
-            assertThat(report(nodes, 0).getLogTerm()).isZero();
+            assertThat(report(nodes, 0).getBcsid()).isZero();
 
             Datanodes.await().until(() -> {
                 reconcile(nodes, 0, 1);

@@ -266,6 +266,15 @@ public final class BlockChanges {
         }
     }
 
+    /** The replica may lack blocks of any commit. Only a merge with intact replicas gives it a BCSID again. */
+    public static void forgetBcsid(Container container) {
+        synchronized (container) {
+            container.commit(
+                    container.volume().store().batch(),
+                    container.stats().toBuilder().clearBcsid().build());
+        }
+    }
+
     /**
      * Records that a block which this replica lacks can't be computed. Without the mark, the replica would pass for a
      * witness that the block was never acknowledged.

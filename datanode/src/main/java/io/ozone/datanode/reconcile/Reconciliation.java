@@ -3,6 +3,7 @@ package io.ozone.datanode.reconcile;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.Lanes;
 import io.ozone.common.time.Clock;
+import io.ozone.datanode.container.BlockChanges;
 import io.ozone.datanode.container.ChunkRun;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
@@ -92,6 +93,7 @@ final class Reconciliation {
                 && container.replicaIndex() == 0
                 && command.getCode().getData() == 0
                 && Containers.inspect(container).isEmpty()) {
+            BlockChanges.forgetBcsid(container);
             container.change(ReplicaEvent.SALVAGE, Provenance.WITHOUT_LOG);
         }
     }

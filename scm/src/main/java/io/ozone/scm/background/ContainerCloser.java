@@ -283,12 +283,9 @@ public final class ContainerCloser {
         boolean waiting = false;
         for (Map.Entry<String, ContainerReport> replica : replicas.entrySet()) {
             ContainerState state = replica.getValue().getState();
-            // A salvaged replica has no term, and may lack blocks below its BCSID. Only a merge closes it.
             boolean complete = Schemes.isStriped(row.getReplication())
                     ? !replica.getValue().getIncomplete()
-                    : ClosingProof.covers(replica.getValue(), row.getBcsid(), row.getLogTerm())
-                            && (replica.getValue().getLogTerm() > 0
-                                    || !replica.getValue().getIncomplete());
+                    : ClosingProof.covers(replica.getValue(), row.getBcsid(), row.getLogTerm());
             switch (state) {
                 case CONTAINER_OPEN, CONTAINER_CLOSING -> {
                     waiting = true;
