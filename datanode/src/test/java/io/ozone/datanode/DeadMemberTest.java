@@ -68,6 +68,47 @@ class DeadMemberTest {
     }
 
     @Test
+    void aMemberCatchesUpWhenTheLogBeginsWithItsNextEntry() {
+        try (Datanodes nodes = new Datanodes(
+                directory,
+                3,
+                Map.of(
+                        "ozone.datanode.raft.log.kept.entries",
+                        "100",
+                        "ozone.datanode.snapshot.interval",
+                        "1h",
+                        "hdds.ratis.snapshot.threshold",
+                        "600"))) {
+            Pipeline pipeline = nodes.pipeline();
+            long before = writeMany(nodes, pipeline, 1);
+            int leader = nodes.leader(pipeline).orElseThrow();
+            int next = (leader + 1) % 3;
+            int dead = (leader + 2) % 3;
+            writeAndReadAt(nodes, dead, pipeline, 2);
+            nodes.server(dead).close();
+            // The next term begins a new file of the log, and only whole files are purged.
+            nodes.server(leader)
+                    .transferLeadership(pipeline.getId(), nodes.server(next).uuid());
+            writeMany(nodes, pipeline, 3);
+            Datanodes.await()
+                    .until(() -> Stream.of(leader, next).allMatch(node -> firstEntry(nodes, node, pipeline) > before));
+
+            nodes.restart(dead);
+
+            writeAndReadAt(nodes, dead, pipeline, 4);
+        }
+    }
+
+    private static void writeAndReadAt(Datanodes nodes, int node, Pipeline pipeline, int local) {
+        ByteString data = Datanodes.data(1_000, local);
+        Block block = nodes.write(pipeline, 5, local, data);
+        Datanodes.await()
+                .ignoreExceptions()
+                .untilAsserted(
+                        () -> assertThat(nodes.read(node, block, 0, 1_000)).isEqualTo(data));
+    }
+
+    @Test
     void aLeaderWhosePipelineHasStoppedPassesTheLeadershipOn() throws IOException {
         try (Datanodes nodes = new Datanodes(directory, 3, Map.of("ozone.datanode.snapshot.interval", "1h"))) {
             Pipeline pipeline = nodes.pipeline();

@@ -20,6 +20,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +55,9 @@ final class LaneAppender extends GrpcLogAppender {
     /** The last entry that Ratis has taken to send. */
     private volatile long lastOfRatis = -1;
 
+    /** Whether the last turn of Ratis' thread has asked the follower for its snapshot. */
+    private boolean askedForSnapshot;
+
     LaneAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower, Lanes lanes) {
         super(division, leader, follower);
         this.lanes = lanes;
@@ -84,6 +88,22 @@ final class LaneAppender extends GrpcLogAppender {
             }
             return request;
         }
+    }
+
+    /**
+     * If the log begins with the follower's next entry, Ratis 3.3 asks for a snapshot without end, although the
+     * follower replies that it has one. The entries can then go without a previous entry. If they fail, the follower is
+     * asked again, because its snapshot may have moved.
+     */
+    @Override
+    public TermIndex shouldNotifyToInstallSnapshot() {
+        TermIndex first = super.shouldNotifyToInstallSnapshot();
+        boolean confirmed = askedForSnapshot
+                && first != null
+                && first.getIndex() == getFollower().getNextIndex()
+                && first.getIndex() == getFollower().getSnapshotIndex() + 1;
+        askedForSnapshot = first != null && !confirmed;
+        return confirmed ? null : first;
     }
 
     @Override
