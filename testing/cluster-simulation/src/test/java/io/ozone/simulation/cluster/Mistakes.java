@@ -56,6 +56,21 @@ final class Mistakes {
         clone.start();
         Scheduler.delay(span);
         clone.shutDownMachine();
+        if (original.role == Role.DATANODE) {
+            restartIfRefused(original);
+        }
+    }
+
+    /** As SCM advises when its clone has got ahead of the original. */
+    private void restartIfRefused(Daemon original) {
+        Scheduler.delay(Duration.ofMinutes(2));
+        if (cluster.describe(original)
+                .filter(info -> !info.getDatanode().getHost().equals(original.machine.address()))
+                .isPresent()) {
+            journal.note("%s is refused, and restarted", original);
+            original.stop();
+            original.start();
+        }
     }
 
     /** A majority of the OMs starts with {@code --init} on the wrong, empty directories, while the others are down. */

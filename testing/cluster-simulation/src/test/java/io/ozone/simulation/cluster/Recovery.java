@@ -100,10 +100,26 @@ final class Recovery {
         await("the restored keys can be read after that", this::findUnreadableKey);
 
         for (Replication replication : cluster.plan.replications()) {
-            await("the restored cluster takes writes", () -> write(replication));
+            await("the restored cluster takes writes", () -> {
+                Optional<String> failure = write(replication);
+                failure.ifPresent(any -> suppressMissing());
+                return failure;
+            });
         }
         Scheduler.delay(Duration.ofMinutes(4));
         await("the restored keys can still be read", this::findUnreadableKey);
+    }
+
+    /** A restored SCM waits for containers that were deleted or suppressed after its backup. */
+    private void suppressMissing() {
+        Set<Long> used = ledger.usedContainers();
+        operator.suppress(
+                cluster.findings().stream()
+                        .filter(one -> one.getHealth() == ContainerHealth.CONTAINER_MISSING)
+                        .map(ContainerFinding::getContainerId)
+                        .filter(id -> !used.contains(id))
+                        .toList(),
+                true);
     }
 
     private Optional<String> finalizeUpgrade() {
@@ -142,6 +158,11 @@ final class Recovery {
     }
 
     private Optional<String> findMissingDaemon() {
+        // A disk error while a member installs a snapshot leaves it neither the snapshot nor the log before it.
+        if (cluster.plan.faults().contains(Fault.DISK_ERRORS)) {
+            cluster.all(Role.OM).stream().filter(om -> om.asksForReplacement).forEach(Daemon::replace);
+        }
+
         return cluster.daemons.stream()
                 .filter(daemon -> !daemon.isUp()
                         || (daemon.role == Role.DATANODE
@@ -155,7 +176,14 @@ final class Recovery {
     private Optional<String> write(Replication replication) {
         Ledger.Key key = ledger.newKey();
         reader.change(key, ledger.newValue(), replication, Duration.ZERO);
-        return key.pending == null ? Optional.empty() : Optional.of("a write has failed");
+        if (key.pending == null) {
+            return Optional.empty();
+        }
+        if (destruction.wasSevere) {
+            // Safe mode also waits for the containers that are lost.
+            operator.exitSafeMode();
+        }
+        return Optional.of("a write has failed");
     }
 
     private void await(String goal, Supplier<Optional<String>> findObstacle) {
