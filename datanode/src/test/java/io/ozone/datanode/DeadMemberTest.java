@@ -68,7 +68,7 @@ class DeadMemberTest {
     }
 
     @Test
-    void aMemberCatchesUpWhenTheLogBeginsWithItsNextEntry() {
+    void aMemberLeavesWhenTheLogBeginsWithItsNextEntry() {
         try (Datanodes nodes = new Datanodes(
                 directory,
                 3,
@@ -95,7 +95,11 @@ class DeadMemberTest {
 
             nodes.restart(dead);
 
-            writeAndReadAt(nodes, dead, pipeline, 4);
+            Datanodes.await()
+                    .until(() -> nodes.scm
+                            .failures(nodes.server(dead).uuid())
+                            .getOrDefault(pipeline.getId(), "")
+                            .contains("after the last entry of this member"));
         }
     }
 

@@ -55,9 +55,6 @@ final class LaneAppender extends GrpcLogAppender {
     /** The last entry that Ratis has taken to send. */
     private volatile long lastOfRatis = -1;
 
-    /** Whether the last turn of Ratis' thread has asked the follower for its snapshot. */
-    private boolean askedForSnapshot;
-
     LaneAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower, Lanes lanes) {
         super(division, leader, follower);
         this.lanes = lanes;
@@ -91,19 +88,13 @@ final class LaneAppender extends GrpcLogAppender {
     }
 
     /**
-     * If the log begins with the follower's next entry, Ratis 3.3 asks for a snapshot without end, although the
-     * follower replies that it has one. The entries can then go without a previous entry. If they fail, the follower is
-     * asked again, because its snapshot may have moved.
+     * A follower must have the log's first entry, too: only with a previous entry can it check that it has the
+     * leader's history. Ratis 3.3 accepts a snapshot that ends just before the log, and then asks for it without end.
      */
     @Override
     public TermIndex shouldNotifyToInstallSnapshot() {
         TermIndex first = super.shouldNotifyToInstallSnapshot();
-        boolean confirmed = askedForSnapshot
-                && first != null
-                && first.getIndex() == getFollower().getNextIndex()
-                && first.getIndex() == getFollower().getSnapshotIndex() + 1;
-        askedForSnapshot = first != null && !confirmed;
-        return confirmed ? null : first;
+        return first == null ? null : TermIndex.valueOf(first.getTerm(), first.getIndex() + 1);
     }
 
     @Override

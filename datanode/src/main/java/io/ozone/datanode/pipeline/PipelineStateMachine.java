@@ -462,7 +462,8 @@ final class PipelineStateMachine extends BaseStateMachine {
         } else {
             events.pipelineFailed(
                     pipelineId,
-                    "the leader's log begins at " + first.getIndex() + ", after the last entry of this member");
+                    "the leader can send its log only from " + first.getIndex()
+                            + " on, after the last entry of this member");
         }
         return CompletableFuture.completedFuture(null);
     }
