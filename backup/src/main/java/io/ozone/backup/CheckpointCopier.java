@@ -33,6 +33,7 @@ final class CheckpointCopier {
     private final Steps steps;
     private volatile CheckpointName lastName;
     private Manifest last = Manifest.getDefaultInstance();
+    private long writersAtLoad = -1;
     private long nextKeyCheckNanos = Clock.SYSTEM.nanos();
 
     CheckpointCopier(Group group, ClusterCalls cluster, Archive archive, Hold hold, LogCopier log, Steps steps) {
@@ -82,6 +83,11 @@ final class CheckpointCopier {
     void copy(boolean full) {
         long history = log.copy().history();
         BackupStatus before = hold.requireCurrent();
+        if (hold.writers(before) != writersAtLoad) {
+            // Another process may still be deleting the pieces of an earlier checkpoint.
+            load();
+            writersAtLoad = hold.writers(before);
+        }
         Set<String> present = full ? Set.of() : archive.list(group).pieces();
         NewCheckpoint checkpoint = cluster.takeCheckpoint(group);
         Manifest.Builder manifest = Manifest.newBuilder()

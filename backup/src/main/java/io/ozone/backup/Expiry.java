@@ -4,6 +4,7 @@ import com.google.common.collect.Lists;
 import io.ozone.backup.History.CheckpointName;
 import io.ozone.common.time.Clock;
 import io.ozone.wire.backup.Manifest;
+import io.ozone.wire.om.BackupStatus;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -23,9 +24,13 @@ final class Expiry {
     }
 
     void run(Group group) {
+        // The listing must have no file of another process, whose manifest may be still to come.
+        BackupStatus before = hold.requireCurrent();
         Archive.Listing listing = archive.list(group);
-        // After the listing, so that it has no file of a process that has taken over. One wrong clock deletes nothing.
-        long now = Math.min(hold.requireCurrent().getTimeMillis(), Clock.SYSTEM.millis());
+        hold.requireUnbrokenSince(before);
+        // One wrong clock deletes nothing.
+        long now = Math.min(before.getTimeMillis(), Clock.SYSTEM.millis());
+
         List<CheckpointName> all = listing.histories().stream()
                 .flatMap(history -> history.checkpoints().stream())
                 .toList();

@@ -91,12 +91,15 @@ final class Hold {
 
     /** As {@link #requireCurrent}, and no other process has had the hold since the call that has returned this. */
     void requireUnbrokenSince(BackupStatus before) {
-        if (!find(requireCurrent())
-                .map(DeletionHold::getWriters)
-                .equals(find(before).map(DeletionHold::getWriters))) {
+        if (writers(requireCurrent()) != writers(before)) {
             throw ErrorCode.NOT_READY.failure(
                     "Another process has written the backup meanwhile; the next attempt begins anew");
         }
+    }
+
+    /** Changes whenever another process takes the hold. */
+    long writers(BackupStatus status) {
+        return find(status).map(DeletionHold::getWriters).orElse(-1L);
     }
 
     /** Lets OM free the blocks that were deleted earlier, from the next renewal on. */
