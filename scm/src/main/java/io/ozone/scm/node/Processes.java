@@ -169,6 +169,8 @@ public final class Processes {
 
     private static boolean hasLaterCommit(Collection<ContainerReport> one, Collection<ContainerReport> other) {
         Map<Long, Long> bcsids = other.stream()
+                // A salvaged replica has forgotten its commits.
+                .filter(replica -> replica.getBcsid() > 0 || !replica.getIncomplete())
                 .collect(Collectors.toMap(ContainerReport::getContainerId, ContainerReport::getBcsid, Math::max));
         return one.stream()
                 .anyMatch(
