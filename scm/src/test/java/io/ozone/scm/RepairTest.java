@@ -202,17 +202,8 @@ class RepairTest {
     void aContainerThatAMajorityNeverHadClosesAlthoughItsOnlyReplicaIsIncomplete() {
         BlockLocation block = scm.awaitBlock(Schemes.THREE_COPIES);
         long container = block.getBlock().getId().getContainerId();
-        SimulatedDatanode.Replica only =
-                new SimulatedDatanode.Replica(block.getPipeline().getId());
-        only.state = ContainerState.CONTAINER_QUASI_CLOSED;
-        only.incomplete = true;
-        only.blocks.add(1L);
-        only.bcsid = 1;
-        List<SimulatedDatanode> members = scm.cluster.datanodes.stream()
-                .filter(node -> node.isIn(block.getPipeline().getMembersList()))
-                .toList();
-        members.forEach(node -> node.pipelines.remove(only.pipelineId));
-        members.get(0).replicas.put(container, only);
+        List<SimulatedDatanode> members = endPipeline(block);
+        members.get(0).replicas.put(container, quasiClosed(block, true));
         scm.cluster.die(members.get(1));
         scm.live(LONG.multipliedBy(2));
         assertThat(scm.container(container).getState()).isEqualTo(ContainerState.CONTAINER_QUASI_CLOSED);
@@ -221,6 +212,60 @@ class RepairTest {
         scm.live(LONG.multipliedBy(2));
 
         assertThat(scm.container(container).getState()).isEqualTo(ContainerState.CONTAINER_CLOSED);
+    }
+
+    @Test
+    void aContainerThatAMajorityNeverHadClosesAlthoughOnlyCopiesAreLeft() {
+        BlockLocation block = scm.awaitBlock(Schemes.THREE_COPIES);
+        long container = block.getBlock().getId().getContainerId();
+        List<SimulatedDatanode> members = endPipeline(block);
+        members.get(0).replicas.put(container, quasiClosed(block, false));
+        scm.cluster.die(members.get(1));
+        scm.live(LONG.multipliedBy(2));
+        assertThat(scm.container(container).getState()).isEqualTo(ContainerState.CONTAINER_QUASI_CLOSED);
+
+        members.get(0).replicas.remove(container);
+        scm.live(LONG);
+        scm.cluster.comeBack(members.get(1));
+        scm.live(LONG.multipliedBy(2));
+
+        assertThat(scm.container(container).getState()).isEqualTo(ContainerState.CONTAINER_CLOSED);
+    }
+
+    @Test
+    void aContainerClosesWhenNoMemberIsLeftToWaitFor() {
+        BlockLocation block = scm.awaitBlock(Schemes.THREE_COPIES);
+        long container = block.getBlock().getId().getContainerId();
+        List<SimulatedDatanode> members = endPipeline(block);
+        members.get(0).replicas.put(container, quasiClosed(block, false));
+        members.get(1).replicas.put(container, quasiClosed(block, true));
+        scm.cluster.die(members.get(2));
+        scm.live(LONG.multipliedBy(2));
+        assertThat(scm.container(container).getState()).isEqualTo(ContainerState.CONTAINER_QUASI_CLOSED);
+
+        scm.cluster.comeBack(members.get(2));
+        scm.live(LONG.multipliedBy(2));
+
+        assertThat(scm.container(container).getState()).isEqualTo(ContainerState.CONTAINER_CLOSED);
+    }
+
+    /** Returns the members. */
+    private List<SimulatedDatanode> endPipeline(BlockLocation block) {
+        List<SimulatedDatanode> members = scm.cluster.datanodes.stream()
+                .filter(node -> node.isIn(block.getPipeline().getMembersList()))
+                .toList();
+        members.forEach(node -> node.pipelines.remove(block.getPipeline().getId()));
+        return members;
+    }
+
+    private static SimulatedDatanode.Replica quasiClosed(BlockLocation block, boolean incomplete) {
+        SimulatedDatanode.Replica replica =
+                new SimulatedDatanode.Replica(block.getPipeline().getId());
+        replica.state = ContainerState.CONTAINER_QUASI_CLOSED;
+        replica.incomplete = incomplete;
+        replica.blocks.add(1L);
+        replica.bcsid = 1;
+        return replica;
     }
 
     @Test

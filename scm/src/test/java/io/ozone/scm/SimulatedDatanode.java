@@ -61,7 +61,7 @@ final class SimulatedDatanode {
         }
 
         Replica copy(String source) {
-            Replica copy = new Replica(pipelineId);
+            Replica copy = new Replica("");
             copy.blocks.addAll(blocks);
             copy.deleted.addAll(deleted);
             copy.state = state;

@@ -3,6 +3,7 @@ package io.ozone.scm.command;
 import static io.ozone.scm.command.ScmStateMachine.refuse;
 
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.Tx;
 import io.ozone.raft.Stamp;
 import io.ozone.scm.state.ContainerTransitions;
@@ -39,11 +40,15 @@ final class ContainerTransition {
         ContainerRow.Builder changed = row.toBuilder()
                 .setState(next.get())
                 .setStateChangedMillis(stamp.timeMillis())
-                .clearOrigins();
+                .clearOrigins()
+                .clearEndedPipelineId();
         if (next.get() == ContainerState.CONTAINER_QUASI_CLOSED) {
             tx.get(ScmTables.PIPELINES, row.getPipelineId())
                     .ifPresent(pipeline ->
                             pipeline.getMembersList().forEach(member -> changed.addOrigins(member.getUuid())));
+            if (stamp.version() >= ClusterVersion.BACKUPS) {
+                changed.setEndedPipelineId(row.getPipelineId());
+            }
         }
         if (next.get() != ContainerState.CONTAINER_CLOSING) {
             changed.clearPipelineId();

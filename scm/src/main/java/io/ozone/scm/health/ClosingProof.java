@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Whether the replicas of a quasi-closed container prove which writes were acknowledged.
@@ -22,8 +23,8 @@ import java.util.stream.Collectors;
  * <p>When a majority of members has ended the pipeline without a replica, no write was acknowledged, and any replica is
  * complete. One such member alone proves nothing: its disk may have been replaced.
  *
- * <p>When all members have left a replica, nobody is left to wait for, however many logs were damaged. The merge then
- * gives each replica the blocks of all.
+ * <p>When each member has left a replica or has ended without one, nobody is left to wait for, however many logs were
+ * damaged. The merge then gives each replica the blocks of all.
  */
 public final class ClosingProof {
     private static final Comparator<ContainerReport> BY_LOG = Comparator.comparingLong(ContainerReport::getLogTerm)
@@ -53,7 +54,8 @@ public final class ClosingProof {
                 .map(ClosingProof::origin)
                 .distinct()
                 .count();
-        return ended >= row.getReplication().getFactor() || withoutReplica(row, replicas) > half
+        long without = withoutReplica(row, replicas);
+        return ended + without >= row.getReplication().getFactor() || without > half
                 ? replicas.stream()
                         .filter(ClosingProof::hasEnded)
                         .map(Replica::report)
@@ -65,10 +67,12 @@ public final class ClosingProof {
     /** Members that have ended the pipeline and have never had a replica. */
     private long withoutReplica(ContainerRow row, Collection<Replica> replicas) {
         Set<String> writers = replicas.stream().map(ClosingProof::origin).collect(Collectors.toSet());
-        return replicas.stream()
-                .map(replica -> replica.report().getPipelineId())
+        // Rows of cluster version 2 don't name the pipeline, and copies never do.
+        return Stream.concat(
+                        Stream.of(row.getEndedPipelineId()),
+                        replicas.stream().map(replica -> replica.report().getPipelineId()))
                 .filter(pipeline -> !pipeline.isEmpty())
-                .findAny()
+                .findFirst()
                 .map(pipeline -> row.getOriginsList().stream()
                         .filter(member -> !writers.contains(member) && watch.reportsAll(pipeline, member))
                         .count())

@@ -84,7 +84,8 @@ public final class QuasiClosedCheck {
                 health,
                 "its pipeline ended early, and of its members only " + names(heard) + " left a replica; "
                         + unheard(row, heard) + " may have later writes",
-                "Start the missing datanodes with their disks",
+                "Start the missing datanodes with their disks. If they run, see their diskProblems: a failed disk, an"
+                        + " unused replica or a log that was set aside may have these writes",
                 staying,
                 missing,
                 sources,

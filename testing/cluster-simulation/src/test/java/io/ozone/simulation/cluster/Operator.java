@@ -249,6 +249,23 @@ final class Operator {
         return list.isEmpty() ? Optional.empty() : Optional.of(list.get(random.nextInt(list.size())));
     }
 
+    /** As the manual says for a stuck container whose keys can be read. The logs that were set aside go too. */
+    void removeUnusedReplicas(long container) {
+        for (Census.Replica replica : new Census(cluster, id -> id == container).replicas()) {
+            Daemon datanode = replica.datanode;
+            if (!replica.served && datanode.keeps(container)) {
+                journal.note("the unused replica of container %d on %s is removed", container, datanode);
+                datanode.stop();
+                datanode.shutDownMachine();
+                Directories.delete(replica.directory);
+                Directories.list(datanode.logs()).stream()
+                        .filter(log -> log.getFileName().toString().startsWith("damaged-"))
+                        .forEach(Directories::delete);
+                datanode.start();
+            }
+        }
+    }
+
     void addDisk(Daemon datanode) {
         if (datanode.dataDisks.size() < MOST_DISKS) {
             datanode.stop();

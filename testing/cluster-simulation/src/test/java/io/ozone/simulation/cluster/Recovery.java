@@ -278,6 +278,9 @@ final class Recovery {
         boolean lackedDisks =
                 !Collections.disjoint(cluster.plan.faults(), EnumSet.range(Fault.DISK_ERRORS, Fault.RESTORED_DATANODE));
         List<ContainerFinding> findings = cluster.findings();
+        findings.stream()
+                .filter(one -> one.getHealth() == ContainerHealth.CONTAINER_QUASI_CLOSED_STUCK)
+                .forEach(one -> operator.removeUnusedReplicas(one.getContainerId()));
         operator.suppress(
                 findings.stream()
                         .filter(one -> cluster.mayBeBack.contains(one.getContainerId())
