@@ -334,6 +334,17 @@ class ReconstructionTest {
         assertThat(report(INDEX).getKeyCount()).isEqualTo(LENGTHS.size() + 1);
     }
 
+    @Test
+    void twoSourcesOfOneIndexDontMakeTheRestOfAFailedWriteALoss() {
+        List<WriteRequest> shards = shards(8, 1_500_000, false);
+        write(List.of(shards.get(0), shards.get(2)));
+        fillAndClose();
+
+        assertThat(compute(CODE, List.of(1, 1, 3, 4, 5))).isEmpty();
+
+        assertThat(report().orElseThrow().getLostBlocksList()).isEmpty();
+    }
+
     /** Otherwise it would later be taken for a witness that the block was never acknowledged. */
     @Test
     void anIndexThatLacksALostBlockLearnsOfTheLossInAMerge() {

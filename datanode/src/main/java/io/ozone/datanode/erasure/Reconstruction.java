@@ -161,7 +161,11 @@ public final class Reconstruction {
         boolean deletedMeanwhile = having.stream()
                 .map(list -> result.failures().get(list.source()))
                 .anyMatch(failure -> failure != null && failure.code() == ErrorCode.BLOCK_NOT_FOUND);
-        if (!deletedMeanwhile && (knownAsLost || lacking.isEmpty() || having.size() >= needed)) {
+        long indexes = having.stream()
+                .map(list -> list.source().getReplicaIndex())
+                .distinct()
+                .count();
+        if (!deletedMeanwhile && (knownAsLost || lacking.isEmpty() || indexes >= needed)) {
             LOG.error(
                     "Block {}/{} is lost: fewer than {} of its shards can be read{}",
                     command.getContainerId(),

@@ -1,12 +1,15 @@
 package io.ozone.simulation.cluster;
 
 import io.ozone.common.erasure.Schemes;
+import io.ozone.common.error.OzoneException;
 import io.ozone.simulation.cluster.Daemon.Role;
 import io.ozone.simulation.runtime.Scheduler;
+import io.ozone.wire.scm.DatanodeInfo;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 
 /** What administrators do with backups and empty directories. */
@@ -64,13 +67,24 @@ final class Mistakes {
     /** As SCM advises when its clone has got ahead of the original. */
     private void restartIfRefused(Daemon original) {
         Scheduler.delay(Duration.ofMinutes(2));
-        if (cluster.describe(original)
+        if (describeWhenScmAnswers(original)
                 .filter(info -> !info.getDatanode().getHost().equals(original.machine.address()))
                 .isPresent()) {
             journal.note("%s is refused, and restarted", original);
             original.stop();
             original.start();
         }
+    }
+
+    private Optional<DatanodeInfo> describeWhenScmAnswers(Daemon datanode) {
+        for (int tries = 0; tries < 20; tries++) {
+            try {
+                return cluster.describe(datanode);
+            } catch (OzoneException e) {
+                Scheduler.delay(Duration.ofSeconds(10));
+            }
+        }
+        return Optional.empty();
     }
 
     /** A majority of the OMs starts with {@code --init} on the wrong, empty directories, while the others are down. */

@@ -135,7 +135,10 @@ final class Recovery {
         await("erasure codes have their full reserve", () -> findWeakClosedBlock(true));
         await("SCM reports the lost blocks", this::findUnreportedLoss);
         await("the lost keys are deleted", this::deleteLostKeys);
-        await("closed containers have their full reserve", () -> findWeakClosedBlock(false));
+        // A backup holds the blocks of deleted keys, also the damaged ones.
+        if (!cluster.plan.faults().contains(Fault.DISTURBED_BACKUP)) {
+            await("closed containers have their full reserve", () -> findWeakClosedBlock(false));
+        }
     }
 
     private Optional<String> findUnreportedLoss() {
