@@ -15,6 +15,7 @@ import io.ozone.wire.scm.CopyContainerCommand;
 import io.ozone.wire.scm.DeleteReplicaCommand;
 import io.ozone.wire.scm.Heartbeat;
 import io.ozone.wire.scm.OperationalState;
+import io.ozone.wire.scm.VolumeReport;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -244,6 +245,17 @@ class RepairTest {
         assertThat(scm.container(container).getState()).isEqualTo(ContainerState.CONTAINER_QUASI_CLOSED);
 
         scm.cluster.comeBack(members.get(2));
+        for (List<Long> unused :
+                List.of(List.of(container), LongStream.range(900, 910).boxed().toList())) {
+            members.get(2).otherDisk =
+                    VolumeReport.newBuilder().addAllUnusedReplicas(unused).build();
+            scm.live(LONG.multipliedBy(2));
+            assertThat(scm.container(container).getState())
+                    .as("with the unused replicas %s", unused)
+                    .isEqualTo(ContainerState.CONTAINER_QUASI_CLOSED);
+        }
+
+        members.get(2).otherDisk = VolumeReport.getDefaultInstance();
         scm.live(LONG.multipliedBy(2));
 
         assertThat(scm.container(container).getState()).isEqualTo(ContainerState.CONTAINER_CLOSED);

@@ -208,7 +208,8 @@ public final class ContainerCloser {
         boolean ended = pipeline.getState() == PipelineState.PIPELINE_CLOSED;
         boolean unwritten = ended
                 && members.stream()
-                                .filter(uuid -> !replicas.containsKey(uuid) && watch.reportsAll(pipeline.getId(), uuid))
+                                .filter(uuid -> !replicas.containsKey(uuid)
+                                        && watch.reportsAll(pipeline.getId(), row.getId(), uuid))
                                 .count()
                         > members.size() / 2;
         boolean allHeard = ended
@@ -239,7 +240,7 @@ public final class ContainerCloser {
                 .filter(member -> !replicas.containsKey(member.getUuid()))
                 .toList();
         long without = empty.stream()
-                .filter(member -> watch.reportsAll(pipeline.getId(), member.getUuid()))
+                .filter(member -> watch.reportsAll(pipeline.getId(), row.getId(), member.getUuid()))
                 .count();
         if (without > pipeline.getMembersCount() / 2) {
             // A majority has no replica, so no write was ever acknowledged: any replica is complete.

@@ -74,7 +74,7 @@ public final class ClosingProof {
                 .filter(pipeline -> !pipeline.isEmpty())
                 .findFirst()
                 .map(pipeline -> row.getOriginsList().stream()
-                        .filter(member -> !writers.contains(member) && watch.reportsAll(pipeline, member))
+                        .filter(member -> !writers.contains(member) && watch.reportsAll(pipeline, row.getId(), member))
                         .count())
                 .orElse(0L);
     }
