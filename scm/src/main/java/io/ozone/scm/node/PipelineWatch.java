@@ -144,7 +144,7 @@ public final class PipelineWatch {
 
     /**
      * Whether a member has ended the pipeline and reports all that it wrote there. With a failed disk it may have
-     * replicas that it can't report, and with an unfinished log replicas that it has not made yet.  Its own replica may
+     * replicas that it can't report, and with an unfinished log replicas that it has not made yet. Its own replica may
      * also be unused beside a copy of another member's.
      */
     public boolean reportsAll(String pipelineId, long containerId, String uuid) {
