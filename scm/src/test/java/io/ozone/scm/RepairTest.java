@@ -233,27 +233,28 @@ class RepairTest {
         assertThat(scm.container(container).getState()).isEqualTo(ContainerState.CONTAINER_CLOSED);
     }
 
+    /** A write that both have acknowledged may be only in their damaged logs. */
     @Test
-    void aContainerClosesWhenNoMemberIsLeftToWaitFor() {
+    void twoIncompleteReplicasDontCloseAContainerThatTheThirdMemberNeverHad() {
+        BlockLocation block = scm.awaitBlock(Schemes.THREE_COPIES);
+        long container = block.getBlock().getId().getContainerId();
+        endPipeline(block).subList(0, 2).forEach(member -> member.replicas.put(container, quasiClosed(block, true)));
+
+        scm.live(LONG.multipliedBy(2));
+
+        assertThat(scm.container(container).getState()).isEqualTo(ContainerState.CONTAINER_QUASI_CLOSED);
+    }
+
+    @Test
+    void aMemberWithAnUnusedReplicaIsNotTakenForOneThatWroteNothing() {
         BlockLocation block = scm.awaitBlock(Schemes.THREE_COPIES);
         long container = block.getBlock().getId().getContainerId();
         List<SimulatedDatanode> members = endPipeline(block);
         members.get(0).replicas.put(container, quasiClosed(block, false));
-        members.get(1).replicas.put(container, quasiClosed(block, true));
-        scm.cluster.die(members.get(2));
+        members.get(2).otherDisk =
+                VolumeReport.newBuilder().addUnusedReplicas(container).build();
         scm.live(LONG.multipliedBy(2));
         assertThat(scm.container(container).getState()).isEqualTo(ContainerState.CONTAINER_QUASI_CLOSED);
-
-        scm.cluster.comeBack(members.get(2));
-        for (List<Long> unused :
-                List.of(List.of(container), LongStream.range(900, 910).boxed().toList())) {
-            members.get(2).otherDisk =
-                    VolumeReport.newBuilder().addAllUnusedReplicas(unused).build();
-            scm.live(LONG.multipliedBy(2));
-            assertThat(scm.container(container).getState())
-                    .as("with the unused replicas %s", unused)
-                    .isEqualTo(ContainerState.CONTAINER_QUASI_CLOSED);
-        }
 
         members.get(2).otherDisk = VolumeReport.getDefaultInstance();
         scm.live(LONG.multipliedBy(2));

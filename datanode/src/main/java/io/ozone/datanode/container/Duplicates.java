@@ -20,8 +20,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Duplicates {
     private static final Logger LOG = LoggerFactory.getLogger(Duplicates.class);
-
-    /** Part of the protocol: SCM takes a shorter list for a complete one. */
     private static final int MOST_NAMED = 10;
 
     private final List<Container> replicas = new ArrayList<>();

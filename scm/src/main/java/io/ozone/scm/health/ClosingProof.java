@@ -23,8 +23,8 @@ import java.util.stream.Stream;
  * <p>When a majority of members has ended the pipeline without a replica, no write was acknowledged, and any replica is
  * complete. One such member alone proves nothing: its disk may have been replaced.
  *
- * <p>When each member has left a replica or has ended without one, nobody is left to wait for, however many logs were
- * damaged. The merge then gives each replica the blocks of all.
+ * <p>When all members have left a replica, nobody is left to wait for, however many logs were damaged. The merge then
+ * gives each replica the blocks of all.
  */
 public final class ClosingProof {
     private static final Comparator<ContainerReport> BY_LOG = Comparator.comparingLong(ContainerReport::getLogTerm)
@@ -54,8 +54,7 @@ public final class ClosingProof {
                 .map(ClosingProof::origin)
                 .distinct()
                 .count();
-        long without = withoutReplica(row, replicas);
-        return ended + without >= row.getReplication().getFactor() || without > half
+        return ended >= row.getReplication().getFactor() || withoutReplica(row, replicas) > half
                 ? replicas.stream()
                         .filter(ClosingProof::hasEnded)
                         .map(Replica::report)

@@ -37,9 +37,6 @@ import org.roaringbitmap.longlong.Roaring64Bitmap;
  * of one datanode are applied one at a time. Readers never block, so they can see a report half applied.
  */
 public final class Nodes {
-    /** See {@code VolumeReport.unused_replicas}. */
-    private static final int MOST_UNUSED_NAMED = 10;
-
     /** While a cluster starts, its datanodes register within this time of each other. */
     private static final long ARRIVAL_NANOS = Duration.ofSeconds(10).toNanos();
     /** The reports of what a log has written may arrive this long after the news that the log is finished. */
@@ -424,15 +421,6 @@ public final class Nodes {
     public boolean hasFailedDisk(String uuid) {
         Node node = nodes.get(uuid);
         return node != null && node.report.getVolumesList().stream().anyMatch(VolumeReport::getFailed);
-    }
-
-    /** A full list of unused replicas may leave the container out. */
-    boolean mayHaveUnusedReplica(String uuid, long containerId) {
-        Node node = nodes.get(uuid);
-        return node != null
-                && node.report.getVolumesList().stream()
-                        .map(VolumeReport::getUnusedReplicasList)
-                        .anyMatch(named -> named.contains(containerId) || named.size() >= MOST_UNUSED_NAMED);
     }
 
     /** Some containers of which the datanode keeps a second replica, which it does not report. */

@@ -151,7 +151,7 @@ public final class PipelineWatch {
         return lacks(pipelineId, uuid)
                 && !nodes.hasFailedDisk(uuid)
                 && !nodes.hasUnappliedLog(uuid, pipelineId)
-                && !nodes.mayHaveUnusedReplica(uuid, containerId);
+                && !nodes.unusedReplicas(uuid).contains(containerId);
     }
 
     private static boolean sameRaftAddress(Datanode a, Datanode b) {
