@@ -7,6 +7,8 @@ import io.ozone.simulation.runtime.Scheduler;
 import io.ozone.simulation.runtime.Weaver;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,6 +25,7 @@ class ClusterSimulation {
     private static final long FIRST = Long.getLong("cluster.simulation.first", 1);
     private static final int SEEDS = Integer.getInteger("cluster.simulation.seeds", 3);
     private static final int SOAK_SEEDS = 300;
+    private static final int MOST_SKIPPED = 1_000_000;
 
     @BeforeAll
     static void rewriteClasses() {
@@ -47,8 +50,19 @@ class ClusterSimulation {
     }
 
     private static Stream<DynamicTest> seeds(long first, int count) {
-        return LongStream.range(first, first + count)
-                .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> run(seed)));
+        String wanted = System.getProperty("cluster.simulation.plan", "");
+        List<Pattern> patterns =
+                Pattern.compile("&").splitAsStream(wanted).map(Pattern::compile).toList();
+        long[] seeds = LongStream.range(first, first + count + MOST_SKIPPED)
+                .filter(seed -> wanted.isEmpty() || matches(Run.describe(seed), patterns))
+                .limit(count)
+                .toArray();
+        assertThat(seeds.length).as("seeds whose plans match '%s'", wanted).isEqualTo(count);
+        return LongStream.of(seeds).mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> run(seed)));
+    }
+
+    private static boolean matches(String plan, List<Pattern> patterns) {
+        return patterns.stream().allMatch(pattern -> pattern.matcher(plan).find());
     }
 
     private static void run(long seed) throws InterruptedException, IOException {

@@ -184,6 +184,8 @@ final class Auditor {
                 .collect(Collectors.toSet());
         blocks.removeIf(block -> unused.contains(block.container())
                 && census.copies(block).stream().noneMatch(copy -> copy.replica().served));
+        blocks.removeIf(block ->
+                census.copies(block).stream().allMatch(copy -> copy.replica().looksUnfinished()));
         ledger.keys().forEach(key -> blocks.removeAll(key.value.blocks));
         blocks.removeAll(cluster.contested);
 

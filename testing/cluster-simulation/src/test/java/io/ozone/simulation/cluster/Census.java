@@ -75,6 +75,11 @@ final class Census {
             return descriptor.contains("crc32c");
         }
 
+        /** A datanode ignores a directory without a descriptor and without data. A replica of empty shards has rows. */
+        boolean looksUnfinished() {
+            return !Files.exists(descriptorFile()) && Directories.read(dataFile()).length == 0;
+        }
+
         /** Whether it is not damaged, as far as anyone can tell from its own files. */
         boolean isSound() {
             return flawless && isReadable() && !descriptor.contains("UNHEALTHY");

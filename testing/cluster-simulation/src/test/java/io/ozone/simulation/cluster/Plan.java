@@ -168,7 +168,7 @@ record Plan(
 
     @Override
     public String toString() {
-        return "%d OMs, %d SCMs, %d datanodes in %d racks; %s; %d at a time of %s%s"
+        return "%d OMs, %d SCMs, %d datanodes in %d racks; %s; %d kinds, %d at a time: %s; wide %s, bursts %s%s"
                 .formatted(
                         oms,
                         scms,
@@ -177,8 +177,11 @@ record Plan(
                         replications.stream()
                                 .map(one -> Schemes.isStriped(one) ? "rs-3-2" : "3 copies")
                                 .toList(),
+                        faults.size(),
                         concurrentFaults,
                         faults,
+                        wideShare,
+                        burstShare,
                         severe ? "; severe" : "");
     }
 }

@@ -52,7 +52,7 @@ public final class Run {
     public record Result(Scheduler.Summary summary, Map<String, Integer> checks) {}
 
     private Run(long seed, Path root) {
-        random = new Random(new SplittableRandom(seed).nextLong());
+        random = randomOf(seed);
         plan = Plan.draw(random);
         cluster = new Cluster(plan, root, random, journal);
         tolerance = new Tolerance(plan);
@@ -69,6 +69,15 @@ public final class Run {
                         cluster, destruction, operator, mistakes, new SecondWriter(cluster, ledger), backups, moments),
                 moments,
                 this::startBurst);
+    }
+
+    private static Random randomOf(long seed) {
+        return new Random(new SplittableRandom(seed).nextLong());
+    }
+
+    /** The first line of the seed's history, without running the seed. */
+    public static String describe(long seed) {
+        return Plan.draw(randomOf(seed)).toString();
     }
 
     /** @throws AssertionError with the seed and the end of its history, when a promise was broken */
