@@ -5,7 +5,9 @@ import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.VolumeTables;
 import io.ozone.wire.ContainerState;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -81,22 +83,26 @@ public final class Duplicates {
     }
 
     private void describe(Volume volume) {
-        List<Long> ids = replicas.stream()
+        List<Container> unused = replicas.stream()
                 .filter(replica -> replica.volume() == volume)
-                .map(Container::id)
-                .sorted()
+                .sorted(Comparator.comparingLong(Container::id))
                 .toList();
-        List<Long> named = ids.subList(0, Math.min(MOST_NAMED, ids.size()));
+        List<Long> first = unused.stream().limit(MOST_NAMED).map(Container::id).toList();
+        // SCM must not close a container without the writes that only such a replica may have, so it gets all of them.
+        Stream<Long> notClosed = unused.stream()
+                .skip(MOST_NAMED)
+                .filter(replica -> replica.state() != ContainerState.CONTAINER_CLOSED)
+                .map(Container::id);
         volume.setUnusedReplicas(
-                named,
-                ids.isEmpty()
+                Stream.concat(first.stream(), notClosed).toList(),
+                unused.isEmpty()
                         ? ""
                         : ("It keeps %d unused replicas of containers that are also on another disk, such as %s; the"
                                         + " datanode's log names their directories. Those without blocks of their"
-                                        + " own are deleted. If the keys of the others can be read,"
-                                        + " delete these directories and restart the"
-                                        + " datanode. Otherwise start it once without the other disk, so that SCM sees"
-                                        + " these replicas")
-                                .formatted(ids.size(), named));
+                                        + " own are deleted. When no upload from before the disk's failure is open,"
+                                        + " and then the keys of the others can be read, delete these directories and"
+                                        + " restart the datanode. If a key can't be read, start the datanode once"
+                                        + " without the other disk, so that SCM sees these replicas")
+                                .formatted(unused.size(), first));
     }
 }

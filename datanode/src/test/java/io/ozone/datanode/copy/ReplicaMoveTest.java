@@ -282,6 +282,28 @@ class ReplicaMoveTest {
     }
 
     @Test
+    void closedDuplicatesDoNotHideOneThatMayHaveTheLastWrites() {
+        kill();
+        for (String disk : List.of("a", "b")) {
+            try (Volumes alone = open(disk)) {
+                Containers there = Containers.load(alone, Clock.SYSTEM);
+                for (long id = 2; id <= 20; id++) {
+                    there.getOrCreate(id, PIPELINE, 0).change(id < 20 ? ReplicaEvent.CLOSE : ReplicaEvent.QUASI_CLOSE);
+                }
+                there.close();
+            }
+        }
+        open();
+        Volume keeping = containers.duplicates().stream()
+                .filter(one -> one.id() == 20)
+                .findAny()
+                .orElseThrow()
+                .volume();
+
+        assertThat(keeping.report().getUnusedReplicasList()).contains(20L).hasSize(11);
+    }
+
+    @Test
     void aClosedReplicaWhoseRowsAreLostIsUnhealthyAndNotEmpty() {
         Batch batch = old.volume().store().batch();
         batch.deletePrefix(VolumeTables.BLOCKS, RowKey.of(1));

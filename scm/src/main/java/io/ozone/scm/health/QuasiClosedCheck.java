@@ -84,8 +84,9 @@ public final class QuasiClosedCheck {
                 health,
                 "its pipeline ended early, and of its members only " + names(heard) + " left a replica; "
                         + unheard(row, heard) + " may have later writes",
-                "Start the missing datanodes with their disks. If they run, see their diskProblems: a failed disk, an"
-                        + " unused replica or a log that was set aside may have these writes",
+                "Start the missing datanodes with their disks. If they run, these writes may be on a failed disk or in"
+                        + " an unused replica, which diskProblems shows, or in a pipeline log whose directory is named"
+                        + " waiting-* or damaged-*",
                 staying,
                 missing,
                 sources,

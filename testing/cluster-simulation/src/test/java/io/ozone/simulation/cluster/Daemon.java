@@ -127,6 +127,12 @@ final class Daemon {
                 .isPresent();
     }
 
+    boolean usesOtherThan(long container, Path directory) {
+        return replica(container)
+                .filter(used -> !directory.equals(Fields.read(used, "directory")) && !used.isLeaving())
+                .isPresent();
+    }
+
     void noteLoss(long container) {
         noteLoss(container, Duration.ZERO);
     }

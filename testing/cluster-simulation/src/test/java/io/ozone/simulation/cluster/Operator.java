@@ -253,7 +253,7 @@ final class Operator {
     void removeUnusedReplicas(long container) {
         for (Census.Replica replica : new Census(cluster, id -> id == container).replicas()) {
             Daemon datanode = replica.datanode;
-            if (!replica.served && datanode.keeps(container)) {
+            if (datanode.usesOtherThan(container, replica.directory)) {
                 journal.note("the unused replica of container %d on %s is removed", container, datanode);
                 datanode.stop();
                 datanode.shutDownMachine();

@@ -135,10 +135,7 @@ final class Recovery {
         await("erasure codes have their full reserve", () -> findWeakClosedBlock(true));
         await("SCM reports the lost blocks", this::findUnreportedLoss);
         await("the lost keys are deleted", this::deleteLostKeys);
-        // A backup holds the blocks of deleted keys, also the damaged ones.
-        if (!cluster.plan.faults().contains(Fault.DISTURBED_BACKUP)) {
-            await("closed containers have their full reserve", () -> findWeakClosedBlock(false));
-        }
+        await("closed containers have their full reserve", () -> findWeakClosedBlock(false));
     }
 
     private Optional<String> findUnreportedLoss() {
@@ -305,6 +302,13 @@ final class Recovery {
                 .filter(info -> !onlyStriped || (Schemes.isStriped(info.getRow().getReplication()) && hasRoom(info)))
                 .map(info -> info.getRow().getId())
                 .collect(Collectors.toSet());
+        if (!onlyStriped && cluster.plan.faults().contains(Fault.DISTURBED_BACKUP)) {
+            // A backup holds the blocks of deleted keys, also the lost ones.
+            Census census = new Census(cluster, closed::contains);
+            census.blocks().stream()
+                    .filter(block -> census.reserve(block, Census.Copy::intact) < 0)
+                    .forEach(block -> closed.remove(block.container()));
+        }
         Optional<String> weak = auditor.findWeakBlock(closed::contains);
         if (weak.isPresent() && cluster.random.nextInt(3) == 0) {
             cluster.findings().stream()
