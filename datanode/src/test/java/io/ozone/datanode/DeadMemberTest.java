@@ -2,6 +2,10 @@ package io.ozone.datanode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import com.google.protobuf.ByteString;
 import io.ozone.wire.Block;
 import io.ozone.wire.Pipeline;
@@ -14,11 +18,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 @Tag("slow")
 class DeadMemberTest {
@@ -100,6 +106,50 @@ class DeadMemberTest {
                             .failures(nodes.server(dead).uuid())
                             .getOrDefault(pipeline.getId(), "")
                             .contains("after the last entry of this member"));
+        }
+    }
+
+    @Test
+    void aLeaderThatCannotReadAChunkWaitsBeforeItTriesAgain() throws IOException {
+        Logger senders = (Logger) LoggerFactory.getLogger("org.apache.ratis.server.leader.LogAppenderDaemon");
+        CompletableFuture<Long> replacedNanos = new CompletableFuture<>();
+        AppenderBase<ILoggingEvent> watch = new AppenderBase<>() {
+            @Override
+            protected void append(ILoggingEvent event) {
+                if (event.getFormattedMessage().endsWith(" failed")) {
+                    replacedNanos.complete(System.nanoTime());
+                }
+            }
+        };
+        try (Datanodes nodes = new Datanodes(directory, 3, Map.of("ozone.datanode.snapshot.interval", "1h"))) {
+            Pipeline pipeline = nodes.pipeline();
+            writeAndReadAt(nodes, 2, pipeline, 1);
+            nodes.server(2).kill();
+            nodes.write(pipeline, 6, 2, Datanodes.data(1 << 20, 2));
+            // After a restart they have the chunk only on their disks.
+            for (int node : List.of(0, 1)) {
+                nodes.server(node).close();
+                nodes.restart(node);
+            }
+            writeAndReadAt(nodes, 0, pipeline, 3);
+            writeAndReadAt(nodes, 1, pipeline, 4);
+            Level before = senders.getLevel();
+            senders.setLevel(Level.WARN);
+            watch.start();
+            senders.addAppender(watch);
+            try (Stream<Path> files = Files.walk(directory)) {
+                long start = System.nanoTime();
+                for (Path data : files.filter(file -> file.endsWith("6.data")).toList()) {
+                    Files.write(data, new byte[1 << 20]);
+                }
+                nodes.restart(2);
+
+                Datanodes.await().until(replacedNanos::isDone);
+                assertThat(Duration.ofNanos(replacedNanos.join() - start)).isGreaterThan(Duration.ofSeconds(5));
+            } finally {
+                senders.detachAppender(watch);
+                senders.setLevel(before);
+            }
         }
     }
 

@@ -42,6 +42,8 @@ final class LaneAppender extends GrpcLogAppender {
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
+    private static final long UNREADABLE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     private final Lanes lanes;
     private final PipelineData data;
     private final IdleTimeout idleTimeout;
@@ -54,6 +56,15 @@ final class LaneAppender extends GrpcLogAppender {
 
     /** The last entry that Ratis has taken to send. */
     private volatile long lastOfRatis = -1;
+
+    /**
+     * Null = all entries could be read. Ratis replaces an appender that throws at once, and leaves its calls open, so a
+     * failed disk would fill the memory within seconds. The failure is therefore thrown late, after a time with only
+     * heartbeats. It can't be dropped: Ratis' buffer still has the entries.
+     */
+    private volatile RaftLogIOException unreadable;
+
+    private long unreadableSinceNanos;
 
     LaneAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower, Lanes lanes) {
         super(division, leader, follower);
@@ -75,10 +86,20 @@ final class LaneAppender extends GrpcLogAppender {
     @Override
     public AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat) throws RaftLogIOException {
         synchronized (turn) {
-            if (stream != null) {
+            if (unreadable != null && System.nanoTime() - unreadableSinceNanos > UNREADABLE_NANOS) {
+                throw unreadable;
+            }
+            if (sendsOnlyHeartbeats()) {
                 return getHeartbeatWaitTimeMs() <= 0 ? super.newAppendEntriesRequest(callId, true) : null;
             }
-            AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
+            AppendEntriesRequestProto request;
+            try {
+                request = super.newAppendEntriesRequest(callId, heartbeat);
+            } catch (RaftLogIOException e) {
+                unreadable = e;
+                unreadableSinceNanos = System.nanoTime();
+                return null;
+            }
             if (request != null && request.getEntriesCount() > 0) {
                 lastOfRatis = request.getEntries(request.getEntriesCount() - 1).getIndex();
                 attemptLane();
@@ -99,7 +120,11 @@ final class LaneAppender extends GrpcLogAppender {
 
     @Override
     public boolean shouldSendAppendEntries() {
-        return stream == null ? super.shouldSendAppendEntries() : getHeartbeatWaitTimeMs() <= 0;
+        return sendsOnlyHeartbeats() ? getHeartbeatWaitTimeMs() <= 0 : super.shouldSendAppendEntries();
+    }
+
+    private boolean sendsOnlyHeartbeats() {
+        return stream != null || unreadable != null;
     }
 
     /** A heartbeat then names no previous entry, since it may overtake that. */

@@ -11,7 +11,9 @@ import io.ozone.wire.scm.BalancerRequest;
 import io.ozone.wire.scm.ChangePipelinesRequest;
 import io.ozone.wire.scm.CloseContainerRequest;
 import io.ozone.wire.scm.ContainerHealth;
+import io.ozone.wire.scm.ContainerInfo;
 import io.ozone.wire.scm.ContainerReportRequest;
+import io.ozone.wire.scm.ContainerRow;
 import io.ozone.wire.scm.DatanodeInfo;
 import io.ozone.wire.scm.DepartureRequest;
 import io.ozone.wire.scm.ExitSafeModeRequest;
@@ -23,6 +25,7 @@ import io.ozone.wire.scm.ReplicationManagerRequest;
 import io.ozone.wire.scm.ReplicationManagerRequest.Action;
 import io.ozone.wire.scm.SetOperationalStateRequest;
 import io.ozone.wire.scm.SuppressContainersRequest;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +33,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The commands of an administrator. */
 final class Operator {
@@ -249,18 +253,29 @@ final class Operator {
         return list.isEmpty() ? Optional.empty() : Optional.of(list.get(random.nextInt(list.size())));
     }
 
-    /** As the manual says for a stuck container whose keys can be read. The logs that were set aside go too. */
-    void removeUnusedReplicas(long container) {
-        for (Census.Replica replica : new Census(cluster, id -> id == container).replicas()) {
-            Daemon datanode = replica.datanode;
-            if (datanode.usesOtherThan(container, replica.directory)) {
-                journal.note("the unused replica of container %d on %s is removed", container, datanode);
+    /** As the manual says for a stuck container whose keys can be read: removes unused replicas and damaged logs. */
+    void unstick(long container) {
+        // Empty if the pipeline has ended at an older cluster version, and then all damaged logs go.
+        String pipeline = cluster.containers().stream()
+                .map(ContainerInfo::getRow)
+                .filter(row -> row.getId() == container)
+                .map(ContainerRow::getEndedPipelineId)
+                .findAny()
+                .orElse("");
+        List<Census.Replica> replicas = new Census(cluster, id -> id == container).replicas();
+        for (Daemon datanode : cluster.all(Role.DATANODE)) {
+            Stream<Path> unused = replicas.stream()
+                    .filter(replica -> replica.datanode == datanode)
+                    .map(replica -> replica.directory)
+                    .filter(directory -> datanode.usesOtherThan(container, directory));
+            Stream<Path> logs = Directories.list(datanode.logs()).stream()
+                    .filter(log -> log.getFileName().toString().startsWith("damaged-" + pipeline));
+            List<Path> obstacles = Stream.concat(unused, logs).toList();
+            if (!obstacles.isEmpty()) {
+                journal.note("container %d is stuck, so %s are removed", container, obstacles);
                 datanode.stop();
                 datanode.shutDownMachine();
-                Directories.delete(replica.directory);
-                Directories.list(datanode.logs()).stream()
-                        .filter(log -> log.getFileName().toString().startsWith("damaged-"))
-                        .forEach(Directories::delete);
+                obstacles.forEach(Directories::delete);
                 datanode.start();
             }
         }

@@ -280,7 +280,7 @@ final class Recovery {
         List<ContainerFinding> findings = cluster.findings();
         findings.stream()
                 .filter(one -> one.getHealth() == ContainerHealth.CONTAINER_QUASI_CLOSED_STUCK)
-                .forEach(one -> operator.removeUnusedReplicas(one.getContainerId()));
+                .forEach(one -> operator.unstick(one.getContainerId()));
         operator.suppress(
                 findings.stream()
                         .filter(one -> cluster.mayBeBack.contains(one.getContainerId())
