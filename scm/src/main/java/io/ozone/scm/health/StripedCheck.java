@@ -93,8 +93,9 @@ final class StripedCheck {
                     "too few shards are left of the blocks "
                             + lostBlocks.subList(0, Math.min(NAMED_BLOCKS, lostBlocks.size()))
                             + (lostBlocks.size() > NAMED_BLOCKS ? " and more" : ""),
-                    "Start dead datanodes, and mount failed disks again. Recon's page of the container lists the keys"
-                            + " of these blocks; restore them from a backup, or delete them",
+                    "Start dead datanodes, and mount failed disks again. An unused replica, which diskProblems shows,"
+                            + " may have the shards too. Recon's page of the container lists the keys of these blocks;"
+                            + " if no shards return, restore them from a backup, or delete them",
                     wanted);
         }
         if (!lacking.isEmpty()) {

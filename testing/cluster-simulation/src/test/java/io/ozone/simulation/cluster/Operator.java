@@ -2,7 +2,9 @@ package io.ozone.simulation.cluster;
 
 import io.ozone.common.error.OzoneException;
 import io.ozone.simulation.cluster.Daemon.Role;
+import io.ozone.simulation.cluster.Ledger.BlockName;
 import io.ozone.simulation.runtime.Scheduler;
+import io.ozone.simulation.runtime.SimulatedDisk;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.Replication;
 import io.ozone.wire.scm.AdoptContainersRequest;
@@ -278,6 +280,42 @@ final class Operator {
                 obstacles.forEach(Directories::delete);
                 datanode.start();
             }
+        }
+    }
+
+    /**
+     * As the manual says for a block that can't be read and is in an unused replica: its datanode runs without the disk
+     * of the replica in use, until the other replicas are repaired.
+     */
+    void recoverFromUnusedReplica(BlockName block) {
+        Census census = new Census(cluster, id -> id == block.container());
+        Optional<Census.Replica> unused = census.copies(block).stream()
+                .filter(Census.Copy::intact)
+                .map(Census.Copy::replica)
+                .filter(replica -> replica.datanode.usesOtherThan(replica.container, replica.directory))
+                .findFirst();
+        if (unused.isEmpty() || census.reserve(block, copy -> copy.intact() && copy.replica().served) >= 0) {
+            return;
+        }
+        Daemon datanode = unused.get().datanode;
+        List<Path> others = datanode.dataDisks.stream()
+                .map(SimulatedDisk::root)
+                .filter(root -> !unused.get().directory.startsWith(root))
+                .toList();
+        journal.note("block %s is in an unused replica, so %s runs without its other disks", block, datanode);
+        datanode.stop();
+        datanode.shutDownMachine();
+        others.forEach(root -> Directories.move(root, Daemon.unmounted(root)));
+        datanode.start();
+        try {
+            Scheduler.delay(Duration.ofMinutes(1));
+            reconcile(block.container());
+            Scheduler.delay(Duration.ofMinutes(2));
+        } finally {
+            datanode.stop();
+            datanode.shutDownMachine();
+            others.forEach(root -> Directories.move(Daemon.unmounted(root), root));
+            datanode.start();
         }
     }
 

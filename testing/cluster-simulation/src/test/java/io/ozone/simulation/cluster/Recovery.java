@@ -266,6 +266,9 @@ final class Recovery {
         for (Ledger.Key key : ledger.keys()) {
             Optional<String> failure = reader.read(key, false);
             if (failure.isPresent() && !ledger.isGivenUp(key)) {
+                if (destruction.wasSevere && key.value.blocks != null) {
+                    key.value.blocks.forEach(operator::recoverFromUnusedReplica);
+                }
                 return failure;
             }
         }
