@@ -2,7 +2,6 @@ package io.ozone.datanode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
@@ -17,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -113,14 +113,6 @@ class DeadMemberTest {
     void aLeaderThatCannotReadAChunkWaitsBeforeItTriesAgain() throws IOException {
         Logger senders = (Logger) LoggerFactory.getLogger("org.apache.ratis.server.leader.LogAppenderDaemon");
         CompletableFuture<Long> replacedNanos = new CompletableFuture<>();
-        AppenderBase<ILoggingEvent> watch = new AppenderBase<>() {
-            @Override
-            protected void append(ILoggingEvent event) {
-                if (event.getFormattedMessage().endsWith(" failed")) {
-                    replacedNanos.complete(System.nanoTime());
-                }
-            }
-        };
         try (Datanodes nodes = new Datanodes(directory, 3, Map.of("ozone.datanode.snapshot.interval", "1h"))) {
             Pipeline pipeline = nodes.pipeline();
             writeAndReadAt(nodes, 2, pipeline, 1);
@@ -128,13 +120,21 @@ class DeadMemberTest {
             nodes.write(pipeline, 6, 2, Datanodes.data(1 << 20, 2));
             // After a restart they have the chunk only on their disks.
             for (int node : List.of(0, 1)) {
-                nodes.server(node).close();
+                nodes.server(node).kill();
                 nodes.restart(node);
             }
             writeAndReadAt(nodes, 0, pipeline, 3);
             writeAndReadAt(nodes, 1, pipeline, 4);
-            Level before = senders.getLevel();
-            senders.setLevel(Level.WARN);
+            // Ratis names a group by the end of its id. Other tests log here too.
+            String group = pipeline.getId().substring(24).toUpperCase(Locale.ROOT);
+            AppenderBase<ILoggingEvent> watch = new AppenderBase<>() {
+                @Override
+                protected void append(ILoggingEvent event) {
+                    if (event.getFormattedMessage().matches(".*" + group + ".* failed")) {
+                        replacedNanos.complete(System.nanoTime());
+                    }
+                }
+            };
             watch.start();
             senders.addAppender(watch);
             try (Stream<Path> files = Files.walk(directory)) {
@@ -148,7 +148,6 @@ class DeadMemberTest {
                 assertThat(Duration.ofNanos(replacedNanos.join() - start)).isGreaterThan(Duration.ofSeconds(5));
             } finally {
                 senders.detachAppender(watch);
-                senders.setLevel(before);
             }
         }
     }
