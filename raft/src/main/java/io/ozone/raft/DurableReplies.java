@@ -180,12 +180,11 @@ public class DurableReplies implements InvocationHandler {
         if (failure != null) {
             throw new IOException("votes can't be stored since a sync failed: " + failure, failure);
         }
+        // A group that is removed during its vote fails only this request, and not the votes of all other groups.
+        RaftServer.Division division = division(request.getServerRequest());
         try {
-            StoreFiles.sync(division(request.getServerRequest())
-                    .getRaftStorage()
-                    .getStorageDir()
-                    .getCurrentDir()
-                    .toPath());
+            StoreFiles.sync(
+                    division.getRaftStorage().getStorageDir().getCurrentDir().toPath());
         } catch (IOException e) {
             failure = e;
             voteFailed(e);
