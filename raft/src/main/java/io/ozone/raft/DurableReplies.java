@@ -1,5 +1,9 @@
 package io.ozone.raft;
 
+import java.nio.file.StandardOpenOption;
+import java.nio.channels.FileChannel;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
 import io.ozone.common.time.Clock;
 import io.ozone.common.tls.ConnectionWatch;
 import io.ozone.common.tls.Credentials;
@@ -56,8 +60,10 @@ public class DurableReplies implements InvocationHandler {
 
     private static final Executor RETRY_DELAY = CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS);
 
+    /** The groups whose last vote may be lost. Linux reports a lost page once, so a second sync would prove nothing. */
+    private final Map<RaftGroupId, IOException> failedSyncs = new ConcurrentHashMap<>();
+
     private RaftServer server;
-    private volatile IOException failure;
 
     /** {@link #parameters(Credentials, Role)} of a cluster without security. */
     public final Parameters parameters() {
@@ -174,27 +180,31 @@ public class DurableReplies implements InvocationHandler {
 
     RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
         RequestVoteReplyProto reply = server.requestVote(request);
-        if (request.getPreVote()) {
-            return reply;
-        }
-        if (failure != null) {
-            throw new IOException("votes can't be stored since a sync failed: " + failure, failure);
-        }
-        // A group that is removed during its vote fails only this request, and not the votes of all other groups.
-        RaftServer.Division division = division(request.getServerRequest());
-        try {
-            StoreFiles.sync(
-                    division.getRaftStorage().getStorageDir().getCurrentDir().toPath());
-        } catch (IOException e) {
-            failure = e;
-            voteFailed(e);
-            throw e;
+        if (!request.getPreVote()) {
+            syncVote(division(request.getServerRequest()));
         }
         return reply;
     }
 
-    /**
-     * Called when a vote could not be synced. This server does not vote any more, because its last vote may be lost.
-     */
+    private void syncVote(RaftServer.Division division) throws IOException {
+        RaftGroupId group = division.getMemberId().getGroupId();
+        IOException failure = failedSyncs.get(group);
+        if (failure != null) {
+            throw new IOException("votes can't be stored since a sync failed: " + failure, failure);
+        }
+        // Opening fails when the group has just been removed, or no file handle is free. That loses nothing.
+        try (FileChannel directory = FileChannel.open(
+                division.getRaftStorage().getStorageDir().getCurrentDir().toPath(), StandardOpenOption.READ)) {
+            try {
+                directory.force(true);
+            } catch (IOException e) {
+                failedSyncs.put(group, e);
+                voteFailed(e);
+                throw e;
+            }
+        }
+    }
+
+    /** Called when a vote could not be synced. This server does not vote in that group any more. */
     void voteFailed(IOException cause) {}
 }
