@@ -1,9 +1,5 @@
 package io.ozone.raft;
 
-import java.nio.file.StandardOpenOption;
-import java.nio.channels.FileChannel;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
 import io.ozone.common.time.Clock;
 import io.ozone.common.tls.ConnectionWatch;
 import io.ozone.common.tls.Credentials;
@@ -13,15 +9,18 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.nio.channels.FileChannel;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
-import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -103,7 +102,7 @@ public class DurableReplies implements InvocationHandler {
 
     /** What sends this server's entries to a follower. */
     protected LogAppender appender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
-        return new GrpcLogAppender(division, leader, follower);
+        return new PausingAppender(division, leader, follower);
     }
 
     /** Returns a proxy of the server with these replies. */

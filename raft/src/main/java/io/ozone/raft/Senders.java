@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -91,7 +90,7 @@ final class Senders {
 
     /** Ratis' appender, with this peer's address in each request. */
     LogAppender appender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
-        return new GrpcLogAppender(division, leader, follower) {
+        return new PausingAppender(division, leader, follower) {
             @Override
             public AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
                     throws RaftLogIOException {

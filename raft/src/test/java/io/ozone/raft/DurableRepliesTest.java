@@ -66,7 +66,11 @@ class DurableRepliesTest {
             ratis.groupManagement(GroupManagementRequest.newAdd(ClientId.randomId(), ratis.getId(), 1, group));
         }
         voter = replies.wrap(withFaults());
-        files = ratis.getDivision(hit).getRaftStorage().getStorageDir().getCurrentDir().toPath();
+        files = ratis.getDivision(hit)
+                .getRaftStorage()
+                .getStorageDir()
+                .getCurrentDir()
+                .toPath();
         movedFiles = directory.resolve("moved");
     }
 
@@ -78,8 +82,10 @@ class DurableRepliesTest {
     @Test
     void aGroupThatIsRemovedDuringItsVoteLeavesTheOthersVoting() throws IOException {
         assertThatIOException()
-                .isThrownBy(() -> votes(hit, () -> ratis.groupManagement(
-                        GroupManagementRequest.newRemove(ClientId.randomId(), ratis.getId(), 2, hit, true, false))));
+                .isThrownBy(() -> votes(
+                        hit,
+                        () -> ratis.groupManagement(GroupManagementRequest.newRemove(
+                                ClientId.randomId(), ratis.getId(), 2, hit, true, false))));
 
         assertThat(votes(other)).isTrue();
     }
@@ -97,10 +103,11 @@ class DurableRepliesTest {
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "needs a /dev/null that can be opened but not synced")
     void aFailedSyncStopsOnlyTheVotesOfItsGroup() throws IOException {
-        assertThatIOException().isThrownBy(() -> votes(hit, () -> {
-            Files.move(files, movedFiles);
-            return Files.createSymbolicLink(files, Path.of("/dev/null"));
-        }));
+        assertThatIOException()
+                .isThrownBy(() -> votes(hit, () -> {
+                    Files.move(files, movedFiles);
+                    return Files.createSymbolicLink(files, Path.of("/dev/null"));
+                }));
         Files.delete(files);
         Files.move(movedFiles, files);
 

@@ -4,6 +4,7 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.IdleTimeout;
 import io.ozone.common.lane.LaneCall;
 import io.ozone.common.lane.Lanes;
+import io.ozone.raft.PausingAppender;
 import io.ozone.server.DaemonThreads;
 import io.ozone.wire.datanode.AppendReply;
 import io.ozone.wire.datanode.AppendRequest;
@@ -14,7 +15,6 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
-import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * them on the lane. Ratis' own appender does all the rest: heartbeats, finding where the logs agree, and the entries
  * whenever the stream has ended for any reason. So a follower without a lane is served as well.
  */
-final class LaneAppender extends GrpcLogAppender {
+final class LaneAppender extends PausingAppender {
     private static final Logger EVENTS = LoggerFactory.getLogger(LaneAppender.class);
     private static final ThreadFactory THREADS = DaemonThreads.factory("pipeline-append");
 
@@ -41,8 +41,6 @@ final class LaneAppender extends GrpcLogAppender {
     private static final long TAKE_OVER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
-
-    private static final long UNREADABLE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final Lanes lanes;
     private final PipelineData data;
@@ -56,15 +54,6 @@ final class LaneAppender extends GrpcLogAppender {
 
     /** The last entry that Ratis has taken to send. */
     private volatile long lastOfRatis = -1;
-
-    /**
-     * Null = all entries could be read. Ratis replaces an appender that throws at once, and leaves its calls open, so a
-     * failed disk would fill the memory within seconds. The failure is therefore thrown late, after a time with only
-     * heartbeats. It can't be dropped: Ratis' buffer still has the entries.
-     */
-    private volatile RaftLogIOException unreadable;
-
-    private long unreadableSinceNanos;
 
     LaneAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower, Lanes lanes) {
         super(division, leader, follower);
@@ -86,20 +75,7 @@ final class LaneAppender extends GrpcLogAppender {
     @Override
     public AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat) throws RaftLogIOException {
         synchronized (turn) {
-            if (unreadable != null && System.nanoTime() - unreadableSinceNanos > UNREADABLE_NANOS) {
-                throw unreadable;
-            }
-            if (sendsOnlyHeartbeats()) {
-                return getHeartbeatWaitTimeMs() <= 0 ? super.newAppendEntriesRequest(callId, true) : null;
-            }
-            AppendEntriesRequestProto request;
-            try {
-                request = super.newAppendEntriesRequest(callId, heartbeat);
-            } catch (RaftLogIOException e) {
-                unreadable = e;
-                unreadableSinceNanos = System.nanoTime();
-                return null;
-            }
+            AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
             if (request != null && request.getEntriesCount() > 0) {
                 lastOfRatis = request.getEntries(request.getEntriesCount() - 1).getIndex();
                 attemptLane();
@@ -119,12 +95,8 @@ final class LaneAppender extends GrpcLogAppender {
     }
 
     @Override
-    public boolean shouldSendAppendEntries() {
-        return sendsOnlyHeartbeats() ? getHeartbeatWaitTimeMs() <= 0 : super.shouldSendAppendEntries();
-    }
-
-    private boolean sendsOnlyHeartbeats() {
-        return stream != null || unreadable != null;
+    protected boolean sendsOnlyHeartbeats() {
+        return stream != null || super.sendsOnlyHeartbeats();
     }
 
     /** A heartbeat then names no previous entry, since it may overtake that. */
