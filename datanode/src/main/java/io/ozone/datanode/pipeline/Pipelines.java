@@ -343,7 +343,7 @@ public final class Pipelines implements AutoCloseable {
                     division,
                     request.getPipelineId(),
                     Proposal.chunk(request, data, container, options.smallLimitBytes(), clock.millis()));
-        } catch (OzoneException e) {
+        } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
     }
@@ -417,7 +417,8 @@ public final class Pipelines implements AutoCloseable {
             return ((RaftClientAsynchronousProtocol) division)
                     .submitClientRequestAsync(request)
                     .thenApply(reply -> indexOf(division, pipelineId, reply));
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException e) {
+            // A leader whose log has failed throws IllegalStateException.
             return CompletableFuture.failedFuture(
                     RaftFailures.translate(e, pipelineId, () -> notLeader(division, pipelineId)));
         }

@@ -1,7 +1,9 @@
 package io.ozone.datanode.service;
 
 import java.util.ArrayDeque;
+import java.util.HashSet;
 import java.util.Queue;
+import java.util.Set;
 
 /**
  * Bounds the chunk bytes that wait for replication. Chunks that do not fit wait in a queue and hold no thread.
@@ -10,6 +12,9 @@ import java.util.Queue;
 final class ByteBudget {
     private final long limit;
     private final Queue<Waiter> waiting = new ArrayDeque<>();
+    /** Threads that run waiting actions. An action that fails releases its bytes at once, which must not recurse. */
+    private final Set<Thread> admitting = new HashSet<>();
+
     private long taken;
 
     private record Waiter(long bytes, Runnable action) {}
@@ -36,7 +41,20 @@ final class ByteBudget {
     void release(long bytes) {
         synchronized (this) {
             taken -= bytes;
+            if (waiting.isEmpty() || !admitting.add(Thread.currentThread())) {
+                return;
+            }
         }
+        try {
+            admitWaiting();
+        } finally {
+            synchronized (this) {
+                admitting.remove(Thread.currentThread());
+            }
+        }
+    }
+
+    private void admitWaiting() {
         while (true) {
             Waiter next;
             synchronized (this) {

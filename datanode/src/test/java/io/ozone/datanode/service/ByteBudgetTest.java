@@ -33,4 +33,15 @@ class ByteBudgetTest {
         budget.release(50);
         assertThat(ran).endsWith("next");
     }
+
+    @Test
+    void aLongLineOfChunksThatFailAtOnceFreesAllBytes() {
+        budget.acquire(10, () -> {});
+        for (int i = 0; i < 100_000; i++) {
+            budget.acquire(1, () -> budget.release(1));
+        }
+        budget.release(10);
+        assertThat(budget.taken()).isZero();
+        assertThat(budget.waiting()).isZero();
+    }
 }
