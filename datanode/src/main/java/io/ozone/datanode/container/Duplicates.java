@@ -5,9 +5,7 @@ import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.VolumeTables;
 import io.ozone.wire.ContainerState;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -83,18 +81,14 @@ public final class Duplicates {
     }
 
     private void describe(Volume volume) {
-        List<Container> unused = replicas.stream()
+        List<Long> unused = replicas.stream()
                 .filter(replica -> replica.volume() == volume)
-                .sorted(Comparator.comparingLong(Container::id))
+                .map(Container::id)
+                .sorted()
                 .toList();
-        List<Long> first = unused.stream().limit(MOST_NAMED).map(Container::id).toList();
-        // SCM must not close a container without the writes that only such a replica may have, so it gets all of them.
-        Stream<Long> notClosed = unused.stream()
-                .skip(MOST_NAMED)
-                .filter(replica -> replica.state() != ContainerState.CONTAINER_CLOSED)
-                .map(Container::id);
+        List<Long> first = unused.stream().limit(MOST_NAMED).toList();
         volume.setUnusedReplicas(
-                Stream.concat(first.stream(), notClosed).toList(),
+                unused,
                 unused.isEmpty()
                         ? ""
                         : ("It keeps %d unused replicas of containers that are also on another disk, such as %s; the"

@@ -282,7 +282,7 @@ class ReplicaMoveTest {
     }
 
     @Test
-    void closedDuplicatesDoNotHideOneThatMayHaveTheLastWrites() {
+    void everyDuplicateIsReported() {
         kill();
         for (String disk : List.of("a", "b")) {
             try (Volumes alone = open(disk)) {
@@ -300,7 +300,10 @@ class ReplicaMoveTest {
                 .orElseThrow()
                 .volume();
 
-        assertThat(keeping.report().getUnusedReplicasList()).contains(20L).hasSize(11);
+        assertThat(keeping.report().getUnusedReplicasList())
+                .contains(20L)
+                .hasSize(19)
+                .isSorted();
     }
 
     @Test

@@ -17,6 +17,7 @@ import io.ozone.wire.scm.VolumeReport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -423,7 +424,14 @@ public final class Nodes {
         return node != null && node.report.getVolumesList().stream().anyMatch(VolumeReport::getFailed);
     }
 
-    /** Some containers of which the datanode keeps a second replica, which it does not report. */
+    public boolean keepsUnusedReplica(String uuid, long containerId) {
+        Node node = nodes.get(uuid);
+        return node != null
+                && node.report.getVolumesList().stream()
+                        .anyMatch(volume -> Collections.binarySearch(volume.getUnusedReplicasList(), containerId) >= 0);
+    }
+
+    /** The containers of which the datanode keeps a second replica, which it does not report. */
     public List<Long> unusedReplicas(String uuid) {
         Node node = nodes.get(uuid);
         return node == null

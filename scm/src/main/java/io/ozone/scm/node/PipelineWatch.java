@@ -151,7 +151,7 @@ public final class PipelineWatch {
         return lacks(pipelineId, uuid)
                 && !nodes.hasFailedDisk(uuid)
                 && !nodes.hasUnappliedLog(uuid, pipelineId)
-                && !nodes.unusedReplicas(uuid).contains(containerId);
+                && !nodes.keepsUnusedReplica(uuid, containerId);
     }
 
     private static boolean sameRaftAddress(Datanode a, Datanode b) {

@@ -146,7 +146,7 @@ final class ReleaseCheck {
                     "SCM closes it when another pipeline can take the writes. If there are too few datanodes for one,"
                             + " add a datanode, or stop writes with 'ozone admin pipeline close'");
         }
-        if (leaver.needsProof() && nodes.unusedReplicas(leaver.uuid).contains(row.getId())) {
+        if (leaver.needsProof() && nodes.keepsUnusedReplica(leaver.uuid, row.getId())) {
             return finding(
                     row,
                     verdict.health(),
