@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import com.google.protobuf.ByteString;
+import io.ozone.raft.PausingAppender;
 import io.ozone.wire.Block;
 import io.ozone.wire.Pipeline;
 import io.ozone.wire.datanode.WriteRequest;
@@ -18,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -111,8 +112,8 @@ class DeadMemberTest {
 
     @Test
     void aLeaderThatCannotReadAChunkWaitsBeforeItTriesAgain() throws IOException {
-        Logger senders = (Logger) LoggerFactory.getLogger("org.apache.ratis.server.leader.LogAppenderDaemon");
-        CompletableFuture<Long> replacedNanos = new CompletableFuture<>();
+        Logger senders = (Logger) LoggerFactory.getLogger(PausingAppender.class);
+        List<Long> failedNanos = new CopyOnWriteArrayList<>();
         try (Datanodes nodes = new Datanodes(directory, 3, Map.of("ozone.datanode.snapshot.interval", "1h"))) {
             Pipeline pipeline = nodes.pipeline();
             writeAndReadAt(nodes, 2, pipeline, 1);
@@ -130,22 +131,22 @@ class DeadMemberTest {
             AppenderBase<ILoggingEvent> watch = new AppenderBase<>() {
                 @Override
                 protected void append(ILoggingEvent event) {
-                    if (event.getFormattedMessage().matches(".*" + group + ".* failed")) {
-                        replacedNanos.complete(System.nanoTime());
+                    if (event.getFormattedMessage().contains(group)) {
+                        failedNanos.add(System.nanoTime());
                     }
                 }
             };
             watch.start();
             senders.addAppender(watch);
             try (Stream<Path> files = Files.walk(directory)) {
-                long start = System.nanoTime();
                 for (Path data : files.filter(file -> file.endsWith("6.data")).toList()) {
                     Files.write(data, new byte[1 << 20]);
                 }
                 nodes.restart(2);
 
-                Datanodes.await().until(replacedNanos::isDone);
-                assertThat(Duration.ofNanos(replacedNanos.join() - start)).isGreaterThan(Duration.ofSeconds(5));
+                Datanodes.await().until(() -> failedNanos.size() > 1);
+                assertThat(Duration.ofNanos(failedNanos.get(1) - failedNanos.get(0)))
+                        .isGreaterThan(Duration.ofSeconds(5));
             } finally {
                 senders.detachAppender(watch);
             }

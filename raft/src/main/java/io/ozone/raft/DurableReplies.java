@@ -9,13 +9,12 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.nio.channels.FileChannel;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.Parameters;
@@ -47,7 +46,8 @@ import org.apache.ratis.server.raftlog.RaftLog;
  * wrote. So this class checks the log, and appends missing entries once more.
  *
  * <p><b>Votes.</b> Ratis writes the vote to a new file and renames that, but does not sync the directory. After a
- * power failure the member could vote again in the same term.
+ * power failure the member could vote again in the same term. It could also forget a term that it has learnt from a
+ * leader, and let the previous leader replace acknowledged entries.
  */
 public class DurableReplies implements InvocationHandler {
     /** The RPC type to set in the server's properties. */
@@ -58,9 +58,9 @@ public class DurableReplies implements InvocationHandler {
     private static final long TIMEOUT_NANOS = Duration.ofSeconds(3).toNanos();
 
     private static final Executor RETRY_DELAY = CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS);
+    private static final Executor TERM_DELAY = CompletableFuture.delayedExecutor(TIMEOUT_NANOS, TimeUnit.NANOSECONDS);
 
-    /** The groups whose last vote may be lost. Linux reports a lost page once, so a second sync would prove nothing. */
-    private final Map<RaftGroupId, IOException> failedSyncs = new ConcurrentHashMap<>();
+    private final Map<RaftServer.Division, VoteSync> votes = Collections.synchronizedMap(new WeakHashMap<>());
 
     private RaftServer server;
 
@@ -102,7 +102,7 @@ public class DurableReplies implements InvocationHandler {
 
     /** What sends this server's entries to a follower. */
     protected LogAppender appender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
-        return new PausingAppender(division, leader, follower);
+        return new PausingAppender(division, leader, follower, this);
     }
 
     /** Returns a proxy of the server with these replies. */
@@ -145,8 +145,11 @@ public class DurableReplies implements InvocationHandler {
             AppendEntriesRequestProto request, RaftServer.Division division, long deadline) throws IOException {
         TermIndex last = TermIndex.valueOf(request.getEntries(request.getEntriesCount() - 1));
         return appendEntries(request, division).thenCompose(reply -> {
-            if (reply.getResult() != AppendResult.SUCCESS || isDurable(division.getRaftLog(), last)) {
+            if (reply.getResult() != AppendResult.SUCCESS) {
                 return CompletableFuture.completedFuture(reply);
+            }
+            if (isDurable(division.getRaftLog(), last)) {
+                return afterTerm(reply, division, request.getLeaderTerm(), true);
             }
             if (hasFailed() || !division.getInfo().isAlive() || System.nanoTime() - deadline > 0) {
                 return CompletableFuture.failedFuture(new IOException("entry " + last + " was not written"));
@@ -159,6 +162,21 @@ public class DurableReplies implements InvocationHandler {
                 }
             });
         });
+    }
+
+    /** @param mayWait for an election that this member has just lost, and whose thread still writes the term */
+    private CompletableFuture<AppendEntriesReplyProto> afterTerm(
+            AppendEntriesReplyProto reply, RaftServer.Division division, long term, boolean mayWait) {
+        try {
+            if (mayWait && !VoteSync.isWritten(division, term)) {
+                return CompletableFuture.supplyAsync(() -> reply, TERM_DELAY)
+                        .thenCompose(later -> afterTerm(later, division, term, false));
+            }
+            syncTerm(division, term);
+            return CompletableFuture.completedFuture(reply);
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+        }
     }
 
     /** Gives a request with entries to Ratis. */
@@ -180,30 +198,18 @@ public class DurableReplies implements InvocationHandler {
     RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
         RequestVoteReplyProto reply = server.requestVote(request);
         if (!request.getPreVote()) {
-            syncVote(division(request.getServerRequest()));
+            RaftServer.Division division = division(request.getServerRequest());
+            votesOf(division).sync(division);
         }
         return reply;
     }
 
-    private void syncVote(RaftServer.Division division) throws IOException {
-        RaftGroupId group = division.getMemberId().getGroupId();
-        IOException failure = failedSyncs.get(group);
-        if (failure != null) {
-            throw new IOException("votes can't be stored since a sync failed: " + failure, failure);
-        }
-        // Opening fails when the group has just been removed, or no file handle is free. That loses nothing.
-        try (FileChannel directory = FileChannel.open(
-                division.getRaftStorage().getStorageDir().getCurrentDir().toPath(), StandardOpenOption.READ)) {
-            try {
-                directory.force(true);
-            } catch (IOException e) {
-                failedSyncs.put(group, e);
-                voteFailed(e);
-                throw e;
-            }
-        }
+    /** Returns when the term is on stable storage, with the vote if this member leads in it. */
+    void syncTerm(RaftServer.Division division, long term) throws IOException {
+        votesOf(division).syncTerm(division, term);
     }
 
-    /** Called when a vote could not be synced. This server does not vote in that group any more. */
-    void voteFailed(IOException cause) {}
+    private VoteSync votesOf(RaftServer.Division division) {
+        return votes.computeIfAbsent(division, absent -> new VoteSync());
+    }
 }

@@ -6,6 +6,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,14 +18,19 @@ final class LeaderEvents {
     private static final Logger log = LoggerFactory.getLogger(LeaderEvents.class);
 
     private final LeaderListener listener;
+    private final Consumer<Throwable> onFailure;
     private final Duration maxWait;
     private final ThreadPoolExecutor thread;
     private boolean leading;
     private long leadingTerm;
     private CompletableFuture<Void> change = CompletableFuture.completedFuture(null);
 
-    /** @param maxWait after which the future of {@link #change} completes without an event */
-    LeaderEvents(LeaderListener listener, Duration maxWait, String threadName) {
+    /**
+     * @param maxWait after which the future of {@link #change} completes without an event
+     * @param onFailure called when this peer leads although the listener has failed to begin its term
+     */
+    LeaderEvents(LeaderListener listener, Duration maxWait, String threadName, Consumer<Throwable> onFailure) {
+        this.onFailure = onFailure;
         this.listener = listener;
         this.maxWait = maxWait;
         this.thread = new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
@@ -79,7 +85,18 @@ final class LeaderEvents {
             listener.leaderChanged(leader, ofTerm);
         } catch (RuntimeException e) {
             log.error("the leader listener failed on leader={} term={}", leader, ofTerm, e);
+            // The cause may be a loss of leadership, of which Ratis notifies a moment later.
+            CompletableFuture.delayedExecutor(maxWait.toNanos(), TimeUnit.NANOSECONDS)
+                    .execute(() -> {
+                        if (leadsIn(ofTerm)) {
+                            onFailure.accept(e);
+                        }
+                    });
         }
+    }
+
+    private synchronized boolean leadsIn(long term) {
+        return leading && leadingTerm == term;
     }
 
     /** Ends the listener's thread after the calls already queued. */

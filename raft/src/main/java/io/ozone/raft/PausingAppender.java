@@ -1,63 +1,58 @@
 package io.ozone.raft;
 
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
-import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.util.DataQueue;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Sends a leader's log to one follower, and pauses when an entry can't be read.
+ * Sends a leader's log to one follower, once the leader's own vote is on stable storage. After an error of the disk it
+ * sends only heartbeats for some seconds, and then tries again.
  *
- * <p>Ratis replaces an appender that throws at once, and leaves its calls open, so a failed disk would fill the memory
- * within seconds. This appender sends only heartbeats for a while, closes its calls, and throws then. It can't simply
- * continue, because Ratis' buffer still has the entries before the unreadable one.
+ * <p>The error must not reach Ratis, which would replace the appender at once and leave its calls open. A failed disk
+ * would fill the memory within seconds. Ratis would also take the follower for a new member, send it a snapshot, and
+ * ignore its term from then on.
  */
 public class PausingAppender extends GrpcLogAppender {
+    private static final Logger EVENTS = LoggerFactory.getLogger(PausingAppender.class);
+    private static final Field BUFFER = RatisInternals.field("server.leader.LogAppenderBase", "buffer");
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private volatile @Nullable RaftLogIOException unreadable;
-    private long unreadableSinceNanos;
-    private volatile boolean finished;
+    private final DurableReplies replies;
+    private volatile long resumeNanos = System.nanoTime();
 
-    protected PausingAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
+    protected PausingAppender(
+            RaftServer.Division division, LeaderState leader, FollowerInfo follower, DurableReplies replies) {
         super(division, leader, follower);
+        this.replies = replies;
     }
 
     @Override
-    public void run() throws IOException {
-        // Ratis closes the calls only when its loop finishes normally.
-        super.run();
-        RaftLogIOException failure = unreadable;
-        if (failure != null && super.isRunning()) {
-            throw failure;
-        }
-    }
-
-    @Override
-    public boolean isRunning() {
-        return !finished && super.isRunning();
-    }
-
-    @Override
-    public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
-            throws RaftLogIOException {
-        if (unreadable != null && System.nanoTime() - unreadableSinceNanos > PAUSE_NANOS) {
-            finished = true;
-            return null;
-        }
-        if (sendsOnlyHeartbeats()) {
-            return getHeartbeatWaitTimeMs() <= 0 ? super.newAppendEntriesRequest(callId, true) : null;
-        }
+    public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat) {
         try {
-            return super.newAppendEntriesRequest(callId, heartbeat);
-        } catch (RaftLogIOException e) {
-            unreadable = e;
-            unreadableSinceNanos = System.nanoTime();
+            if (sendsOnlyHeartbeats()) {
+                return getHeartbeatWaitTimeMs() <= 0 ? super.newAppendEntriesRequest(callId, true) : null;
+            }
+            AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
+            if (request != null && request.getEntriesCount() > 0) {
+                replies.syncTerm(getServer(), request.getLeaderTerm());
+            }
+            return request;
+        } catch (IOException e) {
+            if (isRunning()) {
+                EVENTS.warn("Entries for {} can't be sent now", getFollower().getName(), e);
+            }
+            // It has the entries before the unreadable one, and Ratis expects it to be empty.
+            ((DataQueue<?>) RatisInternals.read(BUFFER, this)).clear();
+            resumeNanos = System.nanoTime() + PAUSE_NANOS;
             return null;
         }
     }
@@ -68,6 +63,6 @@ public class PausingAppender extends GrpcLogAppender {
     }
 
     protected boolean sendsOnlyHeartbeats() {
-        return unreadable != null;
+        return System.nanoTime() - resumeNanos < 0;
     }
 }

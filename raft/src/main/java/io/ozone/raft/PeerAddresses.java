@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class PeerAddresses {
     private static final Logger LOG = LoggerFactory.getLogger(PeerAddresses.class);
-    private static final Field ENTRIES = field(PeerProxyMap.class.getName(), "peers");
-    private static final Field PEER = field(PeerProxyMap.class.getName() + "$PeerAndProxy", "peer");
+    private static final Field ENTRIES = RatisInternals.field("util.PeerProxyMap", "peers");
+    private static final Field PEER = RatisInternals.field("util.PeerProxyMap$PeerAndProxy", "peer");
 
     private PeerAddresses() {}
 
@@ -39,16 +39,6 @@ public final class PeerAddresses {
             }
         } catch (IllegalAccessException e) {
             throw new IllegalStateException("the fields were made accessible", e);
-        }
-    }
-
-    private static Field field(String type, String name) {
-        try {
-            Field field = Class.forName(type).getDeclaredField(name);
-            field.setAccessible(true);
-            return field;
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("This version of Ratis has no field %s in %s".formatted(name, type), e);
         }
     }
 }

@@ -5,6 +5,7 @@ import java.io.InterruptedIOException;
 import java.lang.reflect.Method;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -27,6 +28,9 @@ import org.apache.ratis.server.leader.LogAppender;
  * vote until the old leader's lease has expired. A leader that transfers leadership votes without delay, so the
  * transfer does not wait for the others.
  *
+ * <p><b>Refusals.</b> Ratis renews a leader's lease from the time of any request that gets a reply, even if the reply
+ * says that the leader is deposed. So such a reply waits until that lease has expired.
+ *
  * <p><b>Read index.</b> The commit index that a follower asks for is valid only while this peer leads: see {@link
  * RaftNode#confirmLeadership}.
  */
@@ -36,10 +40,10 @@ final class PeerReplies extends DurableReplies {
     private final Senders senders;
     private volatile RaftServer.Division division;
     private volatile Supplier<CompletableFuture<Void>> confirmLeadership;
-    private volatile LeaderContact lastContact;
+    private final AtomicReference<LeaderContact> lastContact = new AtomicReference<>();
 
-    /** The last request of a leader, which that leader may count for its lease. */
-    private record LeaderContact(Object leader, long nanos) {}
+    /** The last request of the latest leader, which that leader may count for its lease. */
+    private record LeaderContact(Object leader, long term, long nanos) {}
 
     PeerReplies(RaftOptions options, ShutdownState shutdown) {
         this.options = options;
@@ -53,7 +57,7 @@ final class PeerReplies extends DurableReplies {
 
     @Override
     protected LogAppender appender(RaftServer.Division member, LeaderState leader, FollowerInfo follower) {
-        return senders.appender(member, leader, follower);
+        return senders.appender(member, leader, follower, this);
     }
 
     /**
@@ -102,8 +106,18 @@ final class PeerReplies extends DurableReplies {
 
     @Override
     public CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
-        lastContact = new LeaderContact(request.getServerRequest().getRequestorId(), System.nanoTime());
-        return super.append(request);
+        lastContact.accumulateAndGet(
+                new LeaderContact(
+                        request.getServerRequest().getRequestorId(), request.getLeaderTerm(), System.nanoTime()),
+                (last, next) -> last != null && last.term() > next.term() ? last : next);
+        return super.append(request).thenCompose(this::delayRefusal);
+    }
+
+    private CompletableFuture<AppendEntriesReplyProto> delayRefusal(AppendEntriesReplyProto reply) {
+        return reply.getResult() == AppendEntriesReplyProto.AppendResult.NOT_LEADER
+                ? new CompletableFuture<AppendEntriesReplyProto>()
+                        .completeOnTimeout(reply, RatisProperties.lease(options).toNanos(), TimeUnit.NANOSECONDS)
+                : CompletableFuture.completedFuture(reply);
     }
 
     @Override
@@ -130,13 +144,8 @@ final class PeerReplies extends DurableReplies {
         return reply;
     }
 
-    @Override
-    void voteFailed(IOException cause) {
-        shutdown.fail("bringing a vote to stable storage failed", cause);
-    }
-
     private void waitOutLease(Object candidate) throws IOException {
-        LeaderContact last = lastContact;
+        LeaderContact last = lastContact.get();
         if (last == null || last.leader().equals(candidate)) {
             return;
         }

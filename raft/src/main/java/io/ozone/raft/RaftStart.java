@@ -56,7 +56,11 @@ final class RaftStart {
                     .admitBy(replica::admit);
             replica.beforeVersion(options.versionListener());
             ReplicatedStore store = snapshots.open();
-            LeaderEvents leaderEvents = new LeaderEvents(listener, LEADER_CHANGE_WAIT, id + "-leader-events");
+            LeaderEvents leaderEvents = new LeaderEvents(
+                    listener,
+                    LEADER_CHANGE_WAIT,
+                    id + "-leader-events",
+                    failure -> shutdown.fail("beginning to lead failed", failure));
             try {
                 replica.use(store);
                 OptionalLong last = LogCheck.run(options, store.durable());

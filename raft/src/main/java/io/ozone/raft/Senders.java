@@ -14,7 +14,6 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
-import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
@@ -89,11 +88,11 @@ final class Senders {
     }
 
     /** Ratis' appender, with this peer's address in each request. */
-    LogAppender appender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
-        return new PausingAppender(division, leader, follower) {
+    LogAppender appender(
+            RaftServer.Division division, LeaderState leader, FollowerInfo follower, DurableReplies replies) {
+        return new PausingAppender(division, leader, follower, replies) {
             @Override
-            public AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
-                    throws RaftLogIOException {
+            public AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat) {
                 AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
                 return request == null
                         ? null

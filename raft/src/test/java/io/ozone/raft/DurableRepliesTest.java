@@ -2,6 +2,7 @@ package io.ozone.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
 
 import io.ozone.common.rpc.FreePort;
 import java.io.IOException;
@@ -12,8 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -40,6 +44,8 @@ class DurableRepliesTest {
 
     private final RaftGroupId hit = RaftGroupId.randomId();
     private final RaftGroupId other = RaftGroupId.randomId();
+    private final Set<RaftGroupId> failed = ConcurrentHashMap.newKeySet();
+    private final DurableReplies replies = new DurableReplies();
     private RaftServer ratis;
     private RaftServer voter;
     private Path files;
@@ -49,22 +55,7 @@ class DurableRepliesTest {
     @BeforeEach
     void start() throws IOException {
         List<Peer> members = List.of(peer("p1"), peer("p2"), peer("p3"));
-        RaftOptions options = RaftOptions.of(
-                        UUID.randomUUID(), members.get(0), members, directory.resolve("raft"), directory.resolve("db"))
-                .withElectionTimeout(Duration.ofMinutes(10));
-        DurableReplies replies = new DurableReplies();
-        ratis = RaftServer.newBuilder()
-                .setServerId(RaftPeerId.valueOf("p1"))
-                .setStateMachineRegistry(group -> new BaseStateMachine())
-                .setProperties(RatisProperties.of(options))
-                .setParameters(replies.parameters())
-                .build();
-        ratis.start();
-        for (RaftGroupId id : List.of(hit, other)) {
-            RaftGroup group = RaftGroup.valueOf(
-                    id, members.stream().map(Membership::toRatis).toList());
-            ratis.groupManagement(GroupManagementRequest.newAdd(ClientId.randomId(), ratis.getId(), 1, group));
-        }
+        ratis = start(members.get(0), members, Duration.ofMinutes(10), replies);
         voter = replies.wrap(withFaults());
         files = ratis.getDivision(hit)
                 .getRaftStorage()
@@ -72,6 +63,31 @@ class DurableRepliesTest {
                 .getCurrentDir()
                 .toPath();
         movedFiles = directory.resolve("moved");
+    }
+
+    private RaftServer start(Peer self, List<Peer> members, Duration electionTimeout, DurableReplies replies)
+            throws IOException {
+        Path home = directory.resolve(self.id());
+        RaftOptions options = RaftOptions.of(UUID.randomUUID(), self, members, home.resolve("raft"), home.resolve("db"))
+                .withElectionTimeout(electionTimeout);
+        RaftServer server = RaftServer.newBuilder()
+                .setServerId(RaftPeerId.valueOf(self.id()))
+                .setStateMachineRegistry(group -> new BaseStateMachine() {
+                    @Override
+                    public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
+                        failed.add(group);
+                    }
+                })
+                .setProperties(RatisProperties.of(options))
+                .setParameters(replies.parameters())
+                .build();
+        server.start();
+        for (RaftGroupId id : List.of(hit, other)) {
+            RaftGroup group = RaftGroup.valueOf(
+                    id, members.stream().map(Membership::toRatis).toList());
+            server.groupManagement(GroupManagementRequest.newAdd(ClientId.randomId(), server.getId(), 1, group));
+        }
+        return server;
     }
 
     @AfterEach
@@ -112,7 +128,29 @@ class DurableRepliesTest {
         Files.move(movedFiles, files);
 
         assertThatIOException().isThrownBy(() -> votes(hit)).withMessageContaining("since a sync failed");
+        assertThatIOException().isThrownBy(() -> replies.syncTerm(ratis.getDivision(hit), 2));
+        assertThat(failed).containsExactly(hit);
         assertThat(votes(other)).isTrue();
+    }
+
+    @Test
+    void leaderAndFollowerSyncTheirTermBeforeAnEntryIsCommitted() throws IOException {
+        Set<String> synced = ConcurrentHashMap.newKeySet();
+        class Watched extends DurableReplies {
+            @Override
+            void syncTerm(RaftServer.Division division, long term) throws IOException {
+                super.syncTerm(division, term);
+                synced.add(division.getMemberId().toString());
+            }
+        }
+        List<Peer> members = List.of(peer("a"), peer("b"));
+        try (RaftServer a = start(members.get(0), members, Duration.ofMillis(700), new Watched());
+                RaftServer b = start(members.get(1), members, Duration.ofMillis(700), new Watched())) {
+            await().atMost(TestGroup.TIMEOUT)
+                    .until(() -> a.getDivision(hit).getRaftLog().getLastCommittedIndex() >= 0);
+
+            assertThat(synced).contains(a.getId() + "@" + hit, b.getId() + "@" + hit);
+        }
     }
 
     private boolean votes(RaftGroupId group) throws IOException {

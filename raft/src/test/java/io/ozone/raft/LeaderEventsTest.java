@@ -8,7 +8,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class LeaderEventsTest {
-    private final LeaderEvents events = new LeaderEvents((leader, term) -> {}, Duration.ofDays(1), "leader-events");
+    private final LeaderEvents events =
+            new LeaderEvents((leader, term) -> {}, Duration.ofDays(1), "leader-events", failure -> {});
 
     @AfterEach
     void end() {
@@ -35,8 +36,30 @@ class LeaderEventsTest {
 
     @Test
     void nobodyWaitsLongInVain() {
-        LeaderEvents silent = new LeaderEvents((leader, term) -> {}, Duration.ofMillis(1), "leader-events");
+        LeaderEvents silent =
+                new LeaderEvents((leader, term) -> {}, Duration.ofMillis(1), "leader-events", failure -> {});
         assertThat(silent.change()).succeedsWithin(Duration.ofSeconds(30));
         silent.close();
+    }
+
+    /** The peer would keep the others from leading, and serve nobody. */
+    @Test
+    void aListenerThatCannotBeginATermIsAFailureWhileThatTermLasts() {
+        CompletableFuture<Void> deposed = new CompletableFuture<>();
+        CompletableFuture<Throwable> reported = new CompletableFuture<>();
+        LeaderListener listener = (leader, term) -> {
+            deposed.join();
+            throw new IllegalStateException("term " + term);
+        };
+        LeaderEvents failing = new LeaderEvents(listener, Duration.ofMillis(1), "leader-events", reported::complete);
+        failing.ready(1);
+        failing.lost();
+        failing.ready(2);
+        deposed.complete(null);
+
+        assertThat(reported.thenApply(Throwable::getMessage))
+                .succeedsWithin(Duration.ofSeconds(10))
+                .isEqualTo("term 2");
+        failing.close();
     }
 }

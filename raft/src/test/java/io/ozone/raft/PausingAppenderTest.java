@@ -10,9 +10,7 @@ import ch.qos.logback.core.AppenderBase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,7 +25,7 @@ class PausingAppenderTest {
     Path root;
 
     @Test
-    void aLeaderThatCannotReadItsLogPausesAndClosesItsCallsBeforeItTriesAgain() throws IOException {
+    void aLeaderThatCannotReadItsLogContinuesLaterWithTheSameSender() throws IOException {
         try (TestGroup group = TestGroup.started(root, 3, options -> options.withSegmentBytes(64 << 10))) {
             group.kill("p3");
             for (int i = 0; i < 10; i++) {
@@ -44,25 +42,25 @@ class PausingAppenderTest {
                 Files.move(segment, hidden(segment));
             }
 
-            long startNanos = System.nanoTime();
-            try (Line replaced = new Line("server.leader.LogAppenderDaemon", ".*->p3.* failed");
-                    Line closed = new Line("grpc.server.GrpcServerProtocolService", "p3: Completed APPEND_ENTRIES.*")) {
+            try (Line replaced = new Line("org.apache.ratis.server.leader.LogAppenderDaemon", ".*->p3.* failed");
+                    Line paused = new Line(PausingAppender.class.getName(), "Entries for .*->p3 .*")) {
                 group.start("p3");
+                await().atMost(TestGroup.TIMEOUT).until(() -> paused.logged || replaced.logged);
+                for (Path segment : segments) {
+                    Files.move(hidden(segment), segment);
+                }
 
-                assertThat(Duration.ofNanos(replaced.awaitNanos() - startNanos)).isGreaterThan(Duration.ofSeconds(5));
-                closed.awaitNanos();
+                group.awaitSameRows();
+                assertThat(replaced.logged).as("replaced").isFalse();
             }
-
-            for (Path segment : segments) {
-                Files.move(hidden(segment), segment);
-            }
-            group.awaitSameRows();
         }
     }
 
     private List<Path> closedSegments(Path except) throws IOException {
         try (Stream<Path> files = Files.walk(root)) {
             return files.filter(file -> file.getFileName().toString().matches("log_\\d+-\\d+"))
+                    // The sender then has entries in its buffer when it fails.
+                    .filter(file -> !file.getFileName().toString().startsWith("log_0-"))
                     .filter(file -> !file.startsWith(except))
                     .toList();
         }
@@ -72,38 +70,31 @@ class PausingAppenderTest {
         return segment.resolveSibling("hidden-" + segment.getFileName());
     }
 
-    /** Notes when Ratis first logs a line. */
+    /** Notes whether a warning is logged. */
     private static final class Line extends AppenderBase<ILoggingEvent> implements AutoCloseable {
-        private final CompletableFuture<Long> loggedNanos = new CompletableFuture<>();
         private final Logger logger;
-        private final Level level;
         private final String pattern;
+        volatile boolean logged;
 
-        Line(String ratisClass, String pattern) {
-            this.logger = (Logger) LoggerFactory.getLogger("org.apache.ratis." + ratisClass);
-            this.level = logger.getLevel();
-            this.pattern = "(?s)" + pattern;
+        Line(String name, String pattern) {
+            this.logger = (Logger) LoggerFactory.getLogger(name);
+            this.pattern = pattern;
             start();
-            logger.setLevel(Level.INFO);
+            logger.setLevel(Level.WARN);
             logger.addAppender(this);
         }
 
         @Override
         protected void append(ILoggingEvent event) {
             if (event.getFormattedMessage().matches(pattern)) {
-                loggedNanos.complete(System.nanoTime());
+                logged = true;
             }
-        }
-
-        long awaitNanos() {
-            await(pattern).atMost(TestGroup.TIMEOUT).until(loggedNanos::isDone);
-            return loggedNanos.join();
         }
 
         @Override
         public void close() {
             logger.detachAppender(this);
-            logger.setLevel(level);
+            logger.setLevel(null);
         }
     }
 }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.ozone.common.raftlog.SyncedMark;
 import io.ozone.common.rpc.FreePort;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -143,18 +144,62 @@ class PeerRepliesTest {
     @Test
     void aVoteIsToldWhenTheLastLeaderNoLongerAnswersReads() throws Exception {
         follower.appendEntriesAsync(append(1, 0, 0)).get(30, TimeUnit.SECONDS);
-        follower.appendEntriesAsync(append(1, 0, -1)).get(30, TimeUnit.SECONDS);
         long heard = System.nanoTime();
-        boolean granted = follower.requestVote(RequestVoteRequestProto.newBuilder()
-                        .setServerRequest(from("p3"))
-                        .setCandidateTerm(2)
+        follower.appendEntriesAsync(append(1, 0, -1)).get(30, TimeUnit.SECONDS);
+        assertThat(votesFor("p3", 2)).isTrue();
+        assertLeaseHasPassed(heard);
+    }
+
+    @Test
+    void aDeposedLeaderIsRefusedTooLateToRenewItsLease() throws Exception {
+        follower.appendEntriesAsync(heartbeat("p3", 2)).get(30, TimeUnit.SECONDS);
+        long sent = System.nanoTime();
+        AppendEntriesReplyProto reply =
+                follower.appendEntriesAsync(heartbeat("p2", 1)).get(30, TimeUnit.SECONDS);
+
+        assertThat(reply.getResult()).isEqualTo(AppendResult.NOT_LEADER);
+        assertLeaseHasPassed(sent);
+    }
+
+    @Test
+    void aDeposedLeaderDoesNotHideTheLeaseOfItsSuccessor() throws Exception {
+        long heard = System.nanoTime();
+        follower.appendEntriesAsync(heartbeat("p3", 2)).get(30, TimeUnit.SECONDS);
+        var refused = follower.appendEntriesAsync(heartbeat("p2", 1));
+
+        assertThat(votesFor("p2", 3)).isTrue();
+        assertLeaseHasPassed(heard);
+        refused.get(30, TimeUnit.SECONDS);
+    }
+
+    @Test
+    void aTermThatCouldNotBeWrittenStopsTheMemberBeforeEntriesAreAcknowledged() throws Exception {
+        Path files = directory.resolve("raft/" + group + "/current");
+        Path inTheWay = Files.createDirectory(files.resolve("raft-meta.tmp"));
+        assertThat(follower.appendEntriesAsync(heartbeat("p2", 7))).failsWithin(Duration.ofSeconds(30));
+        Files.delete(inTheWay);
+
+        assertThat(follower.appendEntriesAsync(append(7, 0, 0))).failsWithin(Duration.ofSeconds(30));
+        assertThat(stops.failure().orElseThrow()).hasMessageContaining("term 7");
+    }
+
+    private static void assertLeaseHasPassed(long sinceNanos) {
+        double lease = TIMEOUT.toNanos() * RatisProperties.LEASE_RATIO;
+        assertThat((double) (System.nanoTime() - sinceNanos)).isGreaterThanOrEqualTo(lease);
+    }
+
+    private boolean votesFor(String candidate, long term) throws IOException {
+        return follower.requestVote(RequestVoteRequestProto.newBuilder()
+                        .setServerRequest(from(candidate))
+                        .setCandidateTerm(term)
                         .setCandidateLastEntry(TermIndexProto.newBuilder().setTerm(1))
                         .build())
                 .getServerReply()
                 .getSuccess();
-        assertThat(granted).isTrue();
-        double lease = TIMEOUT.toNanos() * RatisProperties.LEASE_RATIO;
-        assertThat((double) (System.nanoTime() - heard)).isGreaterThanOrEqualTo(lease);
+    }
+
+    private AppendEntriesRequestProto heartbeat(String leader, long term) {
+        return append(term, 0, -1).toBuilder().setServerRequest(from(leader)).build();
     }
 
     private RaftRpcRequestProto from(String peer) {

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import com.google.protobuf.StringValue;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -190,5 +192,20 @@ class ThreePeersTest {
             return (OzoneException) e.getCause();
         }
         throw new AssertionError("did not fail");
+    }
+
+    @Test
+    void aCandidateThatCannotWriteItsOwnVoteStops() throws IOException {
+        try (TestGroup group = TestGroup.started(root, 3)) {
+            String leader = group.leader().self().id();
+            for (Peer peer : group.allPeers()) {
+                Files.createDirectories(
+                        group.raftDirectory(peer.id()).resolve(group.groupId + "/current/raft-meta.tmp/in-the-way"));
+            }
+            group.kill(leader);
+
+            await().atMost(TestGroup.TIMEOUT).until(() -> !group.failures.isEmpty());
+            assertThat(group.failures.get(0)).hasMessageContaining("the election failed");
+        }
     }
 }

@@ -4,6 +4,7 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.IdleTimeout;
 import io.ozone.common.lane.LaneCall;
 import io.ozone.common.lane.Lanes;
+import io.ozone.raft.DurableReplies;
 import io.ozone.raft.PausingAppender;
 import io.ozone.server.DaemonThreads;
 import io.ozone.wire.datanode.AppendReply;
@@ -21,7 +22,6 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,8 +55,13 @@ final class LaneAppender extends PausingAppender {
     /** The last entry that Ratis has taken to send. */
     private volatile long lastOfRatis = -1;
 
-    LaneAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower, Lanes lanes) {
-        super(division, leader, follower);
+    LaneAppender(
+            RaftServer.Division division,
+            LeaderState leader,
+            FollowerInfo follower,
+            DurableReplies replies,
+            Lanes lanes) {
+        super(division, leader, follower, replies);
         this.lanes = lanes;
         this.data = (PipelineData) division.getStateMachine().data();
         long timeout = RaftServerConfigKeys.Rpc.requestTimeout(
@@ -73,7 +78,7 @@ final class LaneAppender extends PausingAppender {
     }
 
     @Override
-    public AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat) throws RaftLogIOException {
+    public AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat) {
         synchronized (turn) {
             AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
             if (request != null && request.getEntriesCount() > 0) {
