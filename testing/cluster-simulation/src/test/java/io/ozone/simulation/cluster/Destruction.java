@@ -106,9 +106,11 @@ final class Destruction {
      */
     private boolean permit(Daemon datanode, Census census, List<Replica> hit, Predicate<Copy> destroyed) {
 
-        Predicate<Copy> onOthers = copy -> isSound(copy) && !hit.contains(copy.replica());
-        Predicate<Copy> left = copy ->
-                copy.replica().served && copy.intact() && !(hit.contains(copy.replica()) && destroyed.test(copy));
+        Predicate<Copy> onOthers = copy -> isSound(copy) && !hit.contains(copy.replica()) && !mayGiveWay(copy, hit);
+        Predicate<Copy> left = copy -> copy.replica().served
+                && copy.intact()
+                && !(hit.contains(copy.replica()) && destroyed.test(copy))
+                && !mayGiveWay(copy, hit);
         List<Long> containers = hit.stream().map(replica -> replica.container).toList();
         boolean hitsOpen = !hit.stream().allMatch(Replica::isClosed);
         List<BlockName> blocks = Stream.concat(ledger.liveBlocks().stream(), census.blocks().stream())
@@ -140,6 +142,13 @@ final class Destruction {
                     .forEach(outdatedProofs::add);
         }
         return allowed;
+    }
+
+    /** Whether a replica that is hit may be the finished target of a move between disks, which replaces this copy. */
+    private static boolean mayGiveWay(Copy copy, List<Replica> hit) {
+        Replica own = copy.replica();
+        return hit.stream()
+                .anyMatch(other -> !other.served && other.datanode == own.datanode && other.container == own.container);
     }
 
     /** The others may have all blocks of keys, but SCM can't know that the last writes of this one were garbage. */
@@ -212,7 +221,10 @@ final class Destruction {
             Collections.shuffle(copies, random);
             List<Copy> victims = copies.stream().limit(Plan.oneOf(random, 2, 3)).toList();
             journal.note("block %s rots on %s", block, victims);
-            if (census.reserve(block, copy -> copy.intact() && copy.replica().served && !victims.contains(copy)) < 0) {
+            List<Replica> hit = victims.stream().map(Copy::replica).toList();
+            Predicate<Copy> left =
+                    copy -> copy.intact() && copy.replica().served && !victims.contains(copy) && !mayGiveWay(copy, hit);
+            if (census.reserve(block, left) < 0) {
                 ledger.giveUp(block);
             }
             wasSevere = true;
