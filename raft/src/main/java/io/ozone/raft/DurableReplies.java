@@ -10,10 +10,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.Map;
 import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -45,9 +42,7 @@ import org.apache.ratis.server.raftlog.RaftLog;
  * entries, and another leader may send different ones. This member would then acknowledge entries that it never
  * wrote. So this class checks the log, and appends missing entries once more.
  *
- * <p><b>Votes.</b> Ratis writes the vote to a new file and renames that, but does not sync the directory. After a
- * power failure the member could vote again in the same term. It could also forget a term that it has learnt from a
- * leader, and let the previous leader replace acknowledged entries.
+ * <p><b>Votes.</b> See {@link DurableVotes}.
  */
 public class DurableReplies implements InvocationHandler {
     /** The RPC type to set in the server's properties. */
@@ -58,9 +53,6 @@ public class DurableReplies implements InvocationHandler {
     private static final long TIMEOUT_NANOS = Duration.ofSeconds(3).toNanos();
 
     private static final Executor RETRY_DELAY = CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS);
-    private static final Executor TERM_DELAY = CompletableFuture.delayedExecutor(TIMEOUT_NANOS, TimeUnit.NANOSECONDS);
-
-    private final Map<RaftServer.Division, VoteSync> votes = Collections.synchronizedMap(new WeakHashMap<>());
 
     private RaftServer server;
 
@@ -102,7 +94,7 @@ public class DurableReplies implements InvocationHandler {
 
     /** What sends this server's entries to a follower. */
     protected LogAppender appender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
-        return new PausingAppender(division, leader, follower, this);
+        return new PausingAppender(division, leader, follower);
     }
 
     /** Returns a proxy of the server with these replies. */
@@ -149,7 +141,12 @@ public class DurableReplies implements InvocationHandler {
                 return CompletableFuture.completedFuture(reply);
             }
             if (isDurable(division.getRaftLog(), last)) {
-                return afterTerm(reply, division, request.getLeaderTerm(), true);
+                try {
+                    DurableVotes.of(division).requireTerm(request.getLeaderTerm());
+                    return CompletableFuture.completedFuture(reply);
+                } catch (IOException e) {
+                    return CompletableFuture.failedFuture(e);
+                }
             }
             if (hasFailed() || !division.getInfo().isAlive() || System.nanoTime() - deadline > 0) {
                 return CompletableFuture.failedFuture(new IOException("entry " + last + " was not written"));
@@ -162,21 +159,6 @@ public class DurableReplies implements InvocationHandler {
                 }
             });
         });
-    }
-
-    /** @param mayWait for an election that this member has just lost, and whose thread still writes the term */
-    private CompletableFuture<AppendEntriesReplyProto> afterTerm(
-            AppendEntriesReplyProto reply, RaftServer.Division division, long term, boolean mayWait) {
-        try {
-            if (mayWait && !VoteSync.isWritten(division, term)) {
-                return CompletableFuture.supplyAsync(() -> reply, TERM_DELAY)
-                        .thenCompose(later -> afterTerm(later, division, term, false));
-            }
-            syncTerm(division, term);
-            return CompletableFuture.completedFuture(reply);
-        } catch (IOException e) {
-            return CompletableFuture.failedFuture(e);
-        }
     }
 
     /** Gives a request with entries to Ratis. */
@@ -196,20 +178,6 @@ public class DurableReplies implements InvocationHandler {
     }
 
     RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
-        RequestVoteReplyProto reply = server.requestVote(request);
-        if (!request.getPreVote()) {
-            RaftServer.Division division = division(request.getServerRequest());
-            votesOf(division).sync(division);
-        }
-        return reply;
-    }
-
-    /** Returns when the term is on stable storage, with the vote if this member leads in it. */
-    void syncTerm(RaftServer.Division division, long term) throws IOException {
-        votesOf(division).syncTerm(division, term);
-    }
-
-    private VoteSync votesOf(RaftServer.Division division) {
-        return votes.computeIfAbsent(division, absent -> new VoteSync());
+        return server.requestVote(request);
     }
 }

@@ -13,17 +13,13 @@ import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Updates the {@link SyncedMark} of a running log once a second, so that commits do not wait for it.
- * Its timer also notices that the vote could not be written.
- */
+/** Updates the {@link SyncedMark} of a running log once a second, so that commits do not wait for it. */
 final class LogMarker implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(LogMarker.class);
     private static final long INTERVAL_MILLIS = 1_000;
 
     private final SyncedMark mark;
     private final RaftServer.Division division;
-    private final Elections elections;
     private final ShutdownState shutdown;
     private final ScheduledExecutorService timer;
     private volatile long lastWritten;
@@ -35,7 +31,6 @@ final class LogMarker implements AutoCloseable {
         this.mark = mark;
         this.lastWritten = last;
         this.division = division;
-        this.elections = new Elections(division);
         this.shutdown = shutdown;
         this.timer = Executors.newSingleThreadScheduledExecutor(task -> {
             Thread thread = new Thread(task, division.getId() + "-log-marker");
@@ -50,11 +45,6 @@ final class LogMarker implements AutoCloseable {
     }
 
     private void run() {
-        if (elections.haveFailed()) {
-            shutdown.fail(
-                    "standing for election failed",
-                    new IOException("the election failed; check that the disk of the Raft log can be written"));
-        }
         try {
             advance();
         } catch (IOException | RuntimeException e) {

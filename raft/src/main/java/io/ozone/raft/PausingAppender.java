@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends a leader's log to one follower, once the leader's own vote is on stable storage. After an error of the disk it
- * sends only heartbeats for some seconds, and then tries again.
+ * Sends a leader's log to one follower. When an entry can't be read, it sends only heartbeats for some seconds,
+ * and then tries again.
  *
  * <p>The error must not reach Ratis, which would replace the appender at once and leave its calls open. A failed disk
  * would fill the memory within seconds. Ratis would also take the follower for a new member, send it a snapshot, and
@@ -26,13 +26,10 @@ public class PausingAppender extends GrpcLogAppender {
     private static final Field BUFFER = RatisInternals.field("server.leader.LogAppenderBase", "buffer");
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private final DurableReplies replies;
     private volatile long resumeNanos = System.nanoTime();
 
-    protected PausingAppender(
-            RaftServer.Division division, LeaderState leader, FollowerInfo follower, DurableReplies replies) {
+    protected PausingAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
         super(division, leader, follower);
-        this.replies = replies;
     }
 
     @Override
@@ -41,11 +38,7 @@ public class PausingAppender extends GrpcLogAppender {
             if (sendsOnlyHeartbeats()) {
                 return getHeartbeatWaitTimeMs() <= 0 ? super.newAppendEntriesRequest(callId, true) : null;
             }
-            AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
-            if (request != null && request.getEntriesCount() > 0) {
-                replies.syncTerm(getServer(), request.getLeaderTerm());
-            }
-            return request;
+            return super.newAppendEntriesRequest(callId, heartbeat);
         } catch (IOException e) {
             if (isRunning()) {
                 EVENTS.warn("Entries for {} can't be sent now", getFollower().getName(), e);

@@ -57,7 +57,7 @@ final class PeerReplies extends DurableReplies {
 
     @Override
     protected LogAppender appender(RaftServer.Division member, LeaderState leader, FollowerInfo follower) {
-        return senders.appender(member, leader, follower, this);
+        return senders.appender(member, leader, follower);
     }
 
     /**

@@ -88,9 +88,8 @@ final class Senders {
     }
 
     /** Ratis' appender, with this peer's address in each request. */
-    LogAppender appender(
-            RaftServer.Division division, LeaderState leader, FollowerInfo follower, DurableReplies replies) {
-        return new PausingAppender(division, leader, follower, replies) {
+    LogAppender appender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
+        return new PausingAppender(division, leader, follower) {
             @Override
             public AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat) {
                 AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);

@@ -73,6 +73,7 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
     @Override
     public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage) throws IOException {
         super.initialize(server, group, storage);
+        DurableVotes.install(storage, this);
         directory = storage.getStorageDir().getRoot().toPath();
         showApplied();
         lifeCycleState = LifeCycle.State.RUNNING;

@@ -180,7 +180,7 @@ class PeerRepliesTest {
         Files.delete(inTheWay);
 
         assertThat(follower.appendEntriesAsync(append(7, 0, 0))).failsWithin(Duration.ofSeconds(30));
-        assertThat(stops.failure().orElseThrow()).hasMessageContaining("term 7");
+        assertThat(stops.failure().orElseThrow()).hasMessageContaining("raft-meta");
     }
 
     private static void assertLeaseHasPassed(long sinceNanos) {
@@ -234,6 +234,12 @@ class PeerRepliesTest {
     }
 
     private final class Machine extends BaseStateMachine {
+        @Override
+        public void initialize(RaftServer server, RaftGroupId id, RaftStorage storage) throws IOException {
+            super.initialize(server, id, storage);
+            DurableVotes.install(storage, this);
+        }
+
         @Override
         public CompletableFuture<Void> flush(long index) {
             try {

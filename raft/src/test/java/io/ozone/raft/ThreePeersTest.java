@@ -205,7 +205,7 @@ class ThreePeersTest {
             group.kill(leader);
 
             await().atMost(TestGroup.TIMEOUT).until(() -> !group.failures.isEmpty());
-            assertThat(group.failures.get(0)).hasMessageContaining("the election failed");
+            assertThat(group.failures.get(0)).hasStackTraceContaining("raft-meta");
         }
     }
 }

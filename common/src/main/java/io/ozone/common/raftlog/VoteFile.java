@@ -1,10 +1,10 @@
 package io.ozone.common.raftlog;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -19,9 +19,10 @@ import org.slf4j.LoggerFactory;
  *
  * <p>When Ratis 3.3 can't write it, because the disk is full, it puts a file without content in its place:
  * {@code RaftStorageMetadataFileImpl.atomicWrite} closes the new file after the failure, and closing renames it. Then
- * the member does not start any more.
+ * the member does not start any more. So Ratis only reads the file, and {@link #restore} repairs what it has left in
+ * earlier releases.
  */
-final class VoteFile {
+public final class VoteFile {
     private static final Logger LOG = LoggerFactory.getLogger(VoteFile.class);
     private static final String NAME = "raft-meta";
     private static final String TERM = "term";
@@ -45,19 +46,29 @@ final class VoteFile {
         for (int i = log.size() - 1; i >= 0 && last == 0; i--) {
             last = RaftLogFiles.read(log.get(i)).lastTerm();
         }
-        String text = TERM + "=" + (last + FORGOTTEN_TERMS) + "\n" + VOTE + "=\n";
-        Path copy = group.resolve(NAME + ".restored");
+        write(file.getParent(), last + FORGOTTEN_TERMS, "");
+        LOG.warn("{} had lost its content, as on a full disk; the member goes on in a new term", file);
+    }
+
+    /** Replaces the file in the directory of a log, on stable storage. A failure leaves the old content or the new. */
+    public static void write(Path directory, long term, String votedFor) throws IOException {
+        Properties values = new Properties();
+        values.setProperty(TERM, Long.toString(term));
+        values.setProperty(VOTE, votedFor);
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        values.store(text, null);
+        // Ratis deletes a file of this name when it starts.
+        Path copy = directory.resolve(NAME + ".tmp");
         try (FileChannel channel = FileChannel.open(
                 copy, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
-            ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
+            ByteBuffer bytes = ByteBuffer.wrap(text.toByteArray());
             while (bytes.hasRemaining()) {
                 channel.write(bytes);
             }
             channel.force(true);
         }
-        Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
-        RaftLogFiles.sync(file.getParent());
-        LOG.warn("{} had lost its content, as on a full disk; the member goes on in a new term", file);
+        Files.move(copy, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
+        RaftLogFiles.sync(directory);
     }
 
     private static boolean isWhole(Path file) throws IOException {

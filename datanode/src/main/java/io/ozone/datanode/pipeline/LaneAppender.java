@@ -4,7 +4,6 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.IdleTimeout;
 import io.ozone.common.lane.LaneCall;
 import io.ozone.common.lane.Lanes;
-import io.ozone.raft.DurableReplies;
 import io.ozone.raft.PausingAppender;
 import io.ozone.server.DaemonThreads;
 import io.ozone.wire.datanode.AppendReply;
@@ -55,13 +54,9 @@ final class LaneAppender extends PausingAppender {
     /** The last entry that Ratis has taken to send. */
     private volatile long lastOfRatis = -1;
 
-    LaneAppender(
-            RaftServer.Division division,
-            LeaderState leader,
-            FollowerInfo follower,
-            DurableReplies replies,
-            Lanes lanes) {
-        super(division, leader, follower, replies);
+    LaneAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower, Lanes lanes) {
+
+        super(division, leader, follower);
         this.lanes = lanes;
         this.data = (PipelineData) division.getStateMachine().data();
         long timeout = RaftServerConfigKeys.Rpc.requestTimeout(

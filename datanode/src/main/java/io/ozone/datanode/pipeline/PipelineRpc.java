@@ -25,7 +25,7 @@ final class PipelineRpc extends DurableReplies {
 
     @Override
     protected LogAppender appender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
-        return new LaneAppender(division, leader, follower, this, lanes);
+        return new LaneAppender(division, leader, follower, lanes);
     }
 
     /**

@@ -5,6 +5,7 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.volume.Volumes;
+import io.ozone.raft.DurableVotes;
 import io.ozone.server.DaemonThreads;
 import io.ozone.wire.datanode.AppliedIndex;
 import io.ozone.wire.datanode.Leadership;
@@ -130,6 +131,7 @@ final class PipelineStateMachine extends BaseStateMachine {
     @Override
     public void initialize(RaftServer raftServer, RaftGroupId id, RaftStorage raftStorage) throws IOException {
         super.initialize(raftServer, id, raftStorage);
+        DurableVotes.install(raftStorage, this);
         server = raftServer;
         groupId = id;
         progress = new MemberProgress(raftServer, id);

@@ -2,7 +2,6 @@ package io.ozone.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
-import static org.awaitility.Awaitility.await;
 
 import io.ozone.common.rpc.FreePort;
 import java.io.IOException;
@@ -28,6 +27,9 @@ import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.AfterEach;
@@ -37,8 +39,8 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server with two groups, like a datanode. A fault happens after Ratis has voted, and before the vote is synced. */
-class DurableRepliesTest {
+/** A server with two groups, like a datanode. */
+class DurableVotesTest {
     @TempDir
     Path directory;
 
@@ -49,30 +51,24 @@ class DurableRepliesTest {
     private RaftServer ratis;
     private RaftServer voter;
     private Path files;
-    private Path movedFiles;
     private Callable<?> afterVote;
 
     @BeforeEach
     void start() throws IOException {
         List<Peer> members = List.of(peer("p1"), peer("p2"), peer("p3"));
-        ratis = start(members.get(0), members, Duration.ofMinutes(10), replies);
-        voter = replies.wrap(withFaults());
-        files = ratis.getDivision(hit)
-                .getRaftStorage()
-                .getStorageDir()
-                .getCurrentDir()
-                .toPath();
-        movedFiles = directory.resolve("moved");
-    }
-
-    private RaftServer start(Peer self, List<Peer> members, Duration electionTimeout, DurableReplies replies)
-            throws IOException {
-        Path home = directory.resolve(self.id());
-        RaftOptions options = RaftOptions.of(UUID.randomUUID(), self, members, home.resolve("raft"), home.resolve("db"))
-                .withElectionTimeout(electionTimeout);
-        RaftServer server = RaftServer.newBuilder()
+        Peer self = members.get(0);
+        RaftOptions options = RaftOptions.of(
+                        UUID.randomUUID(), self, members, directory.resolve("raft"), directory.resolve("db"))
+                .withElectionTimeout(Duration.ofMinutes(10));
+        ratis = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(self.id()))
                 .setStateMachineRegistry(group -> new BaseStateMachine() {
+                    @Override
+                    public void initialize(RaftServer server, RaftGroupId id, RaftStorage storage) throws IOException {
+                        super.initialize(server, id, storage);
+                        DurableVotes.install(storage, this);
+                    }
+
                     @Override
                     public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
                         failed.add(group);
@@ -81,13 +77,18 @@ class DurableRepliesTest {
                 .setProperties(RatisProperties.of(options))
                 .setParameters(replies.parameters())
                 .build();
-        server.start();
+        ratis.start();
         for (RaftGroupId id : List.of(hit, other)) {
             RaftGroup group = RaftGroup.valueOf(
                     id, members.stream().map(Membership::toRatis).toList());
-            server.groupManagement(GroupManagementRequest.newAdd(ClientId.randomId(), server.getId(), 1, group));
+            ratis.groupManagement(GroupManagementRequest.newAdd(ClientId.randomId(), ratis.getId(), 1, group));
         }
-        return server;
+        voter = replies.wrap(withFaults());
+        files = ratis.getDivision(hit)
+                .getRaftStorage()
+                .getStorageDir()
+                .getCurrentDir()
+                .toPath();
     }
 
     @AfterEach
@@ -97,60 +98,55 @@ class DurableRepliesTest {
 
     @Test
     void aGroupThatIsRemovedDuringItsVoteLeavesTheOthersVoting() throws IOException {
-        assertThatIOException()
-                .isThrownBy(() -> votes(
-                        hit,
-                        () -> ratis.groupManagement(GroupManagementRequest.newRemove(
-                                ClientId.randomId(), ratis.getId(), 2, hit, true, false))));
+        votes(
+                hit,
+                () -> ratis.groupManagement(
+                        GroupManagementRequest.newRemove(ClientId.randomId(), ratis.getId(), 2, hit, true, false)));
 
         assertThat(votes(other)).isTrue();
-    }
-
-    /** A process without free file handles fails at the same step. */
-    @Test
-    void aDirectoryThatCannotBeOpenedFailsOnlyThatVote() throws IOException {
-        assertThatIOException().isThrownBy(() -> votes(hit, () -> Files.move(files, movedFiles)));
-
-        assertThat(votes(other)).isTrue();
-        Files.move(movedFiles, files);
-        assertThat(votes(hit)).isTrue();
+        assertThat(failed).isEmpty();
     }
 
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "needs a /dev/null that can be opened but not synced")
-    void aFailedSyncStopsOnlyTheVotesOfItsGroup() throws IOException {
+    void aFailedSyncFailsOnlyItsGroupAndForGood() throws IOException {
+        Path moved = Files.move(files, directory.resolve("moved"));
+        Files.createSymbolicLink(files, Path.of("/dev/null"));
+        // Term 0 is written already, so only the sync runs.
         assertThatIOException()
-                .isThrownBy(() -> votes(hit, () -> {
-                    Files.move(files, movedFiles);
-                    return Files.createSymbolicLink(files, Path.of("/dev/null"));
-                }));
+                .isThrownBy(() -> DurableVotes.of(ratis.getDivision(hit)).requireTerm(0));
         Files.delete(files);
-        Files.move(movedFiles, files);
+        Files.move(moved, files);
 
-        assertThatIOException().isThrownBy(() -> votes(hit)).withMessageContaining("since a sync failed");
-        assertThatIOException().isThrownBy(() -> replies.syncTerm(ratis.getDivision(hit), 2));
+        assertThatIOException().isThrownBy(() -> votes(hit)).withMessageContaining("since a write failed");
         assertThat(failed).containsExactly(hit);
         assertThat(votes(other)).isTrue();
     }
 
     @Test
-    void leaderAndFollowerSyncTheirTermBeforeAnEntryIsCommitted() throws IOException {
-        Set<String> synced = ConcurrentHashMap.newKeySet();
-        class Watched extends DurableReplies {
-            @Override
-            void syncTerm(RaftServer.Division division, long term) throws IOException {
-                super.syncTerm(division, term);
-                synced.add(division.getMemberId().toString());
-            }
-        }
-        List<Peer> members = List.of(peer("a"), peer("b"));
-        try (RaftServer a = start(members.get(0), members, Duration.ofMillis(700), new Watched());
-                RaftServer b = start(members.get(1), members, Duration.ofMillis(700), new Watched())) {
-            await().atMost(TestGroup.TIMEOUT)
-                    .until(() -> a.getDivision(hit).getRaftLog().getLastCommittedIndex() >= 0);
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /dev/full")
+    void aFullDiskLeavesTheEarlierVote() throws IOException {
+        assertThat(votes(hit)).isTrue();
+        Files.createSymbolicLink(files.resolve("raft-meta.tmp"), Path.of("/dev/full"));
 
-            assertThat(synced).contains(a.getId() + "@" + hit, b.getId() + "@" + hit);
-        }
+        assertThatIOException()
+                .isThrownBy(() -> DurableVotes.of(ratis.getDivision(hit)).requireTerm(3));
+
+        assertThat(files.resolve("raft-meta")).isRegularFile().content().contains("term=2", "votedFor=p2");
+    }
+
+    /** The thread of this member's own election can be late with each of these writes. */
+    @Test
+    void aLateWriteUndoesNoVote() throws IOException {
+        assertThat(votes(hit)).isTrue();
+        RaftLog log = ratis.getDivision(hit).getRaftLog();
+
+        log.persistMetadata(RaftStorageMetadata.valueOf(1, ratis.getId()));
+        log.persistMetadata(RaftStorageMetadata.valueOf(2, null));
+        assertThatIOException().isThrownBy(() -> log.persistMetadata(RaftStorageMetadata.valueOf(2, ratis.getId())));
+
+        assertThat(files.resolve("raft-meta")).content().contains("term=2", "votedFor=p2");
+        assertThat(failed).isEmpty();
     }
 
     private boolean votes(RaftGroupId group) throws IOException {
