@@ -217,14 +217,13 @@ final class Destruction {
         Census census = new Census(cluster, id -> id == block.container());
         List<Copy> copies = new ArrayList<>(census.copies(block));
         if (copies.stream().allMatch(copy -> copy.replica().isClosed())) {
-            copies.removeIf(copy -> !canFlip(copy));
+            // A second replica may be the target of a move, which is about to replace an intact copy.
+            copies.removeIf(copy -> !canFlip(copy)
+                    || copy.replica().datanode.usesOtherThan(block.container(), copy.replica().directory));
             Collections.shuffle(copies, random);
             List<Copy> victims = copies.stream().limit(Plan.oneOf(random, 2, 3)).toList();
             journal.note("block %s rots on %s", block, victims);
-            List<Replica> hit = victims.stream().map(Copy::replica).toList();
-            Predicate<Copy> left =
-                    copy -> copy.intact() && copy.replica().served && !victims.contains(copy) && !mayGiveWay(copy, hit);
-            if (census.reserve(block, left) < 0) {
+            if (census.reserve(block, copy -> copy.intact() && copy.replica().served && !victims.contains(copy)) < 0) {
                 ledger.giveUp(block);
             }
             wasSevere = true;
