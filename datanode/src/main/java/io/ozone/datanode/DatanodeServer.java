@@ -39,6 +39,7 @@ import io.ozone.datanode.volume.KnownDisks;
 import io.ozone.datanode.volume.MountPoints;
 import io.ozone.datanode.volume.SpaceGuard;
 import io.ozone.datanode.volume.Volumes;
+import io.ozone.kv.StoreOptions;
 import io.ozone.server.DaemonThreads;
 import io.ozone.server.HttpConsole;
 import io.ozone.server.Metrics;
@@ -203,6 +204,10 @@ public final class DatanodeServer implements AutoCloseable {
                     clusterId,
                     self.getUuid(),
                     SpaceGuard.of(settings),
+                    StoreOptions.defaults()
+                            .withBlockCacheBytes(settings.get(DatanodeSettings.STORE_CACHE))
+                            .withMaxOpenFiles(settings.get(DatanodeSettings.STORE_OPEN_FILES))
+                            .withDisks(roots.size()),
                     clock,
                     RandomGenerator.getDefault());
             identity.write(directory);

@@ -320,9 +320,25 @@ public final class DatanodeSettings {
             "The datanode writes these operations to its audit log only when they fail. With NONE, the datanode"
                     + " logs all operations.");
 
+    public static final Setting<Long> STORE_CACHE = Setting.size(
+            "hdds.datanode.metadata.rocksdb.cache.size",
+            "0",
+            "The stores of all disks together cache this many bytes of rows, indexes and filters outside the heap."
+                    + " 0 means a sixteenth of the memory of the machine or cgroup, but at least 128 MB.");
+
+    public static final Setting<Integer> STORE_OPEN_FILES = Setting.integer(
+            "hdds.datanode.rocksdb.max-open-files",
+            0,
+            -1,
+            Integer.MAX_VALUE,
+            "The store of each disk keeps at most this many files open. -1 means all."
+                    + " 0 means 1/64 of the process's limit of open files, from 1,024 to 65,536.");
+
     public static final List<Setting<?>> ALL = List.of(
             HOSTNAME,
             DATA_DIRS,
+            STORE_CACHE,
+            STORE_OPEN_FILES,
             ID_DIR,
             RATIS_DIR,
             LOCATION,

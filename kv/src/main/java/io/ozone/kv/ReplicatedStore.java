@@ -222,7 +222,7 @@ public final class ReplicatedStore implements AppliedStore, AutoCloseable {
 
     /** Compacts a table's files, which frees the space of deleted rows. May take long. */
     public void compact(Table<?, ?> table) {
-        rocks.compact(family(table));
+        rocks.compact(family(table), null, null);
     }
 
     /** Number of applied rows that are not in RocksDB yet, for metrics. */

@@ -7,13 +7,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.PerfContext;
+import org.rocksdb.PerfLevel;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -32,6 +37,8 @@ import org.rocksdb.WriteOptions;
  * call {@link #flush}.
  */
 final class Rocks {
+    private static final ThreadLocal<PerfContext> COUNTERS = new ThreadLocal<>();
+
     private final Path directory;
     private final RocksDB database;
     private final Map<String, Family> families;
@@ -42,7 +49,24 @@ final class Rocks {
     private final ReadOptions latest = new ReadOptions();
     private final WriteOptions writing = new WriteOptions().setDisableWAL(true);
 
-    Rocks(Path directory, RocksDB database, Map<String, Family> families, List<AutoCloseable> natives) {
+    /** Without force, a file of tombstones that overlaps no other file is only moved to the last level. */
+    private final CompactRangeOptions compacting = new CompactRangeOptions()
+            .setExclusiveManualCompaction(false)
+            .setBottommostLevelCompaction(BottommostLevelCompaction.kForceOptimized);
+
+    private final TombstoneCompaction tombstones = new TombstoneCompaction(this);
+    private final boolean readOnly;
+    private volatile boolean closing;
+
+    Rocks(
+            Path directory,
+            RocksDB database,
+            Map<String, Family> families,
+            List<AutoCloseable> natives,
+            boolean readOnly) {
+        this.readOnly = readOnly;
+        // A compaction sees a later cancellation only if the flag exists when it begins.
+        compacting.setCanceled(false);
         this.directory = directory;
         this.database = database;
         this.families = families;
@@ -94,7 +118,7 @@ final class Rocks {
             if (bound != null) {
                 held.add(bound);
             }
-            RocksSource source = new RocksSource(this, iterator, held);
+            RocksSource source = new RocksSource(this, family, range.upper(), iterator, held);
             sources.add(source);
             return source;
         } finally {
@@ -128,6 +152,11 @@ final class Rocks {
         }
     }
 
+    /** A view of the open snapshots. */
+    Set<Pin> pins() {
+        return Collections.unmodifiableSet(pins);
+    }
+
     void release(Pin pin) {
         int slot = gate.enter();
         if (slot < 0) {
@@ -157,13 +186,32 @@ final class Rocks {
         }
     }
 
+    /**
+     * Brings everything written before the call to stable storage.
+     *
+     * <p>RocksDB 11.8 mixes up the tables for which an atomic flush waits. While an earlier flush is running, the call
+     * can therefore return when that earlier flush is done. Each call outlasts at least the oldest running flush, so one
+     * more call for each remaining write buffer is enough, however many rows arrive meanwhile.
+     */
     void flush() throws RocksDBException {
         int slot = enter();
         try (FlushOptions options = new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true)) {
             database.flush(options, handles());
+            for (long left = buffersInFlush(); left > 0; left = Math.min(left - 1, buffersInFlush())) {
+                database.flush(options, handles());
+            }
+        } catch (RocksDBException e) {
+            if (closing) {
+                throw closed();
+            }
+            throw e;
         } finally {
             leave(slot);
         }
+    }
+
+    private long buffersInFlush() throws RocksDBException {
+        return database.getAggregatedLongProperty("rocksdb.num-immutable-mem-table");
     }
 
     private List<ColumnFamilyHandle> handles() {
@@ -177,6 +225,10 @@ final class Rocks {
                 throw ErrorCode.INVALID_ARGUMENT.failure("the target %s of a checkpoint must not exist", target);
             }
             PrivateDirectories.createMissing(target.toAbsolutePath().getParent());
+            if (!readOnly) {
+                // The checkpoint's own flush may return too early.
+                flush();
+            }
             checkpoint.createCheckpoint(target.toString());
             PrivateDirectories.tighten(target);
         } catch (RocksDBException e) {
@@ -188,11 +240,32 @@ final class Rocks {
         }
     }
 
-    /** Compacts a table's files, which frees the space of deleted rows. May take long. */
-    void compact(Family family) {
+    /**
+     * RocksDB's counters of the calling thread, for all stores. They live as long as the native thread, so the caller
+     * must not be a virtual thread. It must be inside the gate.
+     */
+    PerfContext counters() {
+        PerfContext counters = COUNTERS.get();
+        if (counters == null) {
+            database.setPerfLevel(PerfLevel.ENABLE_COUNT);
+            counters = database.getPerfContext();
+            COUNTERS.set(counters);
+        }
+        return counters;
+    }
+
+    /** Called by a scan that has found mostly deleted rows in a range. */
+    void foundTombstones(Family family, byte[] first, byte[] last) {
+        if (!readOnly) {
+            tombstones.request(family, first, last);
+        }
+    }
+
+    /** Compacts the files of a range, which removes its deleted rows. May take long. A null key is no bound. */
+    void compact(Family family, byte[] first, byte[] last) {
         int slot = enter();
         try {
-            database.compactRange(family.handle());
+            database.compactRange(family.handle(), first, last, compacting);
         } catch (RocksDBException e) {
             throw RocksErrors.of(directory, "compacting table " + family.name(), e);
         } finally {
@@ -225,6 +298,10 @@ final class Rocks {
 
     boolean isOpen() {
         return gate.isOpen();
+    }
+
+    boolean isClosing() {
+        return closing;
     }
 
     void requireOpen() {
@@ -262,6 +339,7 @@ final class Rocks {
 
     /** Frees all native memory. Unflushed rows are lost. Closing again does nothing. */
     void close() {
+        cancelCompactions();
         if (!gate.shut()) {
             return;
         }
@@ -272,7 +350,22 @@ final class Rocks {
         database.close();
         latest.close();
         writing.close();
+        compacting.close();
         closeAll(natives);
+    }
+
+    /** A compaction is a call inside the gate, which would wait for it. */
+    private void cancelCompactions() {
+        closing = true;
+        int slot = gate.enter();
+        if (slot >= 0) {
+            compacting.setCanceled(true);
+            if (tombstones.isRunning()) {
+                // It may be waiting for one of RocksDB's own compactions.
+                database.cancelAllBackgroundWork(false);
+            }
+            leave(slot);
+        }
     }
 
     static void closeAll(List<AutoCloseable> natives) {

@@ -2,6 +2,8 @@ package io.ozone.kv;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
@@ -9,9 +11,11 @@ import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompactionPriority;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
+import org.rocksdb.Env;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
+import org.rocksdb.Priority;
 
 /**
  * RocksDB's options, chosen for a billion rows in little memory. Indexes and filters are partitioned and kept in the
@@ -19,10 +23,8 @@ import org.rocksdb.LRUCache;
  * 1.1. The background threads belong to RocksDB's default environment, which all stores of a process share.
  */
 final class RocksConfig {
-    /** The cache that all stores share, created when the first one opens. */
-    private static final class SharedCache {
-        static final Cache CACHE = new LRUCache(StoreOptions.SHARED_CACHE_BYTES);
-    }
+    /** By size. A cache lives as long as the process. */
+    private static final Map<Long, Cache> CACHES = new ConcurrentHashMap<>();
 
     private static final long LOG_FILE_BYTES = 10L << 20;
 
@@ -45,6 +47,10 @@ final class RocksConfig {
         natives.add(family);
         configureDatabase(options, concurrentWriters);
         configureFamily(options);
+        // Otherwise the flushes of all disks would wait for the slowest disk.
+        Env.getDefault()
+                .incBackgroundThreadsIfNeeded(options.disks(), Priority.HIGH)
+                .incBackgroundThreadsIfNeeded(options.disks(), Priority.LOW);
     }
 
     private void configureDatabase(StoreOptions options, boolean concurrentWriters) {
@@ -54,7 +60,7 @@ final class RocksConfig {
                 .setAvoidFlushDuringShutdown(true)
                 .setAllowConcurrentMemtableWrite(concurrentWriters)
                 .setDbWriteBufferSize(4 * options.writeBufferBytes())
-                .setMaxBackgroundJobs(options.backgroundJobs())
+                .setMaxBackgroundJobs(2)
                 .setMaxOpenFiles(options.maxOpenFiles())
                 .setBytesPerSync(1L << 20)
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
@@ -68,7 +74,7 @@ final class RocksConfig {
         BloomFilter filter = new BloomFilter(10, false);
         natives.add(filter);
         BlockBasedTableConfig tables = new BlockBasedTableConfig()
-                .setBlockCache(cache(options))
+                .setBlockCache(CACHES.computeIfAbsent(options.blockCacheBytes(), LRUCache::new))
                 .setFormatVersion(TABLE_FORMAT)
                 .setBlockSize(16L << 10)
                 .setFilterPolicy(filter)
@@ -89,14 +95,5 @@ final class RocksConfig {
                 .setMaxBytesForLevelBase(256L << 20)
                 .setCompactionPriority(CompactionPriority.MinOverlappingRatio)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION);
-    }
-
-    private Cache cache(StoreOptions options) {
-        if (options.blockCacheBytes() == 0) {
-            return SharedCache.CACHE;
-        }
-        Cache own = new LRUCache(options.blockCacheBytes());
-        natives.add(own);
-        return own;
     }
 }

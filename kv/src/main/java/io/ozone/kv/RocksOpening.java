@@ -100,7 +100,7 @@ final class RocksOpening {
                     new Family(
                             name, tables.get(name), number, handles.get(number).getID(), handles.get(number)));
         }
-        return new Rocks(directory, database, families, config.natives);
+        return new Rocks(directory, database, families, config.natives, readOnly);
     }
 
     private Set<String> onDisk() throws RocksDBException {

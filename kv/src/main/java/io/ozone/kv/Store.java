@@ -111,7 +111,7 @@ public final class Store implements Reader, AutoCloseable {
 
     /** Compacts a table's files, which frees the space of deleted rows. May take long. */
     public void compact(Table<?, ?> table) {
-        rocks.compact(rocks.family(table));
+        rocks.compact(rocks.family(table), null, null);
     }
 
     /** Flushes and closes the store. Open cursors and snapshots become invalid. Closing again does nothing. */

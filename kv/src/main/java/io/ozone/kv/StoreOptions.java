@@ -1,37 +1,55 @@
 package io.ozone.kv;
 
+import com.sun.management.OperatingSystemMXBean;
+import com.sun.management.UnixOperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
+
 /**
  * Options of RocksDB.
  *
  * @param writeBufferBytes memory for unflushed rows of one table; when it is full, RocksDB flushes the store in the
  *     background
- * @param blockCacheBytes this store's own cache for blocks, indexes and filters; 0 = the cache of {@value
- *     #SHARED_CACHE_BYTES} bytes that all stores of the process share
+ * @param blockCacheBytes cache for blocks, indexes and filters; the stores of a process that ask for the same size
+ *     share one cache
  * @param maxOpenFiles table files kept open; -1 = all
- * @param backgroundJobs most flushes and compactions at a time; all stores of the process share the threads
+ * @param disks number of disks on which the process has stores; it gets as many threads for flushes and for compactions
  */
-public record StoreOptions(long writeBufferBytes, long blockCacheBytes, int maxOpenFiles, int backgroundJobs) {
-    static final long SHARED_CACHE_BYTES = 128L << 20;
-
-    private static final StoreOptions DEFAULTS = new StoreOptions(16L << 20, 0, 1024, 2);
+public record StoreOptions(long writeBufferBytes, long blockCacheBytes, int maxOpenFiles, int disks) {
+    private static final StoreOptions DEFAULTS = forThisMachine();
 
     public static StoreOptions defaults() {
         return DEFAULTS;
     }
 
+    private static StoreOptions forThisMachine() {
+        Object system = ManagementFactory.getOperatingSystemMXBean();
+        // The JVM reports the limit of its cgroup as the total memory.
+        return forMachine(
+                system instanceof OperatingSystemMXBean known ? known.getTotalMemorySize() : 0,
+                system instanceof UnixOperatingSystemMXBean unix ? unix.getMaxFileDescriptorCount() : 0);
+    }
+
+    /** The shares leave room for one daemon of each kind on the machine, and for dozens of stores in a datanode. */
+    static StoreOptions forMachine(long memoryBytes, long fileDescriptors) {
+        int files = (int) Math.max(1024, Math.min(65_536, fileDescriptors / 64));
+        return new StoreOptions(16L << 20, Math.max(128L << 20, memoryBytes / 16), files, 1);
+    }
+
     public StoreOptions withWriteBufferBytes(long bytes) {
-        return new StoreOptions(bytes, blockCacheBytes, maxOpenFiles, backgroundJobs);
+        return new StoreOptions(bytes, blockCacheBytes, maxOpenFiles, disks);
     }
 
+    /** @param bytes 0 = no change */
     public StoreOptions withBlockCacheBytes(long bytes) {
-        return new StoreOptions(writeBufferBytes, bytes, maxOpenFiles, backgroundJobs);
+        return bytes == 0 ? this : new StoreOptions(writeBufferBytes, bytes, maxOpenFiles, disks);
     }
 
+    /** @param files 0 = no change */
     public StoreOptions withMaxOpenFiles(int files) {
-        return new StoreOptions(writeBufferBytes, blockCacheBytes, files, backgroundJobs);
+        return files == 0 ? this : new StoreOptions(writeBufferBytes, blockCacheBytes, files, disks);
     }
 
-    public StoreOptions withBackgroundJobs(int jobs) {
-        return new StoreOptions(writeBufferBytes, blockCacheBytes, maxOpenFiles, jobs);
+    public StoreOptions withDisks(int count) {
+        return new StoreOptions(writeBufferBytes, blockCacheBytes, maxOpenFiles, count);
     }
 }

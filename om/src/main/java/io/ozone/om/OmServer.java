@@ -10,6 +10,7 @@ import io.ozone.common.time.Clock;
 import io.ozone.common.tls.Role;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.ReplicatedStoreOptions;
+import io.ozone.kv.StoreOptions;
 import io.ozone.om.background.Proposals;
 import io.ozone.om.block.BlockSource;
 import io.ozone.om.block.ContainerLocations;
@@ -452,7 +453,11 @@ public final class OmServer implements AutoCloseable {
                 OmReply.parser(),
                 new OmStateMachine(),
                 OmTables.SCHEMA,
-                ReplicatedStoreOptions.defaults().withMaxBufferedRows(settings.get(OmSettings.UNFLUSHED_ROWS)),
+                ReplicatedStoreOptions.defaults()
+                        .withStore(StoreOptions.defaults()
+                                .withBlockCacheBytes(settings.get(OmSettings.STORE_CACHE))
+                                .withMaxOpenFiles(settings.get(OmSettings.STORE_OPEN_FILES)))
+                        .withMaxBufferedRows(settings.get(OmSettings.UNFLUSHED_ROWS)),
                 (leader, term) -> {
                     LOG.info("{} the OM group in term {}", leader ? "Leads" : "No longer leads", term);
                     onLeading.run();

@@ -128,6 +128,20 @@ public final class OmSettings {
             1_000_000,
             "OM has at most this many write commands in progress. Further commands are refused with BUSY.");
 
+    public static final Setting<Long> STORE_CACHE = Setting.size(
+            "ozone.om.db.cache.size",
+            "0",
+            "OM's store caches this many bytes of rows, indexes and filters outside the heap."
+                    + " 0 means a sixteenth of the memory of the machine or cgroup, but at least 128 MB.");
+
+    public static final Setting<Integer> STORE_OPEN_FILES = Setting.integer(
+            "ozone.om.db.max.open.files",
+            0,
+            -1,
+            Integer.MAX_VALUE,
+            "OM's store keeps at most this many files open. -1 means all."
+                    + " 0 means 1/64 of the process's limit of open files, from 1,024 to 65,536.");
+
     public static final Setting<Integer> UNFLUSHED_ROWS = Setting.integer(
             "ozone.om.unflushed.transaction.max.count",
             10_000,
@@ -460,6 +474,8 @@ public final class OmSettings {
             RATIS_KEPT_ENTRIES,
             CHECKPOINT_TOKEN,
             RATIS_PENDING_WRITES,
+            STORE_CACHE,
+            STORE_OPEN_FILES,
             UNFLUSHED_ROWS,
             LIST_MAX_SIZE,
             LIST_THREADS,

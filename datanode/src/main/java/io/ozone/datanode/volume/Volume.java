@@ -132,7 +132,8 @@ public final class Volume implements AutoCloseable {
      * @throws io.ozone.common.error.OzoneException WRONG_CLUSTER when the volume belongs to another cluster,
      *     CONFIGURATION when it belongs to another datanode
      */
-    static Volume open(Path root, String clusterId, String nodeUuid, SpaceGuard guard, Clock clock) {
+    static Volume open(
+            Path root, String clusterId, String nodeUuid, SpaceGuard guard, StoreOptions options, Clock clock) {
         Path file = versionFile(root);
         Optional<VersionFile> found = VersionFile.find(file, VersionFile.NodeType.DATANODE);
         found.ifPresent(version -> check(root, version, clusterId, nodeUuid));
@@ -156,8 +157,7 @@ public final class Volume implements AutoCloseable {
                                 Map.of(STORAGE_ID, storageId))
                         .write(file);
             }
-            Store store =
-                    Store.open(home.resolve(storageId).resolve(STORE), VolumeTables.SCHEMA, StoreOptions.defaults());
+            Store store = Store.open(home.resolve(storageId).resolve(STORE), VolumeTables.SCHEMA, options);
             return new Volume(root, home, storageId, guard, clock, Files.getFileStore(home), store);
         } catch (IOException e) {
             throw ErrorCode.IO_ERROR.failure("The volume %s can't be prepared: %s", root, IoReason.of(e));

@@ -4,6 +4,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
 import io.ozone.common.version.ClusterVersion;
+import io.ozone.kv.StoreOptions;
 import io.ozone.server.VersionFile;
 import io.ozone.wire.scm.NodeReport;
 import io.ozone.wire.scm.VolumeReport;
@@ -56,7 +57,7 @@ public final class Volumes implements AutoCloseable {
             SpaceGuard guard,
             Clock clock,
             RandomGenerator random) {
-        return open(roots, KnownDisks.NONE, clusterId, nodeUuid, guard, clock, random);
+        return open(roots, KnownDisks.NONE, clusterId, nodeUuid, guard, StoreOptions.defaults(), clock, random);
     }
 
     /**
@@ -71,10 +72,14 @@ public final class Volumes implements AutoCloseable {
             String clusterId,
             String nodeUuid,
             SpaceGuard guard,
+            StoreOptions options,
             Clock clock,
             RandomGenerator random) {
         VolumeOpening.Result opening = new VolumeOpening(
-                        known, clusterId, nodeUuid, root -> Volume.open(root, clusterId, nodeUuid, guard, clock))
+                        known,
+                        clusterId,
+                        nodeUuid,
+                        root -> Volume.open(root, clusterId, nodeUuid, guard, options, clock))
                 .run(roots);
         return new Volumes(opening.opened(), opening.failed(), random);
     }

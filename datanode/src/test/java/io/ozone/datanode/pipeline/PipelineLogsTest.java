@@ -30,6 +30,7 @@ import io.ozone.datanode.volume.Volumes;
 import io.ozone.kv.Batch;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Store;
+import io.ozone.kv.StoreOptions;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.ChecksumType;
 import io.ozone.wire.ContainerState;
@@ -116,6 +117,7 @@ class PipelineLogsTest implements PipelineEvents {
                 "CID-" + NODE,
                 NODE,
                 new SpaceGuard(0, 0, 0, 0),
+                StoreOptions.defaults(),
                 Clock.SYSTEM,
                 new Random(1));
         containers = Containers.of(volumes, Clock.SYSTEM);

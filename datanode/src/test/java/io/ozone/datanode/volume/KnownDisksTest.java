@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ozone.common.time.Clock;
 import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.scan.DiskCheck;
+import io.ozone.kv.StoreOptions;
 import io.ozone.wire.scm.VolumeReport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,6 +36,7 @@ class KnownDisksTest {
                 "CID-" + NODE,
                 NODE,
                 new SpaceGuard(0, 0, 0, 0),
+                StoreOptions.defaults(),
                 Clock.SYSTEM,
                 new Random(1));
     }

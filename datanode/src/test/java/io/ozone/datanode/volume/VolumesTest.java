@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ozone.common.time.Clock;
+import io.ozone.kv.StoreOptions;
 import io.ozone.wire.scm.VolumeReport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ class VolumesTest {
                 cluster,
                 "6ba7b810-9dad-11d1-80b4-00c04fd430c9",
                 new SpaceGuard(0, 0, 0, 0),
+                StoreOptions.defaults(),
                 Clock.SYSTEM,
                 new Random(1));
     }
