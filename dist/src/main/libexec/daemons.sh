@@ -36,6 +36,7 @@ prepare_launch() {
     common+=(-XX:SharedArchiveFile="$archive" -Xshare:auto -Xlog:disable -Xlog:all=error:stderr)
   fi
   if [ "$name" != local ]; then
+    heap=$(default_heap '')
     # Crash files of the JVM, which would else be in the working directory.
     common+=(-XX:HeapDumpPath="$OZONE_LOG_DIR" -XX:ErrorFile="$OZONE_LOG_DIR/hs_err_$name.%p.log")
   fi

@@ -66,3 +66,29 @@ Remove it from $source$before, or choose another Java with JAVA_HOME."
     { mkdir -p "$cache" && : >"$accepted"; } 2>/dev/null || true
   fi
 }
+
+# default_heap ROOT: prints -Xmx with a sixteenth of the memory that ROOT/proc and ROOT/sys show for this machine or
+# cgroup. The JVM's own percentage has no lower bound. Above 31 GB, pointers would take twice the space.
+default_heap() {
+  local kilobytes=0 gigabytes controllers group mount file limit
+  [ ! -r "$1/proc/meminfo" ] || read -r _ kilobytes _ <"$1/proc/meminfo"
+  if [ -r "$1/proc/self/cgroup" ]; then
+    while IFS=: read -r _ controllers group; do
+      case ,$controllers, in
+        ,,) mount=$1/sys/fs/cgroup file=memory.max ;;
+        *,memory,*) mount=$1/sys/fs/cgroup/memory file=memory.limit_in_bytes ;;
+        *) continue ;;
+      esac
+      # The limits of all parents apply too.
+      group+=/
+      while [[ $group == */* ]]; do
+        group=${group%/*}
+        if [ -r "$mount$group/$file" ] && read -r limit <"$mount$group/$file" && [[ $limit =~ ^[0-9]{1,18}$ ]]; then
+          kilobytes=$((limit / 1024 < kilobytes ? limit / 1024 : kilobytes))
+        fi
+      done
+    done <"$1/proc/self/cgroup"
+  fi
+  gigabytes=$(((kilobytes / 1048576 + 8) / 16))
+  printf -- '-Xmx%dg' $((gigabytes < 1 ? 1 : gigabytes > 31 ? 31 : gigabytes))
+}

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The scripts of the distribution as operators use them, with real processes. */
 @Timeout(1200)
@@ -272,6 +274,33 @@ final class LauncherIT {
         assertThat(home.run("ozone node --help").out()).contains("-XX:MaxHeapSize=" + (3L << 30));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "4, 0::/, memory.max, max, -Xmx1g",
+        "63, 0::/, memory.max, max, -Xmx4g",
+        "2048, 0::/, memory.max, max, -Xmx31g",
+        "256, 0::/a/b, a/memory.max, 34359738368, -Xmx2g",
+        "256, 4:memory:/only/on/the/host, memory/memory.limit_in_bytes, 2147483648, -Xmx1g",
+        "256, 4:memory:/, memory/memory.limit_in_bytes, 9223372036854771712, -Xmx16g"
+    })
+    void theHeapOfADaemonFollowsItsMachineOrCgroup(
+            long gigabytes, String cgroup, String file, String limit, String heap, @TempDir Path machine)
+            throws Exception {
+        Files.createDirectories(machine.resolve("proc/self"));
+        Files.writeString(machine.resolve("proc/meminfo"), "MemTotal:   " + (gigabytes << 20) + " kB\n");
+        Files.writeString(machine.resolve("proc/self/cgroup"), "1:cpu:/\n" + cgroup + "\n");
+        Path limitFile = machine.resolve("sys/fs/cgroup").resolve(file);
+        Files.createDirectories(limitFile.getParent());
+        Files.writeString(limitFile, limit + "\n");
+
+        Process shell = new ProcessBuilder(
+                        "bash", "-euc", ". ../../dist/src/main/libexec/jvm.sh; default_heap \"$0\"", machine.toString())
+                .redirectErrorStream(true)
+                .start();
+
+        assertThat(shell.getInputStream()).hasContent(heap);
+    }
+
     @Test
     void aJvmIsAskedForWhatItKnowsOnly() throws Exception {
         Path java = Files.createDirectories(home.resolve("java/bin")).resolve("java");
@@ -280,11 +309,11 @@ final class LauncherIT {
         Path jvm = Files.createDirectories(home.resolve("java/lib/server")).resolve("libjvm.so");
         home.with("JAVA_HOME", home.resolve("java"));
 
-        assertThat(home.run("ozone scm").out()).contains("-Xmx1g").doesNotContain("TrimNativeHeapInterval");
+        assertThat(home.run("ozone scm").out()).contains("-Xmx").doesNotContain("TrimNativeHeapInterval");
         Files.writeString(jvm, "another option");
-        assertThat(home.run("ozone scm").out()).contains("-Xmx1g").doesNotContain("TrimNativeHeapInterval");
+        assertThat(home.run("ozone scm").out()).contains("-Xmx").doesNotContain("TrimNativeHeapInterval");
         Files.writeString(jvm, "an option, TrimNativeHeapInterval, another");
-        assertThat(home.run("ozone scm").out()).contains("-Xmx1g", "-XX:TrimNativeHeapInterval=");
+        assertThat(home.run("ozone scm").out()).contains("-Xmx", "-XX:TrimNativeHeapInterval=");
     }
 
     /** java.net.URI knows neither; Docker Compose names hosts so. */
