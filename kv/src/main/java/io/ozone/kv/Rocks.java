@@ -190,8 +190,8 @@ final class Rocks {
      * Brings everything written before the call to stable storage.
      *
      * <p>RocksDB 11.8 mixes up the tables for which an atomic flush waits. While an earlier flush is running, the call
-     * can therefore return when that earlier flush is done. Each call outlasts at least the oldest running flush, so one
-     * more call for each remaining write buffer is enough, however many rows arrive meanwhile.
+     * can therefore return when that earlier flush is done. Each call outlasts at least the oldest running flush, so
+     * one more call for each remaining write buffer is enough, however many rows arrive meanwhile.
      */
     void flush() throws RocksDBException {
         int slot = enter();

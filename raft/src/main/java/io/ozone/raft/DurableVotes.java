@@ -56,7 +56,7 @@ public final class DurableVotes implements RaftStorageMetadataFile {
         return (DurableVotes) division.getRaftStorage().getMetadataFile();
     }
 
-    /** Returns when this term or a later one is on stable storage. Ratis uses a term while it is still being written. */
+    /** Returns when this term or a later one is on stable storage. Ratis uses a term while it is being written. */
     void requireTerm(long term) throws IOException {
         if (syncedTerm < term) {
             persist(RaftStorageMetadata.valueOf(term, null));

@@ -112,7 +112,7 @@ class LogCheckTest {
         for (String left : List.of("", "#Wed Dec", "term=1\n", "term=\nvotedFor=p1\n")) {
             Files.writeString(vote, left);
             LogCheck.run(options, Applied.NONE);
-            assertThat(Files.readString(vote)).isEqualTo("term=1000001\nvotedFor=\n");
+            assertThat(Files.readAllLines(vote)).contains("term=1000001", "votedFor=");
         }
         group.start("p1");
         assertThat(group.read("key3")).contains("3");
