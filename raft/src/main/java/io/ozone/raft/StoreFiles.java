@@ -1,5 +1,6 @@
 package io.ozone.raft;
 
+import io.ozone.common.error.ErrorCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -28,10 +29,21 @@ public final class StoreFiles {
         if (!Files.exists(root)) {
             return;
         }
+        for (Path path : below(root)) {
+            Files.deleteIfExists(path);
+        }
+    }
+
+    static void syncAll(Path root) throws IOException {
+        for (Path path : below(root)) {
+            sync(path);
+        }
+    }
+
+    /** The root and all that it contains, each directory after its content. */
+    private static List<Path> below(Path root) throws IOException {
         try (Stream<Path> found = Files.walk(root)) {
-            for (Path path : found.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(path);
-            }
+            return found.sorted(Comparator.reverseOrder()).toList();
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
@@ -51,12 +63,8 @@ public final class StoreFiles {
      * repeated after a crash: a file without a digest has been verified before.
      */
     static void verifyReceived(Path directory) throws IOException {
-        List<Path> files;
-        try (Stream<Path> found = Files.walk(directory)) {
-            files = found.filter(Files::isRegularFile).sorted().toList();
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
-        }
+        List<Path> files =
+                below(directory).stream().filter(Files::isRegularFile).toList();
         for (Path file : files) {
             if (!file.toString().endsWith(DIGEST_SUFFIX)) {
                 checkDigest(file);
@@ -74,8 +82,8 @@ public final class StoreFiles {
     private static void checkDigest(Path file) throws IOException {
         MD5Hash expected = MD5FileUtil.readStoredMd5ForFile(file.toFile());
         if (expected != null && !expected.equals(MD5FileUtil.computeMd5ForFile(file.toFile()))) {
-            throw new IOException(
-                    "received file %s does not have the digest %s it was sent with".formatted(file, expected));
+            throw ErrorCode.CORRUPT.failure(
+                    "received file %s does not have the digest %s it was sent with", file, expected);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.ozone.raft;
 
+import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.storage.PrivateDirectories;
 import io.ozone.common.time.Clock;
@@ -44,7 +45,10 @@ import org.slf4j.LoggerFactory;
  * reporting the store's durable position and making the copy when a peer needs it. Ratis reads the position first and
  * the files later.
  *
- * <p>Installation: verify and sync the received files, open them in place as a store and check its position. Then
+ * <p>Ratis deletes its log as soon as it has renamed a received snapshot. So the snapshot is synced before that, and
+ * afterwards only proven damage lets this class drop it.
+ *
+ * <p>Installation: verify the received files, open them in place as a store and check its position. Then
  * rename {@code db → db.old} and {@code db.checkpoints/t_i → db}, open the store, and delete {@code db.old}. After a
  * crash at any step, {@link #open} finds {@code db} (old or new), or between the renames only {@code db.old}, which
  * it renames back. It then installs a received snapshot that is ahead of the store. Only Ratis' updater thread and
@@ -107,25 +111,46 @@ final class StoreSnapshots implements StateMachineStorage {
         ReplicatedStore store = ReplicatedStore.open(directory, schema, options);
         StoreFiles.delete(old);
         Optional<Path> received = received(store.applied());
-        if (received.isPresent()) {
-            store = installOrKeep(store, received.get());
+        try {
+            if (received.isPresent() && isUsable(received.get())) {
+                store = install(store, received.get());
+            }
+            StoreFiles.delete(checkpoints);
+            take(store);
+            return store;
+        } catch (IOException | RuntimeException e) {
+            store.abandon();
+            throw e;
         }
-        StoreFiles.delete(checkpoints);
-        take(store);
-        return store;
     }
 
-    private ReplicatedStore installOrKeep(ReplicatedStore store, Path received) throws IOException {
+    private boolean isUsable(Path received) {
         try {
-            return install(store, received);
+            check(received);
+            return true;
         } catch (IOException | OzoneException e) {
-            log.warn("the snapshot {} cannot be used, the leader will have to send another", received, e);
-            store.abandon();
-            if (Files.exists(old)) {
-                StoreFiles.delete(directory);
-                StoreFiles.rename(old, directory);
+            if (e instanceof OzoneException known
+                    && known.code() != ErrorCode.IO_ERROR
+                    && known.code() != ErrorCode.DISK_OUT_OF_SPACE) {
+                log.warn("the snapshot {} cannot be used, the leader will have to send another", received, e);
+                return false;
             }
-            return ReplicatedStore.open(directory, schema, options);
+            throw new OzoneException(
+                    ErrorCode.IO_ERROR,
+                    ("the leader's snapshot in %s can't be installed: %s. Check the disk and start again. If the error"
+                                    + " stays, move that directory aside")
+                            .formatted(received, e.getMessage()),
+                    e);
+        }
+    }
+
+    /** Brings the snapshot that has just arrived to stable storage. After a failure the leader sends another. */
+    void syncReceiving() throws IOException {
+        try {
+            StoreFiles.syncAll(receiving);
+        } catch (IOException e) {
+            StoreFiles.delete(receiving); // a second sync could succeed although data is lost
+            throw e;
         }
     }
 
@@ -144,32 +169,31 @@ final class StoreSnapshots implements StateMachineStorage {
         Path received = received(current.applied())
                 .orElseThrow(() -> new IOException(
                         "no snapshot after %s was received in %s".formatted(current.applied(), checkpoints)));
+        check(received);
         ReplicatedStore installed = install(current, received);
         take(installed);
         return installed;
     }
 
-    private ReplicatedStore install(ReplicatedStore current, Path received) throws IOException {
+    private void check(Path received) throws IOException {
         Applied expected = Checkpoint.position(received).orElseThrow();
-        try {
-            StoreFiles.verifyReceived(received);
-        } catch (IOException e) {
-            StoreFiles.delete(received); // a second sync could succeed although data is lost
-            throw e;
-        }
+        StoreFiles.verifyReceived(received);
         try (ReplicatedStore candidate = ReplicatedStore.open(received, schema, options)) {
             if (!candidate.applied().equals(expected)) {
-                throw new IOException("snapshot %s holds the state at %s".formatted(received, candidate.applied()));
+                throw ErrorCode.CORRUPT.failure("snapshot %s holds the state at %s", received, candidate.applied());
             }
             admission.accept(candidate.reader());
         }
+    }
+
+    private ReplicatedStore install(ReplicatedStore current, Path received) throws IOException {
         current.abandon();
         StoreFiles.delete(old);
         StoreFiles.rename(directory, old);
         StoreFiles.rename(received, directory);
         ReplicatedStore store = ReplicatedStore.open(directory, schema, options);
         StoreFiles.delete(old);
-        log.info("installed the leader's snapshot at {} in {}", expected, directory);
+        log.info("installed the leader's snapshot at {} in {}", store.applied(), directory);
         return store;
     }
 

@@ -186,6 +186,12 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
 
     @Override
     public void pause() {
+        try {
+            snapshots.syncReceiving();
+        } catch (IOException e) {
+            // This fails the leader's request, and Ratis keeps the log.
+            throw new UncheckedIOException(e);
+        }
         lifeCycleState = LifeCycle.State.PAUSED;
     }
 

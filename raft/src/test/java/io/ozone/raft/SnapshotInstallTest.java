@@ -1,6 +1,8 @@
 package io.ozone.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.StringValue;
@@ -137,6 +139,33 @@ class SnapshotInstallTest {
         storeWith("db.old", "old", 5);
         storeWith("db", "new", 9);
         assertOpens("new", 9);
+    }
+
+    /** Ratis has deleted the log by then, so the member could not start without the snapshot. */
+    @Test
+    void aSnapshotThatCannotBeReadForAWhileIsKeptAndInstalledLater() throws IOException {
+        storeWith("db", "old", 5);
+        StoreSnapshots snapshots = snapshots();
+        Path unreadable;
+        try (ReplicatedStore store = snapshots.open()) {
+            unreadable = Files.createDirectory(
+                    storeWith("db.checkpoints/1_9", "new", 9).resolve("CURRENT.md5"));
+            assertThatIOException().isThrownBy(() -> snapshots.installReceived(store));
+        }
+        assertThatThrownBy(() -> snapshots().open()).hasMessageContaining("Check the disk and start again");
+
+        Files.delete(unreadable);
+        assertOpens("new", 9);
+    }
+
+    @Test
+    void aSnapshotThatCannotBeSyncedIsRefusedBeforeRatisDeletesTheLog() throws IOException {
+        Path arrived = storeWith("db.receiving/snapshot-1/1_9", "new", 9);
+        Files.createSymbolicLink(arrived.resolve("unopenable"), root.resolve("nothing"));
+        StoreStateMachine<?, ?> machine = new StoreStateMachine<>(null, snapshots(), new SteppingClock(), null, null);
+
+        assertThatThrownBy(machine::pause).hasMessageContaining("unopenable");
+        assertThat(arrived).doesNotExist();
     }
 
     @Test

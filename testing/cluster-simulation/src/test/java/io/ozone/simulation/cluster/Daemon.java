@@ -64,8 +64,6 @@ final class Daemon {
     boolean seesErrors;
     /** Whether it is empty, and must join its group. */
     boolean joins;
-    /** Whether it has refused to start, because its log begins after its store. */
-    boolean asksForReplacement;
     /** Known once the datanode has started. */
     String uuid = "";
 
@@ -278,7 +276,6 @@ final class Daemon {
         SimulatedProcess self = SimulatedProcess.current();
         if (self.isAlive()) {
             journal.note("%s exits: %s", this, reason);
-            asksForReplacement = String.valueOf(reason).contains("delete both directories");
         }
         self.exit();
     }
@@ -308,17 +305,6 @@ final class Daemon {
     void shutDownMachine() {
         kill();
         machine.settleDisks();
-    }
-
-    /** Erases a member of a group, and lets it join again. */
-    void replace() {
-        journal.note("%s is replaced", this);
-        shutDownMachine();
-        Directories.delete(systemDisk.root());
-        machine.settleDisks();
-        asksForReplacement = false;
-        joins = true;
-        start();
     }
 
     /** Copies all directories, as a snapshot of the machine does. */

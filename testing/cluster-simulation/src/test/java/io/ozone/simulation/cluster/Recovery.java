@@ -158,10 +158,6 @@ final class Recovery {
     }
 
     private Optional<String> findMissingDaemon() {
-        // A disk error while a member installs a snapshot leaves it neither the snapshot nor the log before it.
-        if (cluster.plan.faults().contains(Fault.DISK_ERRORS)) {
-            cluster.all(Role.OM).stream().filter(om -> om.asksForReplacement).forEach(Daemon::replace);
-        }
 
         return cluster.daemons.stream()
                 .filter(daemon -> !daemon.isUp()
