@@ -106,7 +106,7 @@ final class RocksOpening {
     private Set<String> onDisk() throws RocksDBException {
         try {
             PrivateDirectories.createMissing(directory);
-            if (!Files.exists(directory.resolve("CURRENT"))) {
+            if (Files.notExists(directory.resolve("CURRENT"))) {
                 requireNoTableFiles();
                 return Set.of();
             }

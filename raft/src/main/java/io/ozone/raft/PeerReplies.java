@@ -38,6 +38,7 @@ final class PeerReplies extends DurableReplies {
     private final RaftOptions options;
     private final ShutdownState shutdown;
     private final Senders senders;
+    private final SnapshotTransfers snapshots = new SnapshotTransfers();
     private volatile RaftServer.Division division;
     private volatile Supplier<CompletableFuture<Void>> confirmLeadership;
     private final AtomicReference<LeaderContact> lastContact = new AtomicReference<>();
@@ -77,6 +78,9 @@ final class PeerReplies extends DurableReplies {
         }
         if (method.getName().equals("readIndexAsync") && division.getInfo().isLeader()) {
             return readIndex((ReadIndexRequestProto) arguments[0]);
+        }
+        if (method.getName().equals("installSnapshot")) {
+            return snapshots.receive((InstallSnapshotRequestProto) arguments[0], division);
         }
         return super.invoke(proxy, method, arguments);
     }

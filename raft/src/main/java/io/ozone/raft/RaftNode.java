@@ -317,7 +317,13 @@ public final class RaftNode<C extends MessageLite, R extends MessageLite> implem
         } catch (IOException | RuntimeException e) {
             return CompletableFuture.failedFuture(translate(e));
         }
-        return outcome(reply, response -> null);
+        // Ratis also counts the entries that a stopped replica has skipped as applied.
+        return outcome(
+                reply.thenCompose(response -> shutdown.halted()
+                        ? CompletableFuture.failedFuture(
+                                RatisErrors.notLeader(options.self().id(), null))
+                        : CompletableFuture.completedFuture(response)),
+                response -> null);
     }
 
     /** Completes when this peer is known to have led after the call. Without a lease that takes a log entry. */

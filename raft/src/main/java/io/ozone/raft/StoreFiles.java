@@ -50,7 +50,7 @@ public final class StoreFiles {
     }
 
     public static List<Path> children(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
+        if (Files.notExists(directory) || Files.isRegularFile(directory)) {
             return List.of();
         }
         try (Stream<Path> found = Files.list(directory)) {
@@ -63,8 +63,9 @@ public final class StoreFiles {
      * repeated after a crash: a file without a digest has been verified before.
      */
     static void verifyReceived(Path directory) throws IOException {
-        List<Path> files =
-                below(directory).stream().filter(Files::isRegularFile).toList();
+        List<Path> files = below(directory).stream()
+                .filter(path -> !Files.isDirectory(path))
+                .toList();
         for (Path file : files) {
             if (!file.toString().endsWith(DIGEST_SUFFIX)) {
                 checkDigest(file);

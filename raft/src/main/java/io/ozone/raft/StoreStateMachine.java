@@ -37,7 +37,7 @@ import org.apache.ratis.util.LifeCycle;
  * <p><b>Threads.</b> {@link #startTransaction} runs on the submitting thread, one call at a time (see {@link
  * RaftNode}), before the entry gets its index. {@link #applyTransaction}, {@link #notifyTermIndexUpdated}, {@link
  * #takeSnapshot} and {@link #reinitialize} run on Ratis' updater thread in log order, and only they change the store.
- * {@link #pause} comes from the network while the updater may still apply entries. It only records that a snapshot
+ * {@link #pause} comes from the network while the updater may still apply entries. It only syncs the snapshot that
  * will follow; the old store stays in use until {@link #reinitialize} replaces it.
  *
  * <p><b>Failure.</b> An exception from the replica stops it: no further entry is applied ({@link
@@ -55,6 +55,9 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
     private volatile LogMarker marker;
     private volatile Path directory;
     private volatile LifeCycle.State lifeCycleState = LifeCycle.State.NEW;
+    /** Ratis' updater, once a stopped replica has not installed a snapshot. */
+    private volatile Thread strandedUpdater;
+
     private long lastStampMillis;
 
     StoreStateMachine(
@@ -169,9 +172,10 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
 
     @Override
     public SnapshotInfo getLatestSnapshot() {
-        SnapshotInfo latest = snapshots.getLatestSnapshot();
-        boolean installationFailed = latest == null && shutdown.halted();
-        return installationFailed ? new FileListSnapshotInfo(List.of(), TermIndex.INITIAL_VALUE) : latest;
+        // The updater stops only when it has applied all committed entries, and would spin on those that are purged.
+        return Thread.currentThread().equals(strandedUpdater)
+                ? new FileListSnapshotInfo(List.of(), TermIndex.valueOf(0, Long.MAX_VALUE))
+                : snapshots.getLatestSnapshot();
     }
 
     @Override
@@ -206,6 +210,9 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
             }
         } catch (IOException | RuntimeException e) {
             shutdown.fail("installing the leader's snapshot failed", e);
+        }
+        if (shutdown.halted()) {
+            strandedUpdater = Thread.currentThread();
         }
         lifeCycleState = LifeCycle.State.RUNNING;
     }

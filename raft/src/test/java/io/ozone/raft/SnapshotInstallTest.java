@@ -66,15 +66,17 @@ class SnapshotInstallTest {
     }
 
     @Test
-    void aJoiningPeerGetsASnapshotAndTheAnswersInIt() {
+    void aJoiningPeerGetsASnapshotAndTheAnswersInIt() throws IOException {
         try (TestGroup group = TestGroup.started(root, 1, TestGroup::shortLog)) {
             assertThat(group.ask(TestGroup.client(8), 1, "add n 1")).isEqualTo("1");
             fill(group);
             group.leader().snapshot();
             Peer joining = group.define("p2");
             group.start("p2", List.of());
+            Path broken = Files.createDirectories(root.resolve("p2/db.receiving/snapshot-broken"));
             group.leader().addPeer(joining, true);
             group.awaitSameRows();
+            assertThat(broken).doesNotExist();
             group.leader().transferLeadership("p2");
             assertThat(group.ask(TestGroup.client(8), 1, "add n 1")).isEqualTo("1");
             assertThat(group.read("n")).contains("1");
@@ -166,6 +168,13 @@ class SnapshotInstallTest {
 
         assertThatThrownBy(machine::pause).hasMessageContaining("unopenable");
         assertThat(arrived).doesNotExist();
+    }
+
+    @Test
+    void aDirectoryThatCannotBeExaminedIsNotTakenForEmpty() throws IOException {
+        Path loop = root.resolve("db.checkpoints");
+        Files.createSymbolicLink(loop, loop);
+        assertThatIOException().isThrownBy(() -> StoreFiles.children(loop));
     }
 
     @Test
