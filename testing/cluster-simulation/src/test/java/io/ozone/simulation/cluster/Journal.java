@@ -9,6 +9,7 @@ import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
 import io.ozone.simulation.runtime.Scheduler;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -23,6 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /** The history of a run, and the promises that it has broken. On request it also prints the daemons' logs. */
 final class Journal {
+    private static final int MOST_REPEATS = 5;
     private static final String LEVEL = System.getProperty("cluster.simulation.log", "");
     private static final int LINES_SHOWN = 60;
 
@@ -128,7 +130,12 @@ final class Journal {
 
     /** The first violation, the end of the history, and the last lines about the container that the violation names. */
     String report() {
-        String report = violations.get(0) + "\n" + end(events);
+        // A daemon that can't start repeats one line, which would push the cause out of the report.
+        Map<String, Integer> repeats = new HashMap<>();
+        String report = violations.get(0) + "\n"
+                + end(events.stream()
+                        .filter(line -> repeats.merge(line.substring(9), 1, Integer::sum) <= MOST_REPEATS)
+                        .toList());
         Long id = containerIn(violations.get(0)).orElse(null);
         if (id == null) {
             return report;
