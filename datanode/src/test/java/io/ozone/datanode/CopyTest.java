@@ -138,6 +138,34 @@ class CopyTest {
     }
 
     @Test
+    void aSlowCopyAndOneThatWaitsForItBothReportProgress() {
+        Map<String, String> slow = Map.of(
+                "ozone.datanode.replication.bandwidth",
+                "1MB",
+                "hdds.datanode.replication.streams.limit",
+                "1",
+                "hdds.heartbeat.interval",
+                "200ms");
+        try (Datanodes nodes = new Datanodes(directory, 2, slow)) {
+            Pipeline pipeline = nodes.pipeline(0);
+            for (int block = 1; block <= 30; block++) {
+                nodes.write(pipeline, CONTAINER, block, Datanodes.data(1 << 20, block));
+            }
+            close(nodes, pipeline, 0);
+            DatanodeCommand.Builder waiting = copy(nodes, 0).toBuilder();
+            waiting.getCopyContainerBuilder().setContainerId(CONTAINER + 1);
+
+            nodes.scm.send(nodes.server(1).uuid(), copy(nodes, 0));
+            Datanodes.await().until(() -> nodes.scm.copySteps.containsKey(CONTAINER));
+            nodes.scm.send(nodes.server(1).uuid(), waiting.build());
+            Datanodes.await().until(() -> nodes.scm.copySteps.size() == 2);
+
+            Map.copyOf(nodes.scm.copySteps)
+                    .forEach((id, step) -> Datanodes.await().until(() -> nodes.scm.copySteps.get(id) > step));
+        }
+    }
+
+    @Test
     void aDamagedSourceIsReportedAndTheNextOneUsed() throws Exception {
         try (Datanodes nodes = new Datanodes(directory, 3, Map.of())) {
             Pipeline pipeline = nodes.pipeline(0, 1);

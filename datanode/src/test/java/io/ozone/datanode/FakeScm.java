@@ -39,6 +39,8 @@ import java.util.concurrent.TimeUnit;
  */
 final class FakeScm extends ScmDatanodesGrpc.ScmDatanodesImplBase implements AutoCloseable {
     /** Reasons by container. */
+    final Map<Long, Long> copySteps = new ConcurrentHashMap<>();
+
     final Map<Long, String> failedCopies = new ConcurrentHashMap<>();
 
     static final String CLUSTER = "CID-6ba7b810-9dad-11d1-80b4-00c04fd430c8";
@@ -207,6 +209,7 @@ final class FakeScm extends ScmDatanodesGrpc.ScmDatanodesImplBase implements Aut
 
     @Override
     public void sendHeartbeat(Heartbeat heartbeat, StreamObserver<HeartbeatReply> observer) {
+        heartbeat.getCopyProgressList().forEach(copy -> copySteps.put(copy.getContainerId(), copy.getStep()));
         heartbeat.getFailedCopiesList().forEach(copy -> failedCopies.put(copy.getContainerId(), copy.getReason()));
         Seen seen = node(heartbeat.getDatanodeUuid());
         synchronized (seen) {

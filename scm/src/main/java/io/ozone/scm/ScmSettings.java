@@ -273,7 +273,7 @@ public final class ScmSettings {
     public static final Setting<Duration> REPLICATION_TIMEOUT = own(Setting.duration(
             "hdds.scm.replication.event.timeout",
             "12m",
-            "SCM gives up a container copy that has produced no result within this time."));
+            "SCM gives up a container copy that has made no progress within this time."));
     public static final Setting<Duration> REPLICATION_RETRY = own(Setting.duration(
             "hdds.scm.replication.under.replicated.interval",
             "30s",

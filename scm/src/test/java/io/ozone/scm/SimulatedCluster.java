@@ -205,6 +205,10 @@ final class SimulatedCluster {
         if (!node.stalled) {
             List.copyOf(node.copying.values()).forEach(copy -> copy(node, copy, heartbeat));
         }
+        node.copying
+                .keySet()
+                .forEach(id ->
+                        heartbeat.addCopyProgressBuilder().setContainerId(id).setStep(node.copyStep));
         if (node.capacity > 0) {
             heartbeat
                     .getNodeBuilder()

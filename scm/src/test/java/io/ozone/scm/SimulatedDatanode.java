@@ -111,6 +111,9 @@ final class SimulatedDatanode {
     /** Copies that it was told to make. */
     final Map<Long, CopyContainerCommand> copying = new TreeMap<>();
 
+    /** What it reports as the progress of its copies. */
+    long copyStep;
+
     long term;
     boolean alive = true;
     /** Whether its disk has no room for more containers. */

@@ -17,6 +17,7 @@ import io.ozone.wire.datanode.ExportReply;
 import io.ozone.wire.datanode.ExportRequest;
 import io.ozone.wire.scm.CopyContainerCommand;
 import io.ozone.wire.scm.CopyFailure;
+import io.ozone.wire.scm.CopyProgress;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -53,12 +54,17 @@ public final class ContainerCopies implements AutoCloseable {
     private final Consumer<CopyFailure> onFailure;
     private final Map<Long, Copy> copies = new ConcurrentHashMap<>();
     private final AtomicLong numbers = new AtomicLong();
+    /** Counts the pieces that all copies have got through. */
+    private final AtomicLong steps = new AtomicLong();
+
     private final ThreadPoolExecutor threads;
 
     private final class Copy implements Runnable {
         final CopyContainerCommand command;
         final long number = numbers.incrementAndGet();
         volatile boolean cancelled;
+        /** Its latest of the {@link #steps}; 0 while it waits for a thread or for its share of the bandwidth. */
+        volatile long step;
 
         Copy(CopyContainerCommand command) {
             this.command = command;
@@ -66,6 +72,7 @@ public final class ContainerCopies implements AutoCloseable {
 
         @Override
         public void run() {
+            step = steps.incrementAndGet();
             try {
                 CopyFailure failure = cancelled ? null : fetch(this);
                 if (failure != null && !cancelled) {
@@ -151,19 +158,30 @@ public final class ContainerCopies implements AutoCloseable {
         return List.copyOf(copies.keySet());
     }
 
+    public List<CopyProgress> progress() {
+        return copies.values().stream()
+                .map(copy -> {
+                    long step = copy.step;
+                    return CopyProgress.newBuilder()
+                            .setContainerId(copy.command.getContainerId())
+                            .setStep(step == 0 ? steps.get() : step)
+                            .build();
+                })
+                .toList();
+    }
+
     /** @return null when the copy is done */
     private CopyFailure fetch(Copy copy) {
         CopyFailure.Builder failure = CopyFailure.newBuilder().setContainerId(copy.command.getContainerId());
         try (IncomingReplica replica = containers.receive(copy.command.getContainerId(), copy.command.getUsedBytes())) {
-            pace.await(
-                    LEAST_BYTES, !copy.command.getUrgent() && replica.volume().servesClients());
+            advance(copy, replica, LEAST_BYTES);
             if (copy.command.getSourcesCount() == 0) {
                 new Reconstruction(
                                 copy.command,
                                 lanes,
                                 replica,
                                 copy.idleTimeout(),
-                                bytes -> progress(copy, replica, bytes))
+                                bytes -> advance(copy, replica, bytes))
                         .run();
                 return null;
             }
@@ -222,14 +240,16 @@ public final class ContainerCopies implements AutoCloseable {
                 reply = call.take();
                 replica.add(reply.message(), reply.data().bytes());
                 reply.data().release();
-                progress(copy, replica, reply.data().length());
+                advance(copy, replica, reply.data().length());
             } while (!reply.message().getEnd());
             call.finish();
         }
     }
 
-    private void progress(Copy copy, IncomingReplica replica, long bytes) {
+    private void advance(Copy copy, IncomingReplica replica, long bytes) {
+        copy.step = 0;
         pace.await(bytes, !copy.command.getUrgent() && replica.volume().servesClients());
+        copy.step = steps.incrementAndGet();
         copy.requireWanted();
     }
 

@@ -104,6 +104,7 @@ public final class NodeState {
                 .setProcess(process)
                 .setActiveVersion(volumes.version())
                 .addAllCopying(copies.containers())
+                .addAllCopyProgress(copies.progress())
                 .addAllFailedCopies(batch.failedCopies())
                 .addAllCloseContainers(toClose())
                 .addAllDeletedTransactions(batch.transactions());

@@ -24,6 +24,8 @@ final class Node {
     volatile Map<String, PipelineReport> pipelines;
     /** Containers that it copies from other datanodes. */
     volatile Set<Long> copying = Set.of();
+
+    volatile Map<Long, Long> copySteps = Map.of();
     /** The pipelines that recent heartbeats have listed as failed, with the time of the last such heartbeat. */
     final Map<String, Long> failedPipelines = new ConcurrentHashMap<>();
 

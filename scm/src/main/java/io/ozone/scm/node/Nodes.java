@@ -5,6 +5,7 @@ import io.ozone.common.version.ClusterVersion;
 import io.ozone.scm.packed.ContainerIds;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.scm.ContainerReport;
+import io.ozone.wire.scm.CopyProgress;
 import io.ozone.wire.scm.DatanodeInfo;
 import io.ozone.wire.scm.Heartbeat;
 import io.ozone.wire.scm.NodeHealth;
@@ -27,6 +28,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
@@ -168,6 +170,8 @@ public final class Nodes {
             logs(node, heartbeat);
             node.pipelines = pipelines;
             node.copying = Set.copyOf(heartbeat.getCopyingList());
+            node.copySteps = heartbeat.getCopyProgressList().stream()
+                    .collect(Collectors.toMap(CopyProgress::getContainerId, CopyProgress::getStep, Math::max));
             if (heartbeat.getActiveVersion() > node.versions.getActive()) {
                 node.versions = node.versions.toBuilder()
                         .setActive(heartbeat.getActiveVersion())
@@ -217,6 +221,12 @@ public final class Nodes {
     public Set<Long> copying(String uuid) {
         Node node = nodes.get(uuid);
         return node == null ? Set.of() : node.copying;
+    }
+
+    /** A number that grows while the copy advances; 0 = the datanode reports none. */
+    public long copyStep(String uuid, long containerId) {
+        Node node = nodes.get(uuid);
+        return node == null ? 0 : node.copySteps.getOrDefault(containerId, 0L);
     }
 
     /**

@@ -41,14 +41,15 @@ final class Copies {
         /** Null for a copy that an earlier leader has begun. */
         final DatanodeCommand command;
 
-        final long startedNanos;
+        long step;
+        long advancedNanos;
 
         Copy(Datanode target, String source, long bytes, DatanodeCommand command, long startedNanos) {
             this.target = target;
             this.source = source;
             this.bytes = bytes;
             this.command = command;
-            this.startedNanos = startedNanos;
+            this.advancedNanos = startedNanos;
         }
 
         /** 0 also when it is not known. */
@@ -82,7 +83,7 @@ final class Copies {
 
     /**
      * @param perDatanode most copies in which a datanode takes part at a time
-     * @param timeout after which a copy without result is given up
+     * @param timeout after which a copy without progress is given up
      * @param retry after which a datanode that has failed is tried again for the same container
      */
     Copies(
@@ -341,21 +342,27 @@ final class Copies {
         }
     }
 
-    /** Ends copies whose replica has been reported, whose target has died or that take too long; repeats commands. */
+    /** Ends copies whose replica has been reported, whose target has died or that stand still; repeats commands. */
     void follow() {
         long now = clock.nanos();
         avoidUntilNanos.values().removeIf(until -> now - until >= 0);
         for (long id : List.copyOf(running.keySet())) {
             for (Copy copy : List.copyOf(running.get(id).values())) {
                 String uuid = copy.target.getUuid();
+                long step = nodes.copyStep(uuid, id);
+                // A datanode that restarts counts from 1 again, and must not keep its copies by restarting often.
+                if (step > copy.step) {
+                    copy.step = step;
+                    copy.advancedNanos = now;
+                }
                 if (nodes.replicas(id).containsKey(uuid)) {
                     copied++;
                     copiedBytes += copy.bytes;
                     forget(id, copy);
                 } else if (nodes.health(uuid).orElse(NodeHealth.DEAD) == NodeHealth.DEAD) {
                     forget(id, copy);
-                } else if (now - copy.startedNanos >= timeoutNanos) {
-                    fail(id, copy, "it was not done in time");
+                } else if (now - copy.advancedNanos >= timeoutNanos) {
+                    fail(id, copy, "it made no progress in time");
                     cancel(id, copy);
                 } else if (!nodes.copying(uuid).contains(id)) {
                     send(id, copy);
