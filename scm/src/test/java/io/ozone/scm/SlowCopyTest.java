@@ -37,8 +37,9 @@ class SlowCopyTest {
                     .findFirst()
                     .orElseThrow();
 
-            for (int i = 0; i < 6; i++) {
-                target.copyStep++;
+            // The datanode restarts in between.
+            for (long step : new long[] {1_000, 2_000, 3_000, 1, 2, 3}) {
+                target.copyStep = step;
                 scm.live(Duration.ofMinutes(5));
                 assertThat(target.copying).as("while it advances").containsKey(container);
             }

@@ -34,6 +34,9 @@ import java.util.Set;
 final class Copies {
     private static final int MOST_FAILURES = 20;
 
+    /** A target that restarts counts its steps from 1 again. One that keeps crashing must lose its copies. */
+    private static final int MOST_RESTARTS = 3;
+
     private static final class Copy {
         final Datanode target;
         final String source;
@@ -43,6 +46,7 @@ final class Copies {
 
         long step;
         long advancedNanos;
+        int restarts;
 
         Copy(Datanode target, String source, long bytes, DatanodeCommand command, long startedNanos) {
             this.target = target;
@@ -50,6 +54,17 @@ final class Copies {
             this.bytes = bytes;
             this.command = command;
             this.advancedNanos = startedNanos;
+        }
+
+        void follow(long reportedStep, long nowNanos) {
+            boolean restarted = reportedStep > 0 && reportedStep < step && restarts < MOST_RESTARTS;
+            if (restarted) {
+                restarts++;
+            }
+            if (restarted || reportedStep > step) {
+                step = reportedStep;
+                advancedNanos = nowNanos;
+            }
         }
 
         /** 0 also when it is not known. */
@@ -349,12 +364,7 @@ final class Copies {
         for (long id : List.copyOf(running.keySet())) {
             for (Copy copy : List.copyOf(running.get(id).values())) {
                 String uuid = copy.target.getUuid();
-                long step = nodes.copyStep(uuid, id);
-                // A datanode that restarts counts from 1 again, and must not keep its copies by restarting often.
-                if (step > copy.step) {
-                    copy.step = step;
-                    copy.advancedNanos = now;
-                }
+                copy.follow(nodes.copyStep(uuid, id), now);
                 if (nodes.replicas(id).containsKey(uuid)) {
                     copied++;
                     copiedBytes += copy.bytes;
