@@ -152,6 +152,9 @@ public final class BlockNemesis {
                 space.change(victim, OperationalState.DECOMMISSIONING, OperationalState.DECOMMISSIONED);
                 victim.kill();
                 return () -> {
+                    // Its old replicas would bring back the containers that SCM has deleted meanwhile.
+                    BlockProof.DISKS.forEach(
+                            disk -> removeDisk(victim, victim.host().data().resolve(disk)));
                     start(victim);
                     space.change(victim, OperationalState.IN_SERVICE, OperationalState.IN_SERVICE);
                 };
@@ -188,9 +191,14 @@ public final class BlockNemesis {
         start(daemon, options);
     }
 
-    /** Does what the datanode's report tells an operator: deletes the datanode's record of the old disk. */
     private static void replaceDisk(Daemon datanode, Path disk) {
         datanode.kill();
+        removeDisk(datanode, disk);
+        start(datanode);
+    }
+
+    /** Does what the datanode's report tells an operator: deletes the datanode's record of the old disk. */
+    private static void removeDisk(Daemon datanode, Path disk) {
         Daemon.delete(disk);
         try (Stream<Path> files = Files.walk(datanode.host().data().resolve("metadata"), 3)) {
             files.filter(file -> file.getParent().endsWith("disks"))
@@ -200,7 +208,6 @@ public final class BlockNemesis {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        start(datanode);
     }
 
     private Path anyDisk(Daemon datanode) {
