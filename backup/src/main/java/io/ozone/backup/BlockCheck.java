@@ -1,5 +1,6 @@
 package io.ozone.backup;
 
+import io.ozone.common.block.Segments;
 import com.google.protobuf.ByteString;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Settings;
@@ -186,8 +187,8 @@ public final class BlockCheck {
         blocks.forEach(block -> stored.markUsed(block.getId()));
         return blocks.stream()
                 .filter(block -> block.getLength() > 0)
+                .filter(block -> Segments.of(block).anyMatch(stored::isUnreadable))
                 .map(Block::getId)
-                .filter(stored::isUnreadable)
                 .findFirst();
     }
 

@@ -1,5 +1,6 @@
 package io.ozone.backup;
 
+import io.ozone.common.block.Segments;
 import io.grpc.StatusRuntimeException;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
@@ -104,19 +105,21 @@ final class StoredBlocks implements AutoCloseable {
                         1L << replica.getReport().getReplicaIndex(),
                         (some, others) -> some | others);
                 if (block.getContested()) {
-                    contested.add(block.getLocalId());
+                    contested.add(Segments.blockOf(block.getLocalId()));
                 }
             });
         }
         int needed = Schemes.isStriped(row.getReplication())
                 ? row.getReplication().getCode().getData()
                 : 1;
+        // Only whole blocks are orphans. Their deletion takes all segments, also when the first one is missing.
+        List.copyOf(indexes.keySet()).forEach(localId -> indexes.putIfAbsent(Segments.blockOf(localId), 0L));
         Batch batch = store.batch();
         indexes.forEach((localId, found) -> batch.put(
                 BLOCKS,
                 key(row.getId(), localId),
                 (Long.bitCount(found) >= needed ? READABLE : 0)
-                        | (row.getState() == ContainerState.CONTAINER_CLOSED && !contested.contains(localId)
+                        | (row.getState() == ContainerState.CONTAINER_CLOSED && !contested.contains(localId) && !Segments.isLater(localId)
                                 ? ORPHANED
                                 : 0)));
         store.write(batch);

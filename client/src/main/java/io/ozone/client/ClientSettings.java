@@ -125,12 +125,13 @@ public final class ClientSettings {
             "ozone.client.stream.buffer.max.size",
             "64MB",
             "For each key, the client keeps at most this many bytes in memory so that it can resend them after a"
-                    + " failure. The client commits the block each time it has written half of this amount.");
+                    + " failure. The client commits a segment each time it has written half of this amount.");
     public static final Setting<Long> WRITE_MEMORY = Setting.size(
             "ozone.client.elastic.byte.buffer.pool.max.size",
             "256MB",
             "The client uses at most this much memory, and at most an eighth of the heap, for all keys that it"
-                    + " is writing. When this memory is used up, writes continue with small buffers and shorter blocks.");
+                    + " is writing. When this memory is used up, writes continue with small buffers. Erasure-coded"
+ + " writes may use half as much again to complete their stripes.");
 
     public static final Setting<Duration> READ_TIMEOUT = Setting.duration(
             "ozone.client.read.timeout",

@@ -39,6 +39,7 @@ import java.util.concurrent.TimeUnit;
 final class Datanodes {
     private static final int MAX_HINTS = 10_000;
     private static final Duration UNREACHABLE_FOR = Duration.ofSeconds(30);
+    private static final Duration LOAN_WAIT = Duration.ofSeconds(2);
     private static final int REPORT_SECONDS = 10;
     /** Rank of a datanode that has not answered, or of which SCM says that it is silent or has a damaged replica. */
     private static final int DOUBTFUL = 2;
@@ -49,6 +50,7 @@ final class Datanodes {
     private final WriteOptions writeOptions;
     private final ReadOptions readOptions;
     private final WriteMemory memory;
+    private final StripeLoans loans;
     private final LeasedBlocks leased;
 
     /** Address of the leader by pipeline id. */
@@ -78,8 +80,9 @@ final class Datanodes {
         this.leased = new LeasedBlocks(settings.get(ClientSettings.LEASED_BLOCKS));
         this.writeOptions = WriteOptions.from(settings);
         this.readOptions = ReadOptions.from(settings);
-        this.memory = new WriteMemory(Math.min(
-                settings.get(ClientSettings.WRITE_MEMORY), Runtime.getRuntime().maxMemory() / 8));
+        long writeBytes = Math.min(settings.get(ClientSettings.WRITE_MEMORY), Runtime.getRuntime().maxMemory() / 8);
+        this.memory = new WriteMemory(writeBytes);
+        this.loans = new StripeLoans(writeBytes / 2, LOAN_WAIT);
         this.badReplicas = Caffeine.newBuilder()
                 .maximumSize(MAX_HINTS)
                 .expireAfterWrite(settings.get(ClientSettings.BAD_REPLICA_EXPIRY))
@@ -102,6 +105,10 @@ final class Datanodes {
     LeasedBlocks leased() {
         return leased;
     }
+
+    StripeLoans loans() {
+ return loans;
+}
 
     WriteMemory memory() {
         return memory;

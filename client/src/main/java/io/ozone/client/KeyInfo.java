@@ -1,5 +1,6 @@
 package io.ozone.client;
 
+import java.util.Optional;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.Replication;
 import io.ozone.wire.om.Encryption;
@@ -43,5 +44,15 @@ public record KeyInfo(
         List<BlockLocation> locations) {
     public boolean isEncrypted() {
         return !encryption.equals(Encryption.getDefaultInstance());
+    }
+
+    /** The part with this number. */
+    public Optional<KeyPart> part(int number) {
+        return KeyParts.floor(parts, KeyPart::number, number).filter(part -> part.number() == number);
+    }
+
+    /** The part that has the byte at this offset. */
+    public Optional<KeyPart> partAt(long offset) {
+        return KeyParts.floor(parts, KeyPart::offset, offset).filter(part -> offset < part.offset() + part.length());
     }
 }

@@ -1,5 +1,10 @@
 package io.ozone.client;
 
+import java.util.HashMap;
+import java.util.function.UnaryOperator;
+import java.util.Map;
+import io.ozone.wire.BlockId;
+import io.ozone.wire.Block;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.wire.BlockLocation;
@@ -20,10 +25,9 @@ public final class KeyInputStream extends InputStream {
     private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
     private static final int PIECE_BYTES = 128 << 10;
 
-    private final OzoneBucket bucket;
+    private final KeyLookup lookup;
     private final Datanodes datanodes;
     private final String key;
-    private final String versionId;
     private final long length;
 
     /** Not a monitor, because a virtual thread that waits for a datanode in one blocks its carrier before Java 24. */
@@ -43,11 +47,10 @@ public final class KeyInputStream extends InputStream {
     private final long end;
     private boolean closed;
 
-    KeyInputStream(OzoneBucket bucket, Datanodes datanodes, KeyInfo key, long offset, long length) {
-        this.bucket = bucket;
+    KeyInputStream(KeyLookup lookup, Datanodes datanodes, KeyInfo key, long offset, long length) {
+        this.lookup = lookup;
         this.datanodes = datanodes;
         this.key = key.name();
-        this.versionId = key.versionId();
         this.length = length;
         this.locations = key.locations();
         this.position = offset;
@@ -207,30 +210,32 @@ public final class KeyInputStream extends InputStream {
             long blockLength = location.getBlock().getLength();
             nextBlock++;
             nextBlockStart += blockLength;
-            if (position < nextBlockStart) {
+            if (start <= position && position < nextBlockStart && location.getBlock().hasId()) {
                 long blockEnd = Math.min(blockLength, end - start);
                 block = new BlockReader(datanodes, location, position - start, blockEnd, this::relocate);
                 return;
             }
         }
         throw ErrorCode.BLOCK_NOT_FOUND.failure(
-                "byte %d lies behind the %d blocks with known locations; look the key up with its locations",
+                "byte %d is in none of the %d blocks with known locations; look the key up with its locations",
                 position, locations.size());
     }
 
     /** Looks the key up again, and uses the new locations for the later blocks too. */
     BlockLocation relocate(BlockLocation stale) {
-        KeyInfo fresh = bucket.lookupAgain(
-                key, versionId, List.of(stale.getBlock().getId().getContainerId()));
-        for (BlockLocation location : fresh.locations()) {
-            if (location.getBlock().getId().equals(stale.getBlock().getId())) {
-                if (fresh.locations().size() == locations.size()) {
-                    locations = fresh.locations();
-                }
-                return location;
-            }
+        BlockId id = stale.getBlock().getId();
+        long start = locations.stream().map(BlockLocation::getBlock).takeWhile(before -> !before.getId().equals(id)).mapToLong(Block::getLength).sum();
+        Map<BlockId, BlockLocation> fresh = new HashMap<>();
+        lookup.refresh(ReadRange.of(start, Math.max(1, end - start)), id.getContainerId())
+                .forEach(location -> fresh.put(location.getBlock().getId(), location));
+        if (!fresh.containsKey(id)) {
+            throw ErrorCode.BLOCK_NOT_FOUND.failure("the key was replaced while it was read");
         }
-        throw ErrorCode.BLOCK_NOT_FOUND.failure("the key was replaced while it was read");
+        // The last block of a synced file may have grown, and this stream reads the file as it was.
+        UnaryOperator<BlockLocation> moved =
+                old -> fresh.getOrDefault(old.getBlock().getId(), old).toBuilder().setBlock(old.getBlock()).build();
+        locations = locations.stream().map(moved).toList();
+        return moved.apply(stale);
     }
 
     private void closeBlock() {

@@ -27,9 +27,9 @@ import java.util.concurrent.locks.ReentrantLock;
  * committing.
  *
  * <p>The stream collects bytes in a buffer and sends each full buffer as one chunk. It keeps the last full buffer until
- * more bytes or close arrive, because the last chunk of a block also commits the block. A key that fits into one chunk
- * takes one call to a datanode. A block ends at its length limit, or earlier when memory is short. The stream then
- * begins the next block while the previous one commits; at most one block of a key commits in the background.
+ * more bytes or close arrive, because the last chunk of a segment also commits the segment. A key that fits into one
+ * chunk takes one call to a datanode. A segment ends at its length limit, at a sync, or when memory is short. Its block
+ * continues with the next segment ({@link KeyBlocks}).
  *
  * <p><b>Threads.</b> Calls run one after another, in the order of their arrival. Only {@link #sync} releases the lock
  * while it waits for the cluster, so that a writer can fill the next buffer meanwhile. During that time the session and
@@ -44,7 +44,8 @@ public final class KeyOutputStream extends OutputStream {
     private static final long LONG_KEY = 16 << 20;
 
     private final KeySession session;
-    private final Datanodes datanodes;
+    private final KeyBlocks blocks;
+    private final StripeLoans loans;
     private final WriteOptions options;
     private final WriteMemory memory;
 
@@ -55,12 +56,6 @@ public final class KeyOutputStream extends OutputStream {
     /** Completes when the latest sync no longer uses the session and the blocks. */
     private CompletableFuture<Void> runningSync = CompletableFuture.completedFuture(null);
 
-    private final List<Block> committed = new ArrayList<>();
-    /** How many of them {@link #sync} has made readable. */
-    private int synced;
-
-    private final Deque<Finishing> finishing = new ArrayDeque<>();
-    private BlockWriter block;
     private SharedBuffer buffer;
     private int filled;
     /** Bytes to which the buffer may grow. */
@@ -69,8 +64,8 @@ public final class KeyOutputStream extends OutputStream {
     private long length;
     /** Bytes reserved in {@link #memory} for the buffer. */
     private long bufferMemory;
-    /** Bytes reserved there for the chunks of the current block. */
-    private long blockMemory;
+    /** What the stream owes to {@link #loans}. Like the blocks, it belongs to a running sync. */
+    private int loan;
 
     private volatile String etag;
     private volatile Map<String, String> metadata;
@@ -86,8 +81,6 @@ public final class KeyOutputStream extends OutputStream {
 
     private volatile KeyInfo info;
 
-    /** A block whose last chunk was sent and is not acknowledged. */
-    private record Finishing(BlockWriter block, long kept) {}
 
     /** The bytes of a chunk that is not sent yet, and the memory reserved for them. */
     private record Filled(SharedBuffer data, long kept) {}
@@ -98,7 +91,8 @@ public final class KeyOutputStream extends OutputStream {
 
     KeyOutputStream(KeySession session, Datanodes datanodes) {
         this.session = session;
-        this.datanodes = datanodes;
+        this.blocks = new KeyBlocks(session, datanodes);
+        this.loans = datanodes.loans();
         this.options = datanodes.writeOptions();
         this.memory = datanodes.memory();
     }
@@ -109,13 +103,13 @@ public final class KeyOutputStream extends OutputStream {
         if (data.isEmpty()) {
             return session.commit(List.of(), null, null);
         }
-        if (data.size() > Math.min(options.chunkSize(), blockLimit(session, options))) {
+        if (data.size() > longestChunk(session, options)) {
             return writeLong(session, datanodes, data);
         }
 
-        BlockWriter writer = null;
+        SegmentWriter writer = null;
         try {
-            writer = new BlockWriter(session, datanodes);
+            writer = new SegmentWriter(session, datanodes, Segment.firstOf(session.nextBlock(true)));
             writer.add(SharedBuffer.wrap(data), true);
             return session.commit(List.of(writer.commit()), null, null);
         } catch (RuntimeException | Error e) {
@@ -220,17 +214,16 @@ public final class KeyOutputStream extends OutputStream {
         lock.lock();
         try {
             runningSync.join();
-            return bufferMemory
-                    + blockMemory
-                    + finishing.stream().mapToLong(Finishing::kept).sum();
+            return bufferMemory + blocks.kept();
         } finally {
             lock.unlock();
         }
     }
 
     /**
-     * Ends the current block, waits until it is on stable storage, and frees its memory. For writers that pause for
-     * long. Each call makes one more block, and a key of many small blocks is slow to read.
+     * Waits until the bytes written so far are on stable storage, and frees their memory. For writers that pause for
+     * long. With an erasure code, each call within a stripe ends a block, and a key of many small blocks is slow to
+     * read.
      */
     public void sealBlock() throws IOException {
         attempt(() -> {
@@ -241,7 +234,7 @@ public final class KeyOutputStream extends OutputStream {
 
     /**
      * Makes the bytes written so far durable, and readable as the file's content. Only for files that {@link
-     * BucketFiles#create} returns. Each call ends a block, so a file of very many short syncs is slow to read.
+     * BucketFiles#create} returns. With an erasure code, a call ends a block as {@link #sealBlock} does.
      */
     public void sync() throws IOException {
         sync(false);
@@ -259,8 +252,7 @@ public final class KeyOutputStream extends OutputStream {
                 Filled last = takeBuffer();
                 whileOthersWrite(() -> {
                     seal(last);
-                    session.sync(committed.subList(synced, committed.size()), createOnly);
-                    synced = committed.size();
+                    session.sync(blocks.takeChanged(), createOnly);
                 });
             });
         } finally {
@@ -299,7 +291,7 @@ public final class KeyOutputStream extends OutputStream {
             session.knowLength(length);
         }
         seal(takeBuffer());
-        info = session.commit(committed, etag, metadata);
+        info = session.commit(blocks.all(), etag, metadata);
         closed = true;
         release();
     }
@@ -363,19 +355,27 @@ public final class KeyOutputStream extends OutputStream {
     private void nextBuffer() throws IOException {
         int next = nextChunkLength();
         boolean first = buffer == null;
-        int size = first ? Math.min(next, FIRST_BUFFER) : next;
-        boolean granted = memory.tryReserve(size);
-        bufferMemory += granted ? size : 0;
-        if (!first || !granted) {
-            awaitSync();
-        }
         if (!first) {
-            long blockLength = filled + (block == null ? 0 : block.length());
-            send(takeBuffer(), !granted || blockLength + next > blockLimit(session, options));
+            awaitSync();
+            next = blocks.fitAfter(filled, next);
         }
-        if (!granted) {
+        int size = first ? Math.min(next, FIRST_BUFFER) : next;
+        boolean granted = (first || loan == 0) && memory.tryReserve(size);
+        if (!granted && !first && mayCompleteStripe()) {
+            next = Math.min(next, blocks.restOfStripeAfter(filled));
+            size = next;
+            memory.reserve(size);
+            granted = true;
+        }
+        bufferMemory += granted ? size : 0;
+        if (granted && !first) {
+            boolean last = blocks.roomAfter(filled) == 0;
+            Filled chunk = takeBuffer();
+            blocks.add(chunk.data(), chunk.kept(), last);
+        } else if (!granted) {
+            awaitSync();
+            seal(takeBuffer());
             // The stream now holds no other memory, so it may exceed the limit by one buffer.
-            finishBlocks(0);
             next = Math.min(next, SHORT_CHUNK);
             size = Math.min(size, next);
             memory.reserve(size);
@@ -384,6 +384,15 @@ public final class KeyOutputStream extends OutputStream {
         chunkLength = next;
         buffer = SharedBuffer.allocate(size);
         filled = 0;
+    }
+
+    /** Whether the full buffer ends within a stripe, and the stream has or gets a loan for the rest. */
+    private boolean mayCompleteStripe() throws IOException {
+        int rest = (int) Math.min(blocks.restOfStripeAfter(filled), blocks.roomAfter(filled));
+        if (rest > 0 && loan == 0 && session.blocksGrow()) {
+            loan = loans.borrow(rest);
+        }
+        return rest > 0 && loan > 0;
     }
 
     private int nextChunkLength() {
@@ -396,7 +405,7 @@ public final class KeyOutputStream extends OutputStream {
         } else {
             chunk = options.streamChunkSize();
         }
-        return (int) Math.min(chunk, blockLimit(session, options));
+        return (int) Math.min(chunk, longestChunk(session, options));
     }
 
     /** Takes the buffer away from writers; null when there is none. */
@@ -411,41 +420,18 @@ public final class KeyOutputStream extends OutputStream {
         return taken;
     }
 
-    /** Ends the block with these bytes, if there are any, and waits until all blocks are committed. */
+    /** Ends the segment with these bytes, if there are any, and waits until all segments are committed. */
     private void seal(Filled last) {
         if (last != null) {
-            send(last, true);
+            blocks.add(last.data(), last.kept(), true);
         }
-        finishBlocks(0);
+        blocks.awaitCommit();
+        repay();
     }
 
-    private void send(Filled chunk, boolean last) {
-        blockMemory += chunk.kept();
-        if (block == null) {
-            try {
-                block = new BlockWriter(session, datanodes);
-            } catch (RuntimeException | Error e) {
-                chunk.data().release();
-                throw e;
-            }
-        }
-        block.add(chunk.data(), last);
-        if (last) {
-            finishing.add(new Finishing(block, blockMemory));
-            block = null;
-            blockMemory = 0;
-            finishBlocks(1);
-        }
-    }
-
-    /** Waits until at most {@code most} complete blocks are uncommitted. */
-    private void finishBlocks(int most) {
-        while (finishing.size() > most) {
-            Finishing oldest = finishing.element();
-            committed.add(oldest.block().commit());
-            memory.release(oldest.kept());
-            finishing.remove();
-        }
+    private void repay() {
+        loans.repay(loan);
+        loan = 0;
     }
 
     // ------------------------------------------------------------ failure and release
@@ -519,23 +505,15 @@ public final class KeyOutputStream extends OutputStream {
             return;
         }
         released = true;
-        if (block != null) {
-            block.abandon();
-            block = null;
-        }
-        for (Finishing left : finishing) {
-            left.block().abandon();
-            memory.release(left.kept());
-        }
-        finishing.clear();
+        blocks.abandon();
+        repay();
         if (buffer != null) {
             buffer.release();
         }
         buffer = null;
         filled = 0;
-        memory.release(bufferMemory + blockMemory);
+        memory.release(bufferMemory);
         bufferMemory = 0;
-        blockMemory = 0;
         if (info == null) {
             session.abort();
         }
@@ -547,13 +525,12 @@ public final class KeyOutputStream extends OutputStream {
             stream.write(data.asReadOnlyByteBuffer());
             stream.close();
         } catch (IOException e) {
-            throw (OzoneException) stream.failure;
+            throw stream.failure instanceof OzoneException refusal ? refusal : new OzoneException(ErrorCode.IO_ERROR, e.getMessage(), e);
         }
         return stream.info();
     }
 
-    /** The server's part of it is known once the session is open. */
-    private static long blockLimit(KeySession session, WriteOptions options) {
-        return session.blockSize() > 0 ? Math.min(session.blockSize(), options.blockLimit()) : options.blockLimit();
+    private static long longestChunk(KeySession session, WriteOptions options) {
+        return session.limitToBlock(Math.min(options.chunkSize(), options.segmentLimit()));
     }
 }

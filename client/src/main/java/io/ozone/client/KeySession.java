@@ -172,16 +172,24 @@ final class KeySession {
         return options.expectedLength();
     }
 
-    /** Longest block that the server takes, in bytes; 0 = unknown. */
-    long blockSize() {
-        return opened == null ? 0 : opened.getBlockSize();
+    /** These bytes, or those of the longest block that the server takes. That is known once the session is open. */
+    long limitToBlock(long bytes) {
+        return opened == null || opened.getBlockSize() == 0 ? bytes : Math.min(bytes, opened.getBlockSize());
     }
 
-    /** What all chunks of the block have in common. */
-    WriteRequest.Builder request(BlockLocation block) {
+    /** False in a cluster whose version has no segments. */
+    boolean blocksGrow() {
+        return opened != null && opened.getBlocksGrow();
+    }
+
+    /** What all chunks of the segment have in common. */
+    WriteRequest.Builder request(Segment segment) {
+        BlockLocation block = segment.location();
         return WriteRequest.newBuilder()
                 .setPipelineId(block.getPipeline().getId())
-                .setBlock(block.getBlock().getId())
+                .setBlock(segment.block())
+.setSegment(segment.number())
+.setSegmentStart(segment.storedStart())
                 .setToken(block.getToken())
                 .setCaller(om.caller());
     }
@@ -259,7 +267,7 @@ final class KeySession {
     /**
      * Makes the written blocks readable, while the session goes on. Only for files.
      *
-     * @param written since the last call
+     * @param written the blocks that have grown or begun since the last call
      * @param createOnly whether the first sync must not replace a file
      */
     void sync(List<Block> written, boolean createOnly) {

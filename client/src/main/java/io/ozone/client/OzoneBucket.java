@@ -138,7 +138,7 @@ public final class OzoneBucket {
                     "%d bytes from offset %d can't be read from key '%s' of %d bytes",
                     length, offset, key.name(), key.length());
         }
-        return new KeyInputStream(this, datanodes, key, offset, Math.min(length, key.length() - offset));
+        return new KeyInputStream(lookupOf(key.name(), key.versionId()), datanodes, key, offset, Math.min(length, key.length() - offset));
     }
 
     /** The key without its block locations. */
@@ -148,8 +148,7 @@ public final class OzoneBucket {
 
     /** As {@link #lookup(String, String)}, without block locations. */
     public KeyInfo head(String key, String versionId) {
-        return lookup(
-                LookupKeyQuery.newBuilder().setKey(key).setVersionId(versionId).setHead(true));
+        return lookupOf(key, versionId).head();
     }
 
     /** The key with its block locations, to be read with {@link #get(KeyInfo, long, long)}. */
@@ -165,7 +164,16 @@ public final class OzoneBucket {
      *     it is a delete marker
      */
     public KeyInfo lookup(String key, String versionId) {
-        return lookup(LookupKeyQuery.newBuilder().setKey(key).setVersionId(versionId));
+        return lookup(key, versionId, ReadRange.ALL);
+    }
+
+    /**
+     * As {@link #lookup(String, String)}, at a cost that depends on the range and not on the key's length. Only that
+     * range can be read. One location without a block id stands for the bytes before it, and parts outside it may lack
+     * their checksums and nonces.
+     */
+    public KeyInfo lookup(String key, String versionId, ReadRange range) {
+        return lookupOf(key, versionId).locate(range);
     }
 
     /**
@@ -175,6 +183,9 @@ public final class OzoneBucket {
      * @param key from {@link #lookup}, with block locations
      */
     public List<DataChecksum> checksums(KeyInfo key) {
+        if (KeyLookup.length(key.locations()) < key.length() || key.locations().stream().anyMatch(location -> !location.getBlock().hasId())) {
+            throw ErrorCode.INVALID_ARGUMENT.failure("The checksums of key '%s' need a lookup of all its locations", key.name());
+        }
         try (KeyInputStream content = getStored(key, 0, key.length())) {
             BlockChecksums checksums = new BlockChecksums(datanodes, content::relocate);
             return key.locations().stream()
@@ -183,13 +194,6 @@ public final class OzoneBucket {
         }
     }
 
-    /** Looks a version up again; OM refreshes the locations of these containers. */
-    KeyInfo lookupAgain(String key, String versionId, List<Long> staleContainers) {
-        return lookup(LookupKeyQuery.newBuilder()
-                .setKey(key)
-                .setVersionId(versionId)
-                .addAllRefreshContainers(staleContainers));
-    }
 
     /**
      * Deletes a key.
@@ -496,19 +500,7 @@ public final class OzoneBucket {
         return uploads.listParts(key, uploadId, afterNumber, limit);
     }
 
-    private KeyInfo lookup(LookupKeyQuery.Builder query) {
-        var found = om.query(OmQuery.newBuilder()
-                        .setLookupKey(query.setVolume(volume).setBucket(bucket)))
-                .getKey();
-        String name = found.getName().isEmpty() ? query.getKey() : found.getName();
-        if (found.getKey().getDeleteMarker()) {
-            throw new DeleteMarkerException(
-                    query.getVersionId().isEmpty() ? ErrorCode.KEY_NOT_FOUND : ErrorCode.IS_DELETE_MARKER,
-                    "Version " + found.getVersionId() + " of key " + name + " in " + volume + "/" + bucket
-                            + " is a delete marker",
-                    found.getVersionId(),
-                    found.getKey().getModifiedMillis());
-        }
-        return Rows.key(volume, bucket, name, found);
+    private KeyLookup lookupOf(String key, String versionId) {
+ return new KeyLookup(om, volume, bucket, key, versionId);
     }
 }

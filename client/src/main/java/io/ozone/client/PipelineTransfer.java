@@ -1,6 +1,6 @@
 package io.ozone.client;
 
-import io.ozone.client.BlockTransfer.Chunk;
+import io.ozone.client.SegmentTransfer.Chunk;
 import io.ozone.common.checksum.Checksums;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -11,21 +11,21 @@ import io.ozone.wire.datanode.WriteRequest;
 import java.util.List;
 
 /**
- * Sends a block to the leader of its pipeline.
+ * Sends a segment to the leader of its pipeline.
  *
  * <p>When the datanode does not lead, does not answer or is not ready, it goes on at another member ({@link
  * PipelineRoute}). Acknowledged chunks are in the pipeline's log, so it sends only the later ones. A chunk may arrive
  * twice, with the same offset and length.
  *
- * <p>The reply to the last chunk commits the block, and its log index is the block's BCSID. If that reply is lost, the
+ * <p>The reply to the last chunk commits the segment, and its log index is the BCSID. If that reply is lost, the
  * datanode recognises the repeated chunks by their checksums and answers with the same index. BLOCK_ALREADY_COMMITTED
  * means that the block has other bytes, so the data is written to another block.
  */
-final class PipelineTransfer implements BlockTransfer {
+final class PipelineTransfer implements SegmentTransfer {
     private final KeySession session;
     private final Datanodes datanodes;
     private final WriteOptions options;
-    private final BlockLocation location;
+    private final Segment segment;
     private final PipelineRoute route;
 
     /** Null between two attempts. */
@@ -41,12 +41,12 @@ final class PipelineTransfer implements BlockTransfer {
 
     private long bcsid;
 
-    PipelineTransfer(KeySession session, Datanodes datanodes, BlockLocation location) {
+    PipelineTransfer(KeySession session, Datanodes datanodes, Segment segment) {
         this.session = session;
         this.datanodes = datanodes;
         this.options = datanodes.writeOptions();
-        this.location = location;
-        this.route = new PipelineRoute(datanodes, location.getPipeline(), options.leaderTimeout());
+        this.segment = segment;
+        this.route = new PipelineRoute(datanodes, segment.location().getPipeline(), options.leaderTimeout());
     }
 
     @Override
@@ -76,7 +76,7 @@ final class PipelineTransfer implements BlockTransfer {
 
     private void send(Chunk chunk) {
         attempt.send(
-                session.request(location)
+                session.request(segment)
                         .setOffset(chunk.offset())
                         .setChecksum(Checksums.compute(
                                 options.checksumType(),
@@ -128,7 +128,7 @@ final class PipelineTransfer implements BlockTransfer {
             default -> false;
         };
         if (!again) {
-            session.excludePipeline(location.getPipeline().getId());
+            session.excludePipeline(segment.location().getPipeline().getId());
         }
         return again;
     }

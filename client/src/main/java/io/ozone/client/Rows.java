@@ -73,7 +73,7 @@ final class Rows {
     }
 
     /** A key that was looked up. */
-    static KeyInfo key(String volume, String bucket, String name, io.ozone.wire.om.KeyInfo found) {
+    static KeyInfo key(String volume, String bucket, String name, io.ozone.wire.om.KeyInfo found, List<BlockLocation> locations) {
         return key(
                 volume,
                 bucket,
@@ -81,7 +81,7 @@ final class Rows {
                 found.getKey(),
                 found.getVersionId(),
                 found.hasExpiration() ? found.getExpiration() : null,
-                found.getLocationsList());
+                locations);
     }
 
     private static KeyInfo key(
@@ -106,7 +106,7 @@ final class Rows {
                 map(row.getMetadataList()),
                 map(row.getTagsList()),
                 row.getOwner(),
-                parts(row),
+                row.getPartsCount() == 0 ? List.of() : new KeyParts(row.getPartsList()),
                 expiration,
                 row.getLock(),
                 row.getEncryption(),
@@ -133,34 +133,6 @@ final class Rows {
                 row.getDeleteMarker(),
                 row.getMissing(),
                 row.getLocked());
-    }
-
-    private static List<KeyPart> parts(Key row) {
-        List<KeyPart> parts = new ArrayList<>();
-        long offset = 0;
-        for (PartRun run : row.getPartsList()) {
-            for (int i = 0; i < run.getCount(); i++) {
-                parts.add(new KeyPart(
-                        run.getFirstNumber() + i, offset, run.getLength(), checksum(run, i), nonce(run, i)));
-                offset += run.getLength();
-            }
-        }
-        return List.copyOf(parts);
-    }
-
-    private static String checksum(PartRun run, int index) {
-        if (run.getChecksumName().isEmpty()) {
-            return "";
-        }
-        int width = run.getChecksums().size() / run.getCount();
-        byte[] bytes =
-                run.getChecksums().substring(index * width, (index + 1) * width).toByteArray();
-        return run.getChecksumName() + ":" + Base64.getEncoder().encodeToString(bytes);
-    }
-
-    private static ByteString nonce(PartRun run, int index) {
-        int width = run.getNonces().size() / run.getCount();
-        return run.getNonces().substring(index * width, (index + 1) * width);
     }
 
     static BegunUpload begun(OmReply reply) {

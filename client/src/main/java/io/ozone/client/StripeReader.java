@@ -126,7 +126,7 @@ final class StripeReader implements RangeReader {
                 .filter(index -> !known.contains(index))
                 .toList();
         List<Integer> all = Stream.concat(known.stream(), wanted.stream()).toList();
-        cells = Cells.ofReader(all.size(), width);
+        cells = new Cells(all.size(), width);
 
         long start = layout.shardOffset(stripe) + from;
         long ahead = stop == end ? start + width : layout.shardOffset(layout.stripeAt(end - 1) + 1);

@@ -1,6 +1,6 @@
 package io.ozone.client;
 
-import io.ozone.client.BlockTransfer.Chunk;
+import io.ozone.client.SegmentTransfer.Chunk;
 import io.ozone.common.checksum.Checksums;
 import io.ozone.common.erasure.Cells;
 import io.ozone.common.erasure.Coder;
@@ -28,17 +28,17 @@ import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
 /**
- * Cuts a block into stripes, computes their parity, and sends each datanode of the pipeline its shard. The block is
- * committed when all shards are, also the empty ones. So any closed replica knows every block that a key can have.
+ * Cuts a segment into stripes, computes their parity, and sends each datanode of the pipeline its shard. The segment is
+ * committed when all shards are, also the empty ones. So any closed replica knows every segment that a key can have.
  */
-final class StripeTransfer implements BlockTransfer {
+final class StripeTransfer implements SegmentTransfer {
     /** The shards have a log each, and none lags behind an acknowledged block. */
     private static final long BCSID = 1;
 
     private final KeySession session;
     private final Datanodes datanodes;
     private final WriteOptions options;
-    private final BlockLocation location;
+    private final Segment segment;
     private final ErasureCode code;
     private final Coder coder;
 
@@ -66,12 +66,12 @@ final class StripeTransfer implements BlockTransfer {
         }
     }
 
-    StripeTransfer(KeySession session, Datanodes datanodes, BlockLocation location) {
+    StripeTransfer(KeySession session, Datanodes datanodes, Segment segment) {
         this.session = session;
         this.datanodes = datanodes;
         this.options = datanodes.writeOptions();
-        this.location = location;
-        Pipeline pipeline = location.getPipeline();
+        this.segment = segment;
+        Pipeline pipeline = segment.location().getPipeline();
         this.code = pipeline.getReplication().getCode();
         List<Integer> indexes = IntStream.rangeClosed(1, code.getData() + code.getParity())
                 .boxed()
@@ -90,7 +90,7 @@ final class StripeTransfer implements BlockTransfer {
         long complete = newest.last() ? layout.stripes() : layout.stripeAt(newest.end());
         for (; sentStripes < complete; sentStripes++) {
             takeReplies(Math.max(1, options.window() / StripeLayout.stripeBytes(code)));
-            try (Cells cells = Cells.take(shards.size(), layout.width(sentStripes))) {
+            try (Cells cells = new Cells(shards.size(), layout.width(sentStripes))) {
                 List<ByteBuffer> data = cells.bytes(0, code.getData());
                 for (int index = 1; index <= data.size(); index++) {
                     fill(data.get(index - 1).duplicate(), chunks, layout.cellStart(sentStripes, index));
@@ -128,7 +128,7 @@ final class StripeTransfer implements BlockTransfer {
             shard.checksum.update(checksums.get(shard.index - 1).getValues().toByteArray());
             whole.addShardChecksums((int) shard.checksum.getValue());
         }
-        WriteRequest.Builder request = session.request(location).setOffset(layout.shardOffset(sentStripes));
+        WriteRequest.Builder request = session.request(segment).setOffset(layout.shardOffset(sentStripes));
         if (last) {
             request.setEndOfBlock(true).setStripes(whole);
         }
@@ -177,7 +177,7 @@ final class StripeTransfer implements BlockTransfer {
         switch (failure.code()) {
             case UNREACHABLE, TIMEOUT, NOT_READY, DISK_OUT_OF_SPACE ->
                 session.excludeDatanode(current.datanode.getUuid());
-            default -> session.excludePipeline(location.getPipeline().getId());
+            default -> session.excludePipeline(segment.location().getPipeline().getId());
         }
         return false;
     }

@@ -12,7 +12,7 @@ record WholeKey(OmCalls om, Datanodes datanodes, String volume, String bucket, S
     KeyInfo write(ByteString data) {
         WriteOptions limits = datanodes.writeOptions();
         // OM checks the rights of other clients, and should do so before they write.
-        if (!om.isGateway() || data.isEmpty() || data.size() > Math.min(limits.chunkSize(), limits.blockLimit())) {
+        if (!om.isGateway() || data.isEmpty() || data.size() > Math.min(limits.chunkSize(), limits.segmentLimit())) {
             return inSession(data);
         }
         LeasedBlocks.Stock stock = datanodes.leased().of(volume, bucket, options.replication());

@@ -4,8 +4,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Counts the bytes that all of a client's open streams hold in memory. It never blocks, so streams can't deadlock
- * on it. A stream whose reservation fails commits its block, which frees the stream's own memory. A stream that holds
- * no memory may exceed the limit.
+ * on it. A stream whose reservation fails commits its segment, which frees the stream's own memory. A stream that
+ * holds no memory may exceed the limit.
  */
 final class WriteMemory {
     private final long limit;

@@ -10,7 +10,8 @@ import java.time.Duration;
  * @param chunkSize longest chunk, bytes
  * @param streamChunkSize length of a longer key's first chunks, bytes
  * @param window bytes of a block that may be unacknowledged
- * @param blockLimit bytes after which the stream ends a block and begins the next
+ * @param segmentLimit bytes after which the stream commits a segment
+ * @param blockSize bytes after which the stream ends a block and begins the next
  * @param timeout longest time without progress at one datanode
  * @param leaderTimeout how long the client waits for a pipeline to elect a leader
  * @param maxRetries how many further blocks the client tries for the same data
@@ -19,7 +20,8 @@ record WriteOptions(
         int chunkSize,
         int streamChunkSize,
         long window,
-        long blockLimit,
+        long segmentLimit,
+long blockSize,
         ChecksumType checksumType,
         int bytesPerChecksum,
         Duration timeout,
@@ -39,6 +41,7 @@ record WriteOptions(
                 (int) clamp(settings.get(ClientSettings.STREAM_CHUNK_SIZE), 1, chunkSize),
                 Math.max(chunkSize, settings.get(ClientSettings.WRITE_WINDOW)),
                 Math.min(settings.get(ClientSettings.BLOCK_SIZE), retention / 2),
+settings.get(ClientSettings.BLOCK_SIZE),
                 settings.get(ClientSettings.CHECKSUM_TYPE).type(),
                 (int) clamp(settings.get(ClientSettings.BYTES_PER_CHECKSUM), 1, LONGEST_CHUNK),
                 settings.get(ClientSettings.WRITE_TIMEOUT),

@@ -255,7 +255,7 @@ final class FakeDatanode extends DatanodeDataGrpc.DatanodeDataImplBase implement
 
     private FakePipeline.FakeBlock find(Block block) {
         return pipelines.values().stream()
-                .map(pipeline -> pipeline.block(block.getId()))
+                .map(pipeline -> pipeline.joined(block))
                 .filter(found -> found != null)
                 .findFirst()
                 .orElse(null);

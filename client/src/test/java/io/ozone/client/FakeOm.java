@@ -81,6 +81,7 @@ final class FakeOm extends OzoneManagerGrpc.OzoneManagerImplBase implements Auto
     /** Where stale locations point to. */
     volatile Pipeline nowhere = Pipeline.getDefaultInstance();
 
+    volatile boolean blocksGrow = true;
     volatile long blockSize = 256 << 20;
     volatile boolean dropsReplies;
     volatile boolean keepsVersions;
@@ -378,7 +379,7 @@ final class FakeOm extends OzoneManagerGrpc.OzoneManagerImplBase implements Auto
         }
         long session = ids++;
         sessions.put(session, create);
-        OpenedKey.Builder opened = OpenedKey.newBuilder().setSession(session).setBlockSize(blockSize);
+        OpenedKey.Builder opened = OpenedKey.newBuilder().setSession(session).setBlockSize(blockSize).setBlocksGrow(blocksGrow);
         if (!create.getNoData()) {
             opened.addBlocks(allocate(AllocateBlockCommand.getDefaultInstance()));
         }

@@ -1,5 +1,7 @@
 package io.ozone.client;
 
+import io.ozone.common.block.Segments;
+import io.ozone.wire.Block;
 import com.google.protobuf.ByteString;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.wire.BlockId;
@@ -37,6 +39,7 @@ final class FakePipeline {
         record Chunk(long offset, ByteString data, Checksum checksum) {}
 
         final List<Chunk> chunks = new ArrayList<>();
+        long start;
         long bcsid;
 
         long length() {
@@ -83,6 +86,19 @@ final class FakePipeline {
         return blocks.get(id);
     }
 
+    /** All its segments as one; null when one is not committed. */
+    synchronized FakeBlock joined(Block block) {
+        FakeBlock all = new FakeBlock();
+        for (FakeBlock segment : Segments.of(block).map(blocks::get).toList()) {
+            if (segment == null || segment.bcsid == 0) {
+                return null;
+            }
+            segment.chunks.forEach(chunk -> all.chunks.add(new FakeBlock.Chunk(segment.start + chunk.offset(), chunk.data(), chunk.checksum())));
+            all.bcsid = Math.max(all.bcsid, segment.bcsid);
+        }
+        return all;
+    }
+
     /** Applies a chunk the way a datanode does: in order, and a repeated one changes nothing. */
     synchronized WriteReply apply(WriteRequest request) {
         if (refusal != null) {
@@ -93,7 +109,8 @@ final class FakePipeline {
             blocks.put(request.getBlock(), occupant);
             occupant = null;
         }
-        FakeBlock block = blocks.computeIfAbsent(request.getBlock(), key -> new FakeBlock());
+        FakeBlock block = blocks.computeIfAbsent(Segments.id(request.getBlock(), request.getSegment()), key -> new FakeBlock());
+ block.start = request.getSegmentStart();
         boolean repeated = block.chunks.stream()
                 .anyMatch(chunk -> chunk.offset() == request.getOffset()
                         && chunk.data().equals(request.getData())

@@ -10,14 +10,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class BufferedSnapshot implements Snapshot {
     private final Rocks rocks;
+    private final LargeRows stored;
     private final View view;
     private final Applied applied;
     private final Pin pin;
     private final Runnable afterClose;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    BufferedSnapshot(Rocks rocks, View view, Applied applied, Pin pin, Runnable afterClose) {
+    BufferedSnapshot(Rocks rocks, LargeRows stored, View view, Applied applied, Pin pin, Runnable afterClose) {
         this.rocks = rocks;
+        this.stored = stored;
         this.view = view;
         this.applied = applied;
         this.pin = pin;
@@ -41,8 +43,7 @@ final class BufferedSnapshot implements Snapshot {
         if (value != null) {
             return value == Cell.DELETED ? Optional.empty() : Optional.of((V) value);
         }
-        byte[] bytes = rocks.get(family, encoded, pin);
-        return bytes == null ? Optional.empty() : Optional.of(table.values().decode(bytes));
+        return stored.get(family, table, encoded, pin, applied.index());
     }
 
     @Override

@@ -90,6 +90,10 @@ final class PendingTx implements Tx {
     /** Passes all rows to the receiver. The transaction can't be used afterwards. */
     void drainTo(Receiver receiver) {
         spent = true;
+        forEach(receiver);
+    }
+
+    void forEach(Receiver receiver) {
         for (int number = 0; number < rows.length; number++) {
             if (rows[number] != null) {
                 for (Map.Entry<byte[], Object> row : rows[number].entrySet()) {

@@ -26,6 +26,7 @@ import org.rocksdb.RocksDBException;
 public final class ReplicatedStore implements AppliedStore, AutoCloseable {
     private final ReplicatedStoreOptions options;
     private final Rocks rocks;
+    private final LargeRows stored;
     private final Family[] families;
     private final AppliedRocks disk;
     private final Failure failure;
@@ -38,6 +39,7 @@ public final class ReplicatedStore implements AppliedStore, AutoCloseable {
     private ReplicatedStore(Rocks rocks, Schema schema, ReplicatedStoreOptions options) {
         this.options = options;
         this.rocks = rocks;
+        this.stored = new LargeRows(rocks);
         this.families = rocks.families().values().toArray(Family[]::new);
         this.disk = new AppliedRocks(rocks, options.steps());
         this.failure = new Failure(rocks.directory(), options.failureListener());
@@ -112,6 +114,9 @@ public final class ReplicatedStore implements AppliedStore, AutoCloseable {
         if (at.index() <= applied().index()) {
             throw ErrorCode.INTERNAL_ERROR.failure("entry %s comes after %s", at, applied());
         }
+        if (tx != null) {
+ tx.forEach((family, key, value) -> stored.writing(family, key, at.index()));
+}
         if (options.buffered()) {
             buffer.install(tx, at);
         } else {
@@ -169,7 +174,7 @@ public final class ReplicatedStore implements AppliedStore, AutoCloseable {
             Applied applied = buffer.applied();
             Pin pin = rocks.pin();
             if (buffer.view() == view) {
-                return new BufferedSnapshot(rocks, view, applied, pin, buffer::closeSnapshot);
+                return new BufferedSnapshot(rocks, stored, view, applied, pin, buffer::closeSnapshot);
             }
             rocks.release(pin);
         }
@@ -177,7 +182,7 @@ public final class ReplicatedStore implements AppliedStore, AutoCloseable {
 
     private BufferedSnapshot pinWritten() {
         Pin pin = rocks.pin();
-        return new BufferedSnapshot(rocks, buffer.view(), disk.position(pin), pin, buffer::closeSnapshot);
+        return new BufferedSnapshot(rocks, stored, buffer.view(), disk.position(pin), pin, buffer::closeSnapshot);
     }
 
     /**
@@ -296,6 +301,7 @@ public final class ReplicatedStore implements AppliedStore, AutoCloseable {
 
     @SuppressWarnings("unchecked")
     <K, V> Optional<V> latest(Family family, Table<K, V> table, byte[] key) {
+        long index = applied().index();
         View view = buffer.view();
         Object value = view.current().newest(family.number(), key);
         if (value == null && view.flushing() != null) {
@@ -304,8 +310,7 @@ public final class ReplicatedStore implements AppliedStore, AutoCloseable {
         if (value != null) {
             return value == Cell.DELETED ? Optional.empty() : Optional.of((V) value);
         }
-        byte[] bytes = rocks.get(family, key, null);
-        return bytes == null ? Optional.empty() : Optional.of(table.values().decode(bytes));
+        return stored.get(family, table, key, null, index);
     }
 
     private final class LatestReader implements Reader {

@@ -27,7 +27,10 @@ final class StoreSnapshot implements Snapshot {
     }
 
     static <K, V> Cursor<K, V> scan(Rocks rocks, Table<K, V> table, K prefix, K startAfter, Pin pin) {
-        KeyRange range = KeyRange.of(table.keys(), prefix, startAfter);
+        return scan(rocks, table, KeyRange.of(table.keys(), prefix, startAfter), pin);
+    }
+
+    static <K, V> Cursor<K, V> scan(Rocks rocks, Table<K, V> table, KeyRange range, Pin pin) {
         RowSource rows = rocks.scan(rocks.family(table), range, pin);
         return new MergeCursor<>(table, range, List.of(rows), () -> {});
     }

@@ -1,5 +1,6 @@
 package io.ozone.s3;
 
+import io.ozone.client.ReadRange;
 import com.google.protobuf.ByteString;
 import io.ozone.client.BegunUpload;
 import io.ozone.client.BucketInfo;
@@ -485,7 +486,7 @@ public final class MemoryObjectStore implements ObjectStore {
     }
 
     @Override
-    public KeyInfo lookup(String bucket, String key, String versionId) {
+    public KeyInfo lookup(String bucket, String key, String versionId, ReadRange range) {
         shared.beforeNextLookup.getAndSet(() -> {}).run();
         KeyInfo found = head(bucket, key, versionId);
         shared.afterNextLookup.getAndSet(() -> {}).run();

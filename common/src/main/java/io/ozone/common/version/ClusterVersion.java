@@ -10,6 +10,9 @@ public final class ClusterVersion {
     /** Adds backups, and the rules for concurrent writers of files. */
     public static final int BACKUPS = 3;
 
+    /** The same version adds blocks of several segments, and the rows that resume background tasks. */
+    public static final int GROWING_BLOCKS = BACKUPS;
+
     public static final int LATEST = BACKUPS;
 
     private static final VersionRange UNREPORTED = VersionRange.newBuilder()

@@ -1,5 +1,6 @@
 package io.ozone.datanode.container;
 
+import io.ozone.common.block.Segments;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.datanode.volume.RowKey;
@@ -99,6 +100,12 @@ public final class BlockChanges {
                 .setChecksum(chunk.getChecksum())
                 .build();
         long length = open.length(block.getLocalId());
+        boolean continues = Segments.isLater(block.getLocalId());
+        if (continues && length == 0 && DeletedBlocks.contains(container, block.getLocalId())) {
+            // No later deletion would name this segment.
+            throw ErrorCode.BLOCK_ALREADY_COMMITTED.failure(
+                    "Block %d/%d is deleted or ended, and can't grow", container.id(), Segments.blockOf(block.getLocalId()));
+        }
         if (chunk.getOffset() != length || length == 0) {
             Optional<Long> repeated = findRepeated(container, key, chunk, batch);
             if (repeated.isPresent()) {
@@ -118,7 +125,8 @@ public final class BlockChanges {
             return index;
         }
         BlockRow.Builder committed =
-                BlockRow.newBuilder().setLength(length + added).setBcsid(index);
+                BlockRow.newBuilder().setLength(length + added).setBcsid(index).setStart(chunk.getSegmentStart())
+                .setContested(continues && container.row(Segments.blockOf(block.getLocalId())).filter(BlockRow::getContested).isPresent());
         if (chunk.hasStripes()) {
             committed.setStripes(chunk.getStripes());
         }
@@ -140,13 +148,10 @@ public final class BlockChanges {
             boolean same = committed.get().getChunksList().stream().anyMatch(row -> isSame(row, chunk))
                     || chunk.getExtent().getLength() == 0
                             && chunk.getOffset() == committed.get().getLength();
-            if (!same) {
+            if (!same || committed.get().getStart() != chunk.getSegmentStart()) {
                 // A chunk without checksums is refused, but is most likely its own writer's retry.
                 if (!chunk.getChecksum().getValues().isEmpty()) {
-                    batch.put(
-                            VolumeTables.BLOCKS,
-                            key,
-                            committed.get().toBuilder().setContested(true).build());
+                    contest(container, Segments.blockOf(key.part(1)), batch);
                 }
                 throw ErrorCode.BLOCK_ALREADY_COMMITTED.failure(
                         "Block %d/%d is committed with %d other bytes: write another block",
@@ -156,6 +161,24 @@ public final class BlockChanges {
         }
         ChunkRow open = container.openBlocks().at(key.part(1), chunk.getOffset());
         return open != null && isSame(open, chunk) && !chunk.getEndOfBlock() ? Optional.of(0L) : Optional.empty();
+    }
+
+    /** Marks all segments, because the second writer's deletion would take all. */
+    private static void contest(Container container, long blockId, Batch batch) {
+        for (long localId : withLaterSegments(container, List.of(blockId))) {
+            container.row(localId).ifPresent(row -> batch.put(
+                    VolumeTables.BLOCKS, RowKey.of(container.id(), localId), row.toBuilder().setContested(true).build()));
+        }
+    }
+
+    private static Set<Long> withLaterSegments(Container container, List<Long> localIds) {
+        Set<Long> all = new LinkedHashSet<>();
+        for (long localId : localIds) {
+            if (all.add(localId)) {
+                all.addAll(SegmentRows.laterIds(container, localId));
+            }
+        }
+        return all;
     }
 
     /** Without checksums nothing shows that the bytes are the same. */
@@ -231,7 +254,8 @@ public final class BlockChanges {
             long index,
             Batch batch,
             ContainerStats.Builder stats) {
-        Set<Long> distinct = new LinkedHashSet<>(localIds);
+        // Other members may have committed a segment that this replica drops by itself, so the later segments stay.
+        Set<Long> distinct = remember ? withLaterSegments(container, localIds) : new LinkedHashSet<>(localIds);
         for (long localId : distinct) {
             RowKey key = RowKey.of(container.id(), localId);
             Optional<BlockRow> block = container.volume().store().get(VolumeTables.BLOCKS, key);

@@ -366,7 +366,7 @@ public final class Container {
         // Read before the row, because the block may be committed between the two.
         long applied = stats.getBcsid();
         boolean open = openBlocks.contains(block.getLocalId());
-        Optional<BlockRow> row = volume.store().get(VolumeTables.BLOCKS, RowKey.of(id, block.getLocalId()));
+        Optional<BlockRow> row = row(block.getLocalId());
         if (row.isPresent() && (row.get().getBcsid() >= bcsid || !isOpen())) {
             return row.get();
         }
@@ -381,6 +381,10 @@ public final class Container {
                     id, block.getLocalId(), bcsid, applied);
         }
         throw ErrorCode.BLOCK_NOT_FOUND.failure("Container %d has no block %d", id, block.getLocalId());
+    }
+
+    Optional<BlockRow> row(long localId) {
+        return volume.store().get(VolumeTables.BLOCKS, RowKey.of(id, localId));
     }
 
     /** Whether an uncommitted block has this very chunk, and not only a repetition of it. */

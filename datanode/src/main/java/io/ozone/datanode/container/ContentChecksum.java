@@ -1,5 +1,6 @@
 package io.ozone.datanode.container;
 
+import io.ozone.common.block.Segments;
 import io.ozone.datanode.volume.RowKey;
 import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.VolumeTables;
@@ -51,7 +52,7 @@ public final class ContentChecksum {
         stats.setDataChecksum(before == 0 ? 0 : before + ofBlock(localId, block))
                 .setChecksumOfStripes(block.hasStripes())
                 .setBlockCount(stats.getBlockCount() + 1)
-                .setHighestLocalId(Math.max(stats.getHighestLocalId(), localId));
+                .setHighestLocalId(Math.max(stats.getHighestLocalId(), Segments.blockOf(localId)));
     }
 
     static void remove(ContainerStats.Builder stats, long localId, BlockRow block) {

@@ -1,5 +1,7 @@
 package io.ozone.datanode.container;
 
+import io.ozone.kv.Store;
+import io.ozone.common.block.Segments;
 import io.ozone.datanode.volume.RowKey;
 import io.ozone.datanode.volume.VolumeTables;
 import io.ozone.kv.Batch;
@@ -16,8 +18,30 @@ import java.util.List;
 public final class DeletedBlocks {
     private DeletedBlocks() {}
 
+    /** A segment is also deleted by the deletion of an earlier segment, even if the replica did not have it then. */
     public static boolean contains(Container container, long localId) {
-        return container.volume().store().contains(VolumeTables.DELETED, RowKey.of(container.id(), localId));
+        return contains(container.volume().store(), container.id(), localId);
+    }
+
+    static boolean contains(Store store, long containerId, long localId) {
+        long blockId = Segments.blockOf(localId);
+        if (store.contains(VolumeTables.DELETED, RowKey.of(containerId, blockId))) {
+            return true;
+        }
+        if (blockId == localId) {
+            return false;
+        }
+        try (Cursor<RowKey, DeletedBlockRow> rows = store.scanRange(
+                VolumeTables.DELETED,
+                RowKey.of(containerId, localId - Segments.numberOf(localId)),
+                RowKey.of(containerId, localId + 1))) {
+            return rows.next();
+        }
+    }
+
+    /** Whether the deletion of this block or segment would change nothing. */
+    public static boolean isApplied(Container container, long localId) {
+        return contains(container, localId) && SegmentRows.laterIds(container, localId).isEmpty();
     }
 
     /** Up to {@code limit} local ids in order, beginning at {@code fromLocalId}. */

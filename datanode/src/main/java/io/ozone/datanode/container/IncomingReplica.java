@@ -294,7 +294,7 @@ public final class IncomingReplica implements AutoCloseable {
             throw corrupt("the stream ended too early");
         }
         lost.removeIf(localId -> volume.store().contains(VolumeTables.BLOCKS, RowKey.of(id, localId))
-                || volume.store().contains(VolumeTables.DELETED, RowKey.of(id, localId)));
+                || DeletedBlocks.contains(volume.store(), id, localId));
         ContainerStats stats = ContentChecksum.ofRows(volume, id)
                 .addAllLostBlocks(lost)
                 .setBcsid(source.getStats().getBcsid())

@@ -1,5 +1,8 @@
 package io.ozone.datanode.container;
 
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.Set;
+import java.util.NavigableMap;
 import io.ozone.datanode.volume.RowKey;
 import io.ozone.datanode.volume.VolumeTables;
 import io.ozone.kv.Batch;
@@ -19,7 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class OpenBlocks {
     private final long containerId;
     /** Chunks by local id, then offset. */
-    private final Map<Long, TreeMap<Long, ChunkRow>> blocks = new ConcurrentHashMap<>();
+    private final NavigableMap<Long, TreeMap<Long, ChunkRow>> blocks = new ConcurrentSkipListMap<>();
 
     OpenBlocks(long containerId) {
         this.containerId = containerId;
@@ -66,6 +69,10 @@ final class OpenBlocks {
         chunks.keySet()
                 .forEach(offset -> batch.delete(VolumeTables.OPEN_CHUNKS, RowKey.of(containerId, localId, offset)));
         return chunks.values();
+    }
+
+    Set<Long> between(long firstId, long lastId) {
+        return blocks.subMap(firstId, true, lastId, true).keySet();
     }
 
     List<Long> localIds() {

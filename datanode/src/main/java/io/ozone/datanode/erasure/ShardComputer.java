@@ -137,6 +137,7 @@ public final class ShardComputer {
                     .setLength(layout.shardLength(command.getReplicaIndex()))
                     .setBcsid(1)
                     .setStripes(stripes)
+.setStart(streams.get(0).row().getStart())
                     .setContested(
                             streams.stream().anyMatch(stream -> stream.row().getContested()))
                     .addAllChunks(chunks)
@@ -174,7 +175,7 @@ public final class ShardComputer {
                 .orElseThrow()
                 .getChecksum();
         for (int stripe = 0; stripe < layout.stripes(); stripe++) {
-            try (Cells cells = Cells.take(known + 2, layout.width(stripe))) {
+            try (Cells cells = new Cells(known + 2, layout.width(stripe))) {
                 for (int i = 0; i < known; i++) {
                     reading = streams.get(i).source();
                     streams.get(i).read(stripe, cells.get(i).bytes());

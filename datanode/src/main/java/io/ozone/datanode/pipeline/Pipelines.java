@@ -331,6 +331,10 @@ public final class Pipelines implements AutoCloseable {
                                 "This datanode takes the shards of index %d of pipeline %s, and the chunk, of index %d, is none; erasure coding takes a client that knows it",
                                 index, request.getPipelineId(), request.getReplicaIndex());
             }
+            if (request.getSegment() > 0) {
+                ClusterVersion.requireActive(
+                        "A growing block", ClusterVersion.GROWING_BLOCKS, containers.clusterVersion());
+            }
             long containerId = request.getBlock().getContainerId();
             Container container = stateMachines
                     .get(request.getPipelineId())

@@ -1,5 +1,6 @@
 package io.ozone.datanode.pipeline;
 
+import io.ozone.common.block.Segments;
 import io.ozone.common.lane.SharedBuffer;
 import io.ozone.datanode.container.Container;
 import io.ozone.wire.datanode.CloseContainerEntry;
@@ -43,7 +44,8 @@ final class Proposal implements Message {
 
         boolean small = data.length() <= smallLimit;
         WriteChunk.Builder chunk = WriteChunk.newBuilder()
-                .setBlock(request.getBlock())
+                .setBlock(Segments.id(request.getBlock(), request.getSegment()))
+.setSegmentStart(request.getSegmentStart())
                 .setOffset(request.getOffset())
                 .setChecksum(request.getChecksum())
                 .setEndOfBlock(request.getEndOfBlock());

@@ -128,7 +128,7 @@ final class Merge {
                 .toList();
 
         if (having.stream().anyMatch(list -> list.entry().getDeleted())) {
-            if (own.isPresent() || !DeletedBlocks.contains(container, localId)) {
+            if (own.isPresent() || !DeletedBlocks.isApplied(container, localId)) {
                 detach();
                 deleted.add(localId);
             }

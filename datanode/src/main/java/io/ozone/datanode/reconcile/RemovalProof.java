@@ -1,5 +1,8 @@
 package io.ozone.datanode.reconcile;
 
+import java.util.Set;
+import io.ozone.common.block.Segments;
+import java.util.HashSet;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.lane.Lanes;
 import io.ozone.datanode.container.CommittedBlocks;
@@ -57,14 +60,21 @@ final class RemovalProof {
             // SCM may have forgotten these deletions, and then only a merge with this replica frees their blocks.
             throw ErrorCode.INVALID_STATE.failure("the replica at %s has yet to learn of its deletions", address);
         }
+        // The survivor lists a deleted segment only if it had that segment, so earlier deletions of the block count too.
+        Set<Long> deletedBlocks = new HashSet<>();
+        Set<Long> grownBlocks = grownBlocks(container);
         for (CommittedBlocks own = new CommittedBlocks(container, 0); own.hasNext(); ) {
             CommittedBlocks.Row row = own.next();
             while (survivor.peek() < row.localId()) {
+                if (survivor.entry().getDeleted() && grownBlocks.contains(Segments.blockOf(survivor.peek()))) {
+                    deletedBlocks.add(Segments.blockOf(survivor.peek()));
+                }
                 survivor.advance();
             }
-            boolean kept = survivor.peek() == row.localId()
-                    && ((survivor.entry().getDeleted() && !row.block().getContested())
-                            || survivor.entry().getHash() == ContentChecksum.ofBlock(row.localId(), row.block()));
+            boolean listed = survivor.peek() == row.localId();
+            boolean deleted = listed ? survivor.entry().getDeleted() : deletedBlocks.contains(Segments.blockOf(row.localId()));
+            boolean kept = (deleted && !row.block().getContested())
+                    || (listed && survivor.entry().getHash() == ContentChecksum.ofBlock(row.localId(), row.block()));
             if (!kept) {
                 throw ErrorCode.INVALID_STATE.failure("the replica at %s lacks its block %d", address, row.localId());
             }
@@ -72,5 +82,13 @@ final class RemovalProof {
         if (!survivor.isIntact()) {
             throw ErrorCode.INVALID_STATE.failure("the replica at %s is not intact, or is being deleted", address);
         }
+    }
+
+    private static Set<Long> grownBlocks(Container container) {
+        Set<Long> blocks = new HashSet<>();
+        for (CommittedBlocks own = new CommittedBlocks(container, Segments.FIRST_LATER_ID); own.hasNext(); ) {
+            blocks.add(Segments.blockOf(own.next().localId()));
+        }
+        return blocks;
     }
 }

@@ -1,5 +1,6 @@
 package io.ozone.datanode.service;
 
+import io.ozone.common.block.Segments;
 import io.ozone.common.checksum.Checksums;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -68,6 +69,12 @@ final class ChunkWriter {
         if (block.getContainerId() <= 0 || block.getLocalId() <= 0) {
             throw ErrorCode.INVALID_ARGUMENT.failure(
                     "There is no block %d/%d: ids are above 0", block.getContainerId(), block.getLocalId());
+        }
+        if (!Segments.isValid(block.getLocalId(), request.getSegment())
+                || Long.signum(request.getSegmentStart()) != Integer.signum(request.getSegment())) {
+            throw ErrorCode.INVALID_ARGUMENT.failure(
+                    "Block %d/%d can't have a segment %d at offset %d",
+                    block.getContainerId(), block.getLocalId(), request.getSegment(), request.getSegmentStart());
         }
         if (request.getOffset() < 0) {
             throw ErrorCode.INVALID_ARGUMENT.failure("A chunk can't start at offset %d", request.getOffset());

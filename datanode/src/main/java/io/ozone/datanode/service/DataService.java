@@ -1,5 +1,6 @@
 package io.ozone.datanode.service;
 
+import io.ozone.datanode.container.SegmentRows;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -138,7 +139,7 @@ public final class DataService extends DatanodeDataGrpc.DatanodeDataImplBase {
                     replies,
                     GetBlockReply.newBuilder()
                             .setBlock(
-                                    container(block, request.getReplicaIndex()).block(block.getId(), block.getBcsid()))
+                                    new SegmentRows(container(block, request.getReplicaIndex()), block).joined())
                             .build());
         } catch (OzoneException e) {
             Rpc.fail(replies, e);

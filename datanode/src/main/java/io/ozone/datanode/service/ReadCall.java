@@ -1,5 +1,6 @@
 package io.ozone.datanode.service;
 
+import io.ozone.datanode.container.SegmentRows;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.ozone.common.checksum.Checksums;
 import io.ozone.common.error.ErrorCode;
@@ -35,23 +36,22 @@ final class ReadCall {
     private static final int LEAST_FILE_BYTES = 16 << 10;
 
     private final Container container;
-    private final BlockRow block;
+    private final SegmentRows block;
     private final long end;
     private final ServerCallStreamObserver<ReadReply> client;
-    private final String name;
     private final ClientDelay delay;
     private final LongConsumer suspects;
     private long position;
+    private SegmentRows.Segment segment;
     private int chunkIndex;
     private boolean closed;
 
     private ReadCall(
             Container container,
-            BlockRow block,
+            SegmentRows block,
             long start,
             long end,
             ServerCallStreamObserver<ReadReply> client,
-            String name,
             ClientDelay delay,
             LongConsumer suspects) {
         this.container = container;
@@ -59,7 +59,7 @@ final class ReadCall {
         this.position = start;
         this.end = end;
         this.client = client;
-        this.name = name;
+        enter(block.at(start));
         this.delay = delay;
         this.suspects = suspects;
     }
@@ -70,17 +70,13 @@ final class ReadCall {
             ServerCallStreamObserver<ReadReply> client,
             ClientDelay delay,
             LongConsumer suspects) {
-        BlockRow block =
-                container.block(request.getBlock().getId(), request.getBlock().getBcsid());
-        String name = request.getBlock().getId().getContainerId() + "/"
-                + request.getBlock().getId().getLocalId();
+        SegmentRows block = new SegmentRows(container, request.getBlock());
         long end = request.getOffset() + request.getLength();
-        if (request.getOffset() < 0 || request.getLength() < 0 || end > block.getLength() || end < 0) {
+        if (request.getOffset() < 0 || request.getLength() < 0 || end < 0) {
             throw ErrorCode.INVALID_RANGE.failure(
-                    "Block %s has %d bytes; %d bytes at %d are not in it",
-                    name, block.getLength(), request.getLength(), request.getOffset());
+                    "Block %s has no range of %d bytes at %d", block, request.getLength(), request.getOffset());
         }
-        ReadCall call = new ReadCall(container, block, request.getOffset(), end, client, name, delay, suspects);
+        ReadCall call = new ReadCall(container, block, request.getOffset(), end, client, delay, suspects);
         client.setOnReadyHandler(call::send);
         client.setOnCancelHandler(call::cancelled);
         call.send();
@@ -105,21 +101,34 @@ final class ReadCall {
         closed = true;
     }
 
+    private void enter(SegmentRows.Segment next) {
+        if (block.isLast(next) && end > next.end()) {
+            throw ErrorCode.INVALID_RANGE.failure(
+                    "Block %s has %d bytes; %d bytes at %d are not in it", block, next.end(), end - position, position);
+        }
+        segment = next;
+        chunkIndex = 0;
+    }
+
     private void sendRun() {
-        ChunkRow chunk = chunkAt(position);
+        while (position >= segment.end()) {
+            enter(block.after(segment));
+        }
+        ChunkRow chunk = chunkAt(position - segment.start());
+        long chunkStart = segment.start() + chunk.getOffset();
         int length = Math.toIntExact(chunk.getExtent().getLength());
         int window = chunk.getChecksum().getType() == ChecksumType.CHECKSUM_NONE
                         || chunk.getChecksum().getBytesPerChecksum() <= 0
                 ? 1
                 : chunk.getChecksum().getBytesPerChecksum();
-        int wantedFrom = Math.toIntExact(position - chunk.getOffset());
-        int wantedTo = Math.toIntExact(Math.min(end - chunk.getOffset(), length));
+        int wantedFrom = Math.toIntExact(position - chunkStart);
+        int wantedTo = Math.toIntExact(Math.min(end - chunkStart, length));
         int from = wantedFrom / window * window;
         int run = Math.max(1, RUN_BYTES / window) * window;
         int to = Math.min(Math.min(length, from + run), (wantedTo + window - 1) / window * window);
         container.volume().noticeClient();
         ReadReply reply = ReadReply.newBuilder()
-                .setOffset(chunk.getOffset() + from)
+                .setOffset(chunkStart + from)
                 .setChecksum(Checksums.slice(chunk.getChecksum(), from / window, (to - from + window - 1) / window))
                 .build();
         try {
@@ -127,9 +136,9 @@ final class ReadCall {
         } catch (IOException e) {
             // The client then reads another replica and reports this one.
             ErrorCode code = DataFile.showsDamage(e) ? ErrorCode.CHECKSUM_MISMATCH : ErrorCode.IO_ERROR;
-            throw code.failure("Block %s can't be read at offset %d: %s", name, position, e);
+            throw code.failure("Block %s can't be read at offset %d: %s", block, position, e);
         }
-        position = Math.min(end, chunk.getOffset() + to);
+        position = Math.min(end, chunkStart + to);
     }
 
     private void send(ReadReply reply, long at, int length) throws IOException {
@@ -157,19 +166,19 @@ final class ReadCall {
             throw ErrorCode.CONTAINER_UNHEALTHY.failure(
                     "Container %d is damaged here, and no checksum says whether block %s is whole; read another"
                             + " replica",
-                    container.id(), name);
+                    container.id(), block);
         }
-        Checksums.verify(checksum, data, "block " + name + " of a damaged replica at offset " + position);
+        Checksums.verify(checksum, data, "block " + block + " of a damaged replica at offset " + position);
     }
 
     private ChunkRow chunkAt(long offset) {
-        while (chunkIndex < block.getChunksCount()) {
-            ChunkRow chunk = block.getChunks(chunkIndex);
+        while (chunkIndex < segment.row().getChunksCount()) {
+            ChunkRow chunk = segment.row().getChunks(chunkIndex);
             if (offset < chunk.getOffset() + chunk.getExtent().getLength()) {
                 return chunk;
             }
             chunkIndex++;
         }
-        throw ErrorCode.CORRUPT.failure("Block %s has no chunk at offset %d", name, offset);
+        throw ErrorCode.CORRUPT.failure("Block %s has no chunk at offset %d", block, position);
     }
 }

@@ -28,6 +28,9 @@ final class LookupKey {
             Lifecycles.expiration(reader, query.getVolume(), query.getBucket(), query.getKey(), key)
                     .ifPresent(info::setExpiration);
         }
+        if (query.hasRange()) {
+ KeyWindow.narrow(info, query.getRange());
+}
         return OmAnswer.newBuilder().setKey(info).build();
     }
 

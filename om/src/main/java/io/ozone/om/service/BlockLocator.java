@@ -1,5 +1,7 @@
 package io.ozone.om.service;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.om.block.ContainerLocations;
 import io.ozone.wire.Block;
@@ -22,6 +24,9 @@ import java.util.concurrent.CompletableFuture;
  * namespace.
  */
 public final class BlockLocator {
+    /** A listing names no datanodes for further blocks of a file. They only help to place tasks, and would not fit. */
+    private static final int MAX_LISTED_LOCATIONS = 10_000;
+
     private final ContainerLocations locations;
 
     public BlockLocator(ContainerLocations locations) {
@@ -60,27 +65,42 @@ public final class BlockLocator {
         List<Block> blocks = info.getKey().getBlocksList();
         KeyInfo.Builder located = info.toBuilder();
         if (query.getRefreshContainersCount() == 0 && addCached(blocks, located)) {
-            return CompletableFuture.completedFuture(
-                    OmAnswer.newBuilder().setKey(located).build());
+            return CompletableFuture.completedFuture(answer(located, query));
         }
         List<Long> containers = containersOf(blocks);
         return locations.locate(containers, query.getRefreshContainersList()).thenApply(pipelines -> {
             located.clearLocations();
             blocks.forEach(block -> addLocation(located, location(block, pipelines)));
-            return OmAnswer.newBuilder().setKey(located).build();
+            return answer(located, query);
         });
+    }
+
+    /** Clients that name a range also know the short form. */
+    private static OmAnswer answer(KeyInfo.Builder located, LookupKeyQuery query) {
+        if (query.hasRange()) {
+            located.setKey(located.getKey().toBuilder().clearBlocks());
+            Set<Long> sent = new HashSet<>();
+            for (int i = 0; i < located.getLocationsCount(); i++) {
+                BlockLocation location = located.getLocations(i);
+                if (!sent.add(location.getBlock().getId().getContainerId())) {
+                    located.setLocations(i, location.toBuilder().clearPipeline());
+                }
+            }
+        }
+        return OmAnswer.newBuilder().setKey(located).build();
     }
 
     /** Replaces the blocks of a directory's files by their locations. */
     CompletableFuture<OmAnswer> withLocations(DirectoryList list) {
         List<Block> blocks = list.getEntriesList().stream()
                 .flatMap(entry -> entry.getKey().getBlocksList().stream())
+.limit(MAX_LISTED_LOCATIONS)
                 .toList();
         return locations.locate(containersOf(blocks), List.of()).thenApply(pipelines -> {
             DirectoryList.Builder located = list.toBuilder().clearEntries();
             for (KeyInfo entry : list.getEntriesList()) {
                 KeyInfo.Builder file = entry.toBuilder();
-                entry.getKey().getBlocksList().forEach(block -> addLocation(file, location(block, pipelines)));
+                entry.getKey().getBlocksList().forEach(block -> addLocation(file, location(block, file.getLocationsCount() < MAX_LISTED_LOCATIONS ? pipelines : Map.of())));
                 located.addEntries(file.setKey(entry.getKey().toBuilder().clearBlocks()));
             }
             return OmAnswer.newBuilder().setDirectory(located).build();

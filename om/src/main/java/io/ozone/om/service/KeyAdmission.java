@@ -1,5 +1,6 @@
 package io.ozone.om.service;
 
+import io.ozone.common.block.Segments;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Reader;
 import io.ozone.om.block.BlockSource;
@@ -166,6 +167,12 @@ public final class KeyAdmission {
 
     private static void checkLengths(String key, List<Block> blocks) {
         for (Block block : blocks) {
+            if (!Segments.isValid(block.getId().getLocalId(), block.getLaterSegments())) {
+                throw new Refusal(
+                        ErrorCode.INVALID_ARGUMENT,
+                        "There is no block %d with %d later segments (key %s)"
+                                .formatted(block.getId().getLocalId(), block.getLaterSegments(), key));
+            }
             if (block.getLength() < 0 || block.getLength() > MAX_BLOCK_BYTES) {
                 throw new Refusal(
                         ErrorCode.INVALID_ARGUMENT,

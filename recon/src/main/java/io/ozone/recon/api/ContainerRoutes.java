@@ -1,5 +1,6 @@
 package io.ozone.recon.api;
 
+import io.ozone.common.block.Segments;
 import io.grpc.StatusRuntimeException;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -289,7 +290,7 @@ final class ContainerRoutes {
             while (!page.isEmpty()) {
                 page.stream()
                         .filter(holder -> blocks(view.rows(), holder).stream()
-                                .map(Block::getId)
+                                .flatMap(Segments::of)
                                 .anyMatch(lost::contains))
                         .forEach(found::add);
                 page = view.holders(id, page.get(page.size() - 1).position(), SCAN_PAGE);

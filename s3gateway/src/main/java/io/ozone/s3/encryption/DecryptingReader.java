@@ -58,13 +58,9 @@ final class DecryptingReader implements ObjectStore.Reader {
             openStream(object.encryption().getNonce(), 0, object.length());
             return;
         }
-        for (KeyPart part : object.parts()) {
-            if (position < part.offset() + part.length()) {
-                openStream(part.nonce(), part.offset(), part.length());
-                return;
-            }
-        }
-        throw new IOException("The object's data goes on behind its last part, at " + position);
+        KeyPart part = object.partAt(position)
+                .orElseThrow(() -> new IOException("The object's data goes on behind its last part, at " + position));
+        openStream(part.nonce(), part.offset(), part.length());
     }
 
     private void openStream(ByteString nonce, long start, long length) {

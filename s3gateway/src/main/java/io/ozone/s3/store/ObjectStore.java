@@ -1,5 +1,6 @@
 package io.ozone.s3.store;
 
+import io.ozone.client.ReadRange;
 import com.google.protobuf.ByteString;
 import io.ozone.client.BegunUpload;
 import io.ozone.client.BucketInfo;
@@ -112,8 +113,12 @@ public interface ObjectStore extends AutoCloseable {
         return head(bucket, key, "");
     }
 
-    /** Metadata with block locations, for {@link #read}. @param versionId empty = the newest */
-    KeyInfo lookup(String bucket, String key, String versionId);
+    /** Metadata with the block locations of a range, for {@link #read}. @param versionId empty = the newest */
+    KeyInfo lookup(String bucket, String key, String versionId, ReadRange range);
+
+    default KeyInfo lookup(String bucket, String key, String versionId) {
+        return lookup(bucket, key, versionId, ReadRange.ALL);
+    }
 
     default KeyInfo lookup(String bucket, String key) {
         return lookup(bucket, key, "");

@@ -1,5 +1,6 @@
 package io.ozone.s3.store;
 
+import io.ozone.client.ReadRange;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.ozone.client.BegunUpload;
@@ -251,8 +252,8 @@ public final class OzoneObjectStore implements ObjectStore {
     }
 
     @Override
-    public KeyInfo lookup(String bucket, String key, String versionId) {
-        return keysOf(bucket).lookup(key, versionId);
+    public KeyInfo lookup(String bucket, String key, String versionId, ReadRange range) {
+        return keysOf(bucket).lookup(key, versionId, range);
     }
 
     @Override

@@ -90,7 +90,7 @@ public final class CommitKey {
                 .setModifiedMillis(stamp.timeMillis())
                 .clearDirectoryId()
                 .clearBlocks()
-                .addAllBlocks(command.getBlocksList())
+                .addAllBlocks(Tails.without(command.getBlocksList()))
                 .setEtag(command.getEtag());
         if (command.getMetadataCount() > 0) {
             key.clearMetadata().addAllMetadata(command.getMetadataList());
@@ -124,6 +124,9 @@ public final class CommitKey {
                     "Key " + command.getKey() + " can't be committed: its length is given as " + command.getLength()
                             + " but its blocks hold " + length + " bytes");
         }
+        // A block may have grown into the tail that it had at its last sync.
+        unused.removeIf(Tails::isTail);
+        unused.addAll(Tails.of(command.getBlocksList()));
         return unused;
     }
 }

@@ -1,5 +1,8 @@
 package io.ozone.om.command.key;
 
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import io.ozone.common.block.Segments;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Tx;
 import io.ozone.om.state.Namespace;
@@ -19,8 +22,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Adds blocks of a write session to its file, while the session goes on. The first time, the file appears, or replaces
- * the one of before.
+ * Lengthens a file's last block and adds blocks of its write session, while the session goes on. The first time, the
+ * file appears, or replaces the one of before.
  */
 public final class SyncFile {
     private SyncFile() {}
@@ -46,13 +49,14 @@ public final class SyncFile {
             // Its blocks stay.
             old = file.clone().clearBlocks().build();
         }
+        List<Block> left = without(open, command, removeGrown(file, command));
         long more = command.getBlocksList().stream().mapToLong(Block::getLength).sum();
         if (file.getBlocksCount() + command.getBlocksCount() > AllocateBlock.MAX_BLOCKS) {
             throw new Refusal(
                     ErrorCode.ENTITY_TOO_LARGE,
                     "File " + command.getKey() + " can't have more than " + AllocateBlock.MAX_BLOCKS + " blocks");
         }
-        file.addAllBlocks(command.getBlocksList())
+        file.addAllBlocks(Tails.without(command.getBlocksList()))
                 .setLength(file.getLength() + more)
                 .setUpdateId(stamp.index())
                 .setModifiedMillis(stamp.timeMillis());
@@ -62,16 +66,37 @@ public final class SyncFile {
                 Rows.openKey(command.getVolume(), command.getBucket(), command.getKey(), command.getSession()),
                 open.toBuilder()
                         .clearBlocks()
-                        .addAllBlocks(without(open, command))
+                        .addAllBlocks(left)
+.addAllBlocks(Tails.of(command.getBlocksList()))
                         .setWriter(command.getSession())
                         .setModifiedMillis(stamp.timeMillis())
                         .build());
         return OmReply.newBuilder().setKey(kept.toBuilder().clearBlocks()).build();
     }
 
-    private static List<Block> without(Key open, SyncFileCommand command) {
-        Map<BlockId, Block> rest = new HashMap<>();
-        open.getBlocksList().forEach(block -> rest.put(block.getId(), block));
+    /** If the command names the file's last block again, takes that block out of the file, and returns its id. */
+    private static Optional<BlockId> removeGrown(Key.Builder file, SyncFileCommand command) {
+        int last = file.getBlocksCount() - 1;
+        if (last < 0 || command.getBlocksCount() == 0) {
+            return Optional.empty();
+        }
+        Block before = file.getBlocks(last);
+        Block now = command.getBlocks(0);
+        if (!now.getId().equals(before.getId())
+                || now.getLaterSegments() <= before.getLaterSegments()
+                || now.getLength() <= before.getLength()) {
+            return Optional.empty();
+        }
+        file.removeBlocks(last).setLength(file.getLength() - before.getLength());
+        return Optional.of(now.getId());
+    }
+
+    /** What the session keeps. A block can grow only into a tail that the session owns. */
+    private static List<Block> without(Key open, SyncFileCommand command, Optional<BlockId> grown) {
+        Map<BlockId, Block> rest = new LinkedHashMap<>();
+        for (Block block : open.getBlocksList()) {
+            rest.put(grown.filter(Segments.blockOf(block.getId())::equals).orElse(block.getId()), block);
+        }
         for (Block block : command.getBlocksList()) {
             if (rest.remove(block.getId()) == null) {
                 throw new Refusal(
@@ -80,8 +105,6 @@ public final class SyncFile {
                                 + command.getSession() + ", or that it has");
             }
         }
-        List<Block> left = new ArrayList<>(open.getBlocksList());
-        left.removeIf(block -> !rest.containsKey(block.getId()));
-        return left;
+        return List.copyOf(rest.values());
     }
 }

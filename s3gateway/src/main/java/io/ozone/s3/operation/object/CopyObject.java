@@ -1,5 +1,6 @@
 package io.ozone.s3.operation.object;
 
+import io.ozone.client.ReadRange;
 import io.ozone.client.KeyInfo;
 import io.ozone.client.PutOptions;
 import io.ozone.common.error.OzoneException;
@@ -80,7 +81,7 @@ public final class CopyObject {
 
         EncryptionRequest requestedEncryption = encryption.requested(exchange);
         CustomerKey customerKey = encryption.customerKeyOfSource(exchange);
-        KeyInfo source = CopySource.find(exchange, caller.store());
+        KeyInfo source = CopySource.find(exchange, caller.store(), ReadRange.ALL);
         if (!newTags) {
             Permissions.requireCopyOfTags(authorizer, exchange, caller, source);
         }

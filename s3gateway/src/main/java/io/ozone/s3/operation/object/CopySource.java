@@ -1,5 +1,6 @@
 package io.ozone.s3.operation.object;
 
+import io.ozone.client.ReadRange;
 import io.ozone.client.KeyInfo;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -38,13 +39,13 @@ public final class CopySource {
     }
 
     /**
-     * The object, or the version of it, with its locations; the answer says which version.
+     * The object, or the version of it, with the locations of a range; the answer says which version.
      *
      * @throws io.ozone.s3.error.S3Exception PreconditionFailed, also where a GET would answer 304
      */
-    public static KeyInfo find(Exchange exchange, ObjectStore store) {
+    public static KeyInfo find(Exchange exchange, ObjectStore store, ReadRange range) {
         CopySourceName source = CopySourceName.parse(exchange);
-        KeyInfo key = lookup(exchange, store, source.bucket(), source.key(), source.versionId());
+        KeyInfo key = lookup(exchange, store, source.bucket(), source.key(), source.versionId(), range);
         exchange.basis().requirePinned(source.bucket(), source.key(), source.versionId(), key.generation());
         check(exchange, key);
         if (!key.versionId().isEmpty()) {
@@ -100,10 +101,10 @@ public final class CopySource {
     }
 
     /** Names the source in errors, which would otherwise seem to be about the target. */
-    private static KeyInfo lookup(Exchange exchange, ObjectStore store, String bucket, String key, String versionId) {
+    private static KeyInfo lookup(Exchange exchange, ObjectStore store, String bucket, String key, String versionId, ReadRange range) {
         try {
             checkOwner(exchange, store, bucket);
-            return store.lookup(bucket, key, versionId);
+            return store.lookup(bucket, key, versionId, range);
         } catch (OzoneException e) {
             switch (e.code()) {
                 case IS_DELETE_MARKER:

@@ -1,5 +1,6 @@
 package io.ozone.s3.operation.object;
 
+import io.ozone.client.ReadRange;
 import io.ozone.client.KeyInfo;
 import io.ozone.client.KeyPart;
 import io.ozone.common.error.ErrorCode;
@@ -49,6 +50,14 @@ final class ObjectReading {
                 .withHeaders(name, EncryptionHeaders.REQUESTED);
     }
 
+    /** All bytes that the answer can have, whatever the object is. An If-Range that fails makes that the whole object. */
+    static ReadRange wanted(Exchange exchange) {
+        if (exchange.target().has(PART_NUMBER)) {
+            return ReadRange.part(PartNumber.parse(exchange.target()));
+        }
+        return exchange.header("if-range") == null ? ByteRange.wanted(exchange.header("range")) : ReadRange.ALL;
+    }
+
     /**
      * Refuses a part number that the object does not have. The ETag shows the number of parts, so no encryption key is
      * needed.
@@ -59,7 +68,7 @@ final class ObjectReading {
         }
         int number = PartNumber.parse(exchange.target());
         boolean found =
-                key.parts().isEmpty() ? number == 1 : key.parts().stream().anyMatch(part -> part.number() == number);
+                key.parts().isEmpty() ? number == 1 : key.part(number).isPresent();
         if (!found) {
             throw ErrorCode.INVALID_PART.failure(
                     "The object %s has no part %d; it has %d parts",
@@ -117,13 +126,11 @@ final class ObjectReading {
         if (exchange.header("range") != null) {
             throw S3Error.INVALID_REQUEST.failure("Cannot specify both Range header and partNumber query parameter");
         }
-        for (KeyPart part : key.parts()) {
-            if (part.number() == number) {
-                exchange.setHeader(
-                        "x-amz-mp-parts-count", Integer.toString(key.parts().size()));
-                ObjectHeaders.setChecksum(exchange, key, part);
-                return new ByteRange(part.offset(), part.length());
-            }
+        KeyPart part = key.part(number).orElse(null);
+        if (part != null) {
+            exchange.setHeader("x-amz-mp-parts-count", Integer.toString(key.parts().size()));
+            ObjectHeaders.setChecksum(exchange, key, part);
+            return new ByteRange(part.offset(), part.length());
         }
         ObjectHeaders.setChecksum(exchange, key);
         return new ByteRange(0, key.length());

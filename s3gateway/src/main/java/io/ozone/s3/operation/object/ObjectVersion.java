@@ -40,10 +40,10 @@ public final class ObjectVersion {
         return authorized(exchange, caller.store().head(target.bucket(), target.key(), named(target)));
     }
 
-    /** The same with block locations. */
+    /** The same with the locations of the requested bytes. */
     static KeyInfo lookup(Exchange exchange, Identity caller) {
         RequestTarget target = exchange.target();
-        return authorized(exchange, caller.store().lookup(target.bucket(), target.key(), named(target)));
+        return authorized(exchange, caller.store().lookup(target.bucket(), target.key(), named(target), ObjectReading.wanted(exchange)));
     }
 
     private static KeyInfo authorized(Exchange exchange, KeyInfo found) {

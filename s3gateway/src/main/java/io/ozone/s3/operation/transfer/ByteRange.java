@@ -1,5 +1,7 @@
 package io.ozone.s3.operation.transfer;
 
+import io.ozone.client.ReadRange;
+import java.util.Optional;
 import io.ozone.s3.error.S3Error;
 
 /** A range of an object's bytes. @param length above 0, unless the object or its part is empty */
@@ -16,24 +18,40 @@ public record ByteRange(long offset, long length) {
      * @throws io.ozone.s3.error.S3Exception InvalidRange when no byte of the object lies in it
      */
     public static ByteRange parse(String header, long objectLength) {
+        return ends(header).map(ends -> within(ends.first(), ends.last(), header, objectLength)).orElse(null);
+    }
+
+    /** Covers what {@link #parse} returns for an object of any length. */
+    public static ReadRange wanted(String header) {
+        return ends(header).map(Ends::wanted).orElse(ReadRange.ALL);
+    }
+
+    private record Ends(long first, long last) {
+        ReadRange wanted() {
+            return first == ABSENT
+                    ? ReadRange.last(Math.max(1, last))
+                    : ReadRange.of(first, last == ABSENT || last == Long.MAX_VALUE ? Long.MAX_VALUE : last - first + 1);
+        }
+    }
+
+    private static Optional<Ends> ends(String header) {
         if (header == null || !header.regionMatches(true, 0, UNIT, 0, UNIT.length()) || header.indexOf(',') >= 0) {
-            return null;
+            return Optional.empty();
         }
         String range = header.substring(UNIT.length()).strip();
         int dash = range.indexOf('-');
         if (dash < 0) {
-            return null;
+            return Optional.empty();
         }
         long first = number(range.substring(0, dash).strip());
         long last = number(range.substring(dash + 1).strip());
-        if (first == INVALID || last == INVALID || (first == ABSENT && last == ABSENT)) {
-            return null;
-        }
+        boolean valid = first != INVALID && last != INVALID && (last == ABSENT ? first != ABSENT : first <= last);
+        return valid ? Optional.of(new Ends(first, last)) : Optional.empty();
+    }
+
+    private static ByteRange within(long first, long last, String header, long objectLength) {
         if (first == ABSENT) {
             return suffix(header, last, objectLength);
-        }
-        if (last != ABSENT && last < first) {
-            return null;
         }
         if (first >= objectLength) {
             throw unsatisfiable(header, objectLength);

@@ -1,5 +1,6 @@
 package io.ozone.simulation.cluster;
 
+import io.ozone.common.block.Segments;
 import io.ozone.simulation.cluster.Census.Copy;
 import io.ozone.simulation.cluster.Ledger.BlockName;
 import io.ozone.simulation.runtime.Scheduler;
@@ -187,7 +188,7 @@ final class Auditor {
         blocks.removeIf(block ->
                 census.copies(block).stream().allMatch(copy -> copy.replica().looksUnfinished()));
         ledger.keys().forEach(key -> blocks.removeAll(key.value.blocks));
-        blocks.removeAll(cluster.contested);
+        blocks.removeIf(block -> cluster.contested.contains(new BlockName(block.container(), Segments.blockOf(block.local()))));
 
         List<String> leaks = new ArrayList<>();
         blocks.forEach(block -> leaks.add(block + " on " + census.copies(block)));

@@ -1,5 +1,6 @@
 package io.ozone.simulation.cluster;
 
+import io.ozone.common.block.Segments;
 import io.ozone.client.KeyInfo;
 import io.ozone.simulation.runtime.Scheduler;
 import java.time.Duration;
@@ -20,6 +21,7 @@ final class Ledger {
     /** The value of a key that does not exist. */
     static final Value ABSENT = new Value(0);
 
+    /** A block or a later segment, which datanodes store alike. */
     record BlockName(long container, long local) {
         @Override
         public String toString() {
@@ -206,10 +208,13 @@ final class Ledger {
     private void learn(Value value, KeyInfo info) {
 
         value.blocks = info.locations().stream()
-                .map(location -> location.getBlock().getId())
+                .flatMap(location -> Segments.of(location.getBlock()))
                 .map(id -> new BlockName(id.getContainerId(), id.getLocalId()))
                 .toList();
         for (BlockName block : value.blocks) {
+            if (Segments.isLater(block.local())) {
+ journal.count("later segments");
+}
             Value other = owners.put(block.local(), value);
             if (other != null && other != value) {
                 journal.violation("the local id of block %s belongs to %s and to %s", block, other, value);

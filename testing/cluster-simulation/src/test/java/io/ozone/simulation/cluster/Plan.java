@@ -148,6 +148,9 @@ record Plan(
         values.put("hdds.datanode.disk.balancer.volume.density.threshold.percent", "2");
         values.put("ozone.om.client.rpc.timeout", "40s");
         values.put("ozone.network.topology.aware.read", "false");
+        // Blocks then grow by several segments.
+        values.put("ozone.client.stream.buffer.max.size", oneOf(random, "8KB", "24KB", "24KB", "64MB"));
+        values.put("ozone.client.elastic.byte.buffer.pool.max.size", oneOf(random, "10KB", "256MB", "256MB"));
         return values;
     }
 

@@ -1,6 +1,6 @@
 package io.ozone.client;
 
-import io.ozone.client.BlockTransfer.Chunk;
+import io.ozone.client.SegmentTransfer.Chunk;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -16,23 +16,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes one block of a key to stable storage and retries after failures. Used by one thread at a time.
+ * Writes one segment of a key to stable storage and retries after failures. Used by one thread at a time.
  *
- * <p><b>Chunks in memory.</b> Nobody can read an uncommitted block, so only the writer can repeat it when its container
- * closes or its pipeline fails. The writer therefore keeps every chunk until the whole block is committed. {@link
- * KeyOutputStream} bounds that memory: it ends blocks after half of {@code ozone.client.stream.buffer.max.size}, far
- * below the longest block that the server takes.
+ * <p><b>Chunks in memory.</b> Nobody can read an uncommitted segment, so only the writer can repeat it when its
+ * container closes or its pipeline fails. The writer therefore keeps every chunk until the segment is committed.
  *
- * <p><b>Retries.</b> When the {@link BlockTransfer} can't go on, the writer sends all chunks again to a new block: in
- * another container when this one takes no more writes, else on other datanodes. The commit of the key does not name
- * the abandoned block, so OM deletes it. When the writer has used up its number of blocks, it throws the last failure
- * and the key is not committed. A key is never committed with fewer bytes than were written.
- *
- * <p>Rejected: to keep only unacknowledged chunks, and to end the block at its acknowledged length when its pipeline
- * fails. The failed container would have to cooperate while it refuses writes.
+ * <p><b>Retries.</b> When the {@link SegmentTransfer} can't go on, the writer sends all chunks again as the first
+ * segment of a new block: in another container when this one takes no more writes, else on other datanodes. When the
+ * writer has used up its number of blocks, it throws the last failure and the key is not committed. A key is never
+ * committed with fewer bytes than were written.
  */
-final class BlockWriter {
-    private static final Logger LOG = LoggerFactory.getLogger(BlockWriter.class);
+final class SegmentWriter {
+    private static final Logger LOG = LoggerFactory.getLogger(SegmentWriter.class);
 
     private static final long LONGEST_PAUSE_MILLIS = 2_000;
 
@@ -42,18 +37,30 @@ final class BlockWriter {
 
     private final List<Chunk> chunks = new ArrayList<>();
 
-    private BlockLocation location;
-    private BlockTransfer transfer;
+    private Segment segment;
+    private SegmentTransfer transfer;
     private int blocksTried;
     private long length;
     private long stuckSinceNanos;
 
-    BlockWriter(KeySession session, Datanodes datanodes) {
+    SegmentWriter(KeySession session, Datanodes datanodes, Segment segment) {
         this.session = session;
         this.datanodes = datanodes;
         this.options = datanodes.writeOptions();
 
-        begin(session.nextBlock(true));
+        begin(segment);
+    }
+
+    /** Its current place, which a retry changes. */
+    Segment segment() {
+        return segment;
+    }
+
+    /** Gives up the current place. The next call sends all chunks to the new place. */
+    void moveTo(Segment other) {
+        transfer.cancel();
+        blocksTried = 0;
+        begin(other);
     }
 
     /** Bytes added so far. */
@@ -62,10 +69,10 @@ final class BlockWriter {
     }
 
     /**
-     * Sends the block's next chunk, and waits while too many bytes are unacknowledged.
+     * Sends the segment's next chunk, and waits while too many bytes are unacknowledged.
      *
      * @param data is released here
-     * @param last whether the chunk ends the block
+     * @param last whether the chunk ends the segment
      */
     void add(SharedBuffer data, boolean last) {
         chunks.add(new Chunk(length, data, last));
@@ -73,13 +80,12 @@ final class BlockWriter {
         drive(false);
     }
 
-    /** Waits until the block is committed; its last chunk must have been added. */
+    /** Waits until the segment is committed, and returns its block up to there. Its last chunk must have been added. */
     Block commit() {
         long bcsid = drive(true);
         abandon();
         return Block.newBuilder()
-                .setId(location.getBlock().getId())
-                .setLength(length)
+                .setId(segment.block()).setLaterSegments(segment.number()).setLength(segment.start() + length)
                 .setBcsid(bcsid)
                 .build();
     }
@@ -111,7 +117,7 @@ final class BlockWriter {
         }
         LOG.debug(
                 "Block {} at {}: {} {}",
-                Datanodes.name(location),
+                Datanodes.name(segment.location()),
                 transfer.address(),
                 failure.code(),
                 failure.getMessage());
@@ -123,7 +129,7 @@ final class BlockWriter {
             case PERMISSION_DENIED, NOT_IMPLEMENTED -> throw named;
             case BLOCK_TOKEN_EXPIRED -> retryOnNewBlock(named);
             case CONTAINER_NOT_OPEN, CONTAINER_NOT_FOUND, CONTAINER_UNHEALTHY -> {
-                session.excludeContainer(location.getBlock().getId().getContainerId());
+                session.excludeContainer(segment.block().getContainerId());
                 retryOnNewBlock(named);
             }
             default -> {
@@ -135,12 +141,12 @@ final class BlockWriter {
     }
 
     private void retryOnNewBlock(OzoneException failure) {
-        if (blocksTried > (isStriped() ? options.maxStripeRetries() : options.maxRetries())) {
+        if (blocksTried > (segment.isStriped() ? options.maxStripeRetries() : options.maxRetries())) {
             throw failure;
         }
         LOG.info(
                 "Writing block {} of key '{}' again as a new block: {}",
-                Datanodes.name(location),
+                Datanodes.name(segment.location()),
                 session.key(),
                 failure.getMessage());
         long pauseMillis = options.retryInterval().toMillis();
@@ -148,7 +154,7 @@ final class BlockWriter {
             pauseMillis = Math.max(pauseMillis, Math.min(LONGEST_PAUSE_MILLIS, 50L << blocksTried));
         }
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMillis));
-        begin(nextBlock(failure));
+        begin(Segment.firstOf(nextBlock(failure)));
     }
 
     private BlockLocation nextBlock(OzoneException failure) {
@@ -167,15 +173,12 @@ final class BlockWriter {
         datanodes.notices().waiting(Duration.ofNanos(System.nanoTime() - stuckSinceNanos), reason);
     }
 
-    private void begin(BlockLocation block) {
-        location = block;
-        transfer = isStriped()
-                ? new StripeTransfer(session, datanodes, block)
-                : new PipelineTransfer(session, datanodes, block);
-        blocksTried++;
-    }
-
-    private boolean isStriped() {
-        return Schemes.isStriped(location.getPipeline().getReplication());
+    private void begin(Segment place) {
+        segment = place;
+        transfer = place.isStriped()
+                ? new StripeTransfer(session, datanodes, place)
+                : new PipelineTransfer(session, datanodes, place);
+        // The container of a continued block may have closed long ago, which must not use up a retry.
+        blocksTried += place.number() == 0 ? 1 : 0;
     }
 }

@@ -4,9 +4,9 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.SharedBuffer;
 import java.util.List;
 
-/** Sends the chunks of a {@link BlockWriter} to the datanodes of one block. Failures are OzoneExceptions. */
-interface BlockTransfer {
-    /** @param offset in the block */
+/** Sends the chunks of a {@link SegmentWriter} to the datanodes of one block. Failures are OzoneExceptions. */
+interface SegmentTransfer {
+    /** @param offset in the segment */
     record Chunk(long offset, SharedBuffer data, boolean last) {
         long end() {
             return offset + data.length();
@@ -20,7 +20,7 @@ interface BlockTransfer {
      */
     void send(List<Chunk> chunks);
 
-    /** Waits until the block is committed, and returns its BCSID. Its last chunk was sent. */
+    /** Waits until the segment is committed, and returns its BCSID. Its last chunk was sent. */
     long awaitCommit(List<Chunk> chunks);
 
     /** host:port of the datanode that the last failure is about. */

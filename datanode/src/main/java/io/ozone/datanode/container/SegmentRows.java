@@ -1,0 +1,141 @@
+package io.ozone.datanode.container;
+
+import java.util.Set;
+import io.ozone.wire.datanode.ChunkRow;
+import java.util.Optional;
+import io.ozone.kv.Cursor;
+import io.ozone.common.block.Segments;
+import io.ozone.datanode.volume.VolumeTables;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.wire.datanode.BlockRow;
+import io.ozone.datanode.volume.RowKey;
+import java.util.stream.IntStream;
+import java.util.TreeSet;
+import io.ozone.wire.Block;
+/** The rows of one block's segments in a replica. A missing segment fails only the reads that need it. */
+public final class SegmentRows {
+    private final Container container;
+    private final Block block;
+
+    /** @param start offset in the block, or in the shard */
+    public record Segment(int number, long start, BlockRow row) {
+        public long end() {
+            return start + row.getLength();
+        }
+    }
+
+    /** @param block as its key names it. Further segments in the replica are ignored */
+    public SegmentRows(Container container, Block block) {
+        this.container = container;
+        this.block = block;
+        if (!Segments.isValid(block.getId().getLocalId(), block.getLaterSegments())) {
+            throw ErrorCode.INVALID_ARGUMENT.failure(
+                    "Block %s can't have %d later segments", this, block.getLaterSegments());
+        }
+    }
+
+    /** The segment that has this byte; the last segment when the block ends before it. */
+    public Segment at(long offset) {
+        int low = 0;
+        int high = offset == 0 ? 0 : block.getLaterSegments();
+        while (low < high) {
+            int middle = (low + high + 1) / 2;
+            Optional<Segment> probe = findFirst(middle, high).filter(found -> found.start() <= offset);
+            if (probe.isPresent()) {
+                low = probe.get().number();
+            } else {
+                high = middle - 1;
+            }
+        }
+        Segment found = require(low);
+        while (offset >= found.end() && !isLast(found)) {
+            found = after(found);
+        }
+        return found;
+    }
+
+    public boolean isLast(Segment segment) {
+        return segment.number() == block.getLaterSegments();
+    }
+
+    public Segment after(Segment segment) {
+        Segment next = require(segment.number() + 1);
+        if (next.start() != segment.end()) {
+            throw ErrorCode.CORRUPT.failure(
+                    "Segment %d of block %s begins at %d instead of %d", next.number(), this, next.start(), segment.end());
+        }
+        return next;
+    }
+
+    /** One row with the chunks of all segments. */
+    public BlockRow joined() {
+        Segment segment = require(0);
+        BlockRow.Builder all = segment.row().toBuilder();
+        while (!isLast(segment)) {
+            segment = after(segment);
+            for (ChunkRow chunk : segment.row().getChunksList()) {
+                all.addChunks(chunk.toBuilder().setOffset(segment.start() + chunk.getOffset()));
+            }
+            all.setLength(segment.end()).setBcsid(Math.max(all.getBcsid(), segment.row().getBcsid())).clearStripes();
+        }
+        return all.build();
+    }
+
+    private Optional<Segment> findFirst(int from, int to) {
+        for (int number = from; number <= to; number++) {
+            Optional<BlockRow> row = container.row(Segments.id(block.getId().getLocalId(), number));
+            if (row.isPresent()) {
+                return Optional.of(segment(number, row.get()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Segment require(int number) {
+        return segment(number, row(number));
+    }
+
+    private BlockRow row(int number) {
+        // The block's BCSID is the highest of its segments, so only the replica as a whole must have reached it.
+        boolean reached = block.getLaterSegments() > 0 && container.stats().getBcsid() >= block.getBcsid();
+        BlockRow row = container.block(Segments.id(block.getId(), number), reached ? 0 : block.getBcsid());
+        if (number > 0) {
+            // The row may be that of a new copy, with other extents.
+            container.requirePresent();
+        }
+        return row;
+    }
+
+    /** A member that was dead while the cluster was finalized can apply entries with its old release, without starts. */
+    private Segment segment(int number, BlockRow row) {
+        long start = row.getStart() > 0
+                ? row.getStart()
+                : IntStream.range(0, number).mapToLong(earlier -> row(earlier).getLength()).sum();
+        return new Segment(number, start, row);
+    }
+
+    /** The ids of the segments after this one that the replica has begun, committed or marked as lost. */
+    static Set<Long> laterIds(Container container, long localId) {
+        long blockId = Segments.blockOf(localId);
+        int next = Segments.numberOf(localId) + 1;
+        if (!Segments.isValid(blockId, next)) {
+            return Set.of();
+        }
+        long first = Segments.id(blockId, next);
+        long last = Segments.id(blockId, Segments.MAX - 1);
+        Set<Long> ids = new TreeSet<>(container.openBlocks().between(first, last));
+        container.stats().getLostBlocksList().stream().filter(id -> first <= id && id <= last).forEach(ids::add);
+        try (Cursor<RowKey, BlockRow> rows = container.volume().store()
+                .scanRange(VolumeTables.BLOCKS, RowKey.of(container.id(), first), RowKey.of(container.id(), last + 1))) {
+            while (rows.next()) {
+                ids.add(rows.key().part(1));
+            }
+        }
+        return ids;
+    }
+
+    @Override
+    public String toString() {
+        return container.id() + "/" + block.getId().getLocalId();
+    }
+}

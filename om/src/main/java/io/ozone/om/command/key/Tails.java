@@ -1,0 +1,34 @@
+package io.ozone.om.command.key;
+
+import java.util.List;
+import io.ozone.wire.Block;
+import io.ozone.common.block.Segments;
+/**
+ * The tail of a block: the segments behind those that its key has. They are left by a writer that has failed, or is
+ * still writing. A tail is named like a block, by the id of its first segment, and is freed like a block.
+ *
+ * <p>The session of a synced file owns the tails of the file's blocks, so the end of the session frees them.
+ */
+final class Tails {
+    private Tails() {}
+
+    /** The tails of the blocks that their writer has named as open-ended. */
+    static List<Block> of(List<Block> written) {
+        return written.stream()
+                .filter(block -> block.getOpenEnded()
+                        && Segments.isValid(block.getId().getLocalId(), block.getLaterSegments() + 1))
+                .map(block -> Block.newBuilder().setId(Segments.id(block.getId(), block.getLaterSegments() + 1)).build())
+                .toList();
+    }
+
+    static boolean isTail(Block block) {
+        return Segments.isLater(block.getId().getLocalId());
+    }
+
+    /** The blocks as rows store them. */
+    static List<Block> without(List<Block> written) {
+        return written.stream()
+                .map(block -> block.getOpenEnded() ? block.toBuilder().clearOpenEnded().build() : block)
+                .toList();
+    }
+}
