@@ -413,8 +413,8 @@ final class FakeOm extends OzoneManagerGrpc.OzoneManagerImplBase implements Auto
         }
         for (Block block : commit.getBlocksList()) {
             FakePipeline.FakeBlock written =
-                    containers.get(block.getId().getContainerId()).block(block.getId());
-            if (written.bcsid == 0 || written.bcsid != block.getBcsid() || written.length() != block.getLength()) {
+                    containers.get(block.getId().getContainerId()).joined(block);
+            if (written == null || written.bcsid != block.getBcsid() || written.length() != block.getLength()) {
                 throw ErrorCode.INTERNAL_ERROR.failure("block %s is not what was committed", block);
             }
         }

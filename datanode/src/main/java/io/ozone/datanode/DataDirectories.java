@@ -34,10 +34,10 @@ final class DataDirectories {
         return identity(settings).resolve("datanode-" + uuid);
     }
 
-    static Path raft(Settings settings) {
+    static List<Path> raft(Settings settings) {
         return settings.isSet(DatanodeSettings.RATIS_DIR)
                         && !settings.get(DatanodeSettings.RATIS_DIR).isEmpty()
-                ? settings.get(DatanodeSettings.RATIS_DIR).get(0)
-                : identity(settings).resolve("ratis");
+                ? settings.get(DatanodeSettings.RATIS_DIR).stream().distinct().toList()
+                : List.of(identity(settings).resolve("ratis"));
     }
 }

@@ -1,5 +1,7 @@
 package io.ozone.datanode;
 
+import io.ozone.datanode.volume.DiskPaces;
+import io.ozone.datanode.volume.Volume;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.Lanes;
@@ -72,8 +74,8 @@ public final class DatanodeServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DatanodeServer.class);
     private static final Duration SNAPSHOT_CHECK = Duration.ofSeconds(2);
 
-    /** As many as there are tasks: one that waits for a broken disk holds up no other. */
-    private static final int TASK_THREADS = 5;
+    /** One for each task, beside those of the disks: a task that waits for a broken disk holds up no other. */
+    private static final int TASK_THREADS = 4;
 
     private static final String MOUNTS = "volume-mounts";
 
@@ -126,7 +128,7 @@ public final class DatanodeServer implements AutoCloseable {
         channels = security.newChannels();
         lanes = new Lanes(channels);
         OwnHost.warning(host, scmAddresses).ifPresent(LOG::warn);
-        exports = new ExportService(identity.uuid(), copyPace());
+        exports = new ExportService(identity.uuid(), copyPaces());
         listeners = new Listeners(
                 settings,
                 host,
@@ -224,8 +226,8 @@ public final class DatanodeServer implements AutoCloseable {
             copies = new ContainerCopies(
                     containers,
                     lanes,
-                    copyPace(),
-                    settings.get(DatanodeSettings.REPLICATION_STREAMS),
+                    copyPaces(),
+                    Math.max(settings.get(DatanodeSettings.REPLICATION_STREAMS), settings.isSet(DatanodeSettings.REPLICATION_STREAMS) ? 1 : roots.size()),
                     settings.get(DatanodeSettings.REPLICATION_QUEUE),
                     pendingReports::copyFailed);
             Detachment detachment = new Detachment(pipelines);
@@ -235,7 +237,7 @@ public final class DatanodeServer implements AutoCloseable {
                     lanes,
                     detachment,
                     settings.get(DatanodeSettings.SCRUB_SUSPECT_BANDWIDTH),
-                    copyPace(),
+                    copyPaces(),
                     clientDelay,
                     clock);
             commands = new Commands(
@@ -266,6 +268,11 @@ public final class DatanodeServer implements AutoCloseable {
         }
     }
 
+    /** An operator's limit is for the whole datanode, because it usually protects the network. */
+    private DiskPaces copyPaces() {
+        return settings.isSet(DatanodeSettings.REPLICATION_BANDWIDTH) ? DiskPaces.shared(copyPace()) : DiskPaces.forEachDisk(this::copyPace);
+    }
+
     private DiskPace copyPace() {
         return new DiskPace(settings.get(DatanodeSettings.REPLICATION_BANDWIDTH), clientDelay, clock);
     }
@@ -276,7 +283,8 @@ public final class DatanodeServer implements AutoCloseable {
                 settings.get(DatanodeSettings.SCRUB_FILE_INTERVAL),
                 settings.get(DatanodeSettings.SCRUB_GAP),
                 settings.get(DatanodeSettings.SCRUB_BANDWIDTH),
-                settings.get(DatanodeSettings.SCRUB_SUSPECT_BANDWIDTH));
+                settings.get(DatanodeSettings.SCRUB_SUSPECT_BANDWIDTH),
+!settings.isSet(DatanodeSettings.SCRUB_BANDWIDTH) && !settings.isSet(DatanodeSettings.SCRUB_SUSPECT_BANDWIDTH));
         boolean enabled = settings.get(DatanodeSettings.SCRUB_ENABLED);
         Scrubber started =
                 Scrubber.start(containers, enabled ? volumes.working() : List.of(), schedule, clientDelay, clock);
@@ -292,7 +300,7 @@ public final class DatanodeServer implements AutoCloseable {
     }
 
     private PeriodicTasks background(Detachment detachment) {
-        PeriodicTasks tasks = new PeriodicTasks("datanode", TASK_THREADS, clock, metrics);
+        PeriodicTasks tasks = new PeriodicTasks("datanode", TASK_THREADS + roots.size(), clock, metrics);
         security.schedule(tasks, metrics);
         Snapshots snapshots = new Snapshots(
                 pipelines,
@@ -302,8 +310,12 @@ public final class DatanodeServer implements AutoCloseable {
         Duration check = settings.get(DatanodeSettings.SNAPSHOT_INTERVAL);
         tasks.add("snapshots", check.compareTo(SNAPSHOT_CHECK) < 0 ? check : SNAPSHOT_CHECK, snapshots::run);
         Reclaimer reclaimer =
-                new Reclaimer(volumes, containers, pipelines, settings.get(DatanodeSettings.DELETING_LIMIT));
-        tasks.add("reclaim", settings.get(DatanodeSettings.DELETING_INTERVAL), reclaimer::run);
+                new Reclaimer(containers, pipelines, settings.get(DatanodeSettings.DELETING_LIMIT));
+        List<Volume> working = volumes.working();
+        for (Volume volume : working) {
+            int number = working.indexOf(volume) + 1;
+            tasks.add(number == 1 ? "reclaim" : "reclaim-" + number, settings.get(DatanodeSettings.DELETING_INTERVAL), () -> reclaimer.run(volume));
+        }
         tasks.add(
                 "duplicates",
                 settings.get(DatanodeSettings.DELETING_INTERVAL),

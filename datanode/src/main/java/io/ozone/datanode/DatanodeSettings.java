@@ -29,8 +29,9 @@ public final class DatanodeSettings {
     public static final Setting<List<Path>> RATIS_DIR = Setting.paths(
             "hdds.container.ratis.datanode.storage.dir",
             null,
-            "The datanode stores the Raft logs of its pipelines in this directory. If not set, the datanode uses"
-                    + " a directory under ozone.metadata.dirs.");
+            "The datanode stores the Raft logs of its pipelines in these directories, each log in one of them."
+ + " Before cluster version 3 it uses only the first. If not set, the datanode uses a directory under"
+ + " ozone.metadata.dirs.");
     public static final Setting<String> LOCATION = Setting.text(
             "ozone.datanode.location",
             "/default-rack",
@@ -248,7 +249,8 @@ public final class DatanodeSettings {
             10,
             1,
             1000,
-            "The datanode copies at most this many containers from other datanodes at the same time.");
+            "The datanode copies at most this many containers from other datanodes at the same time. If not set, a"
+ + " datanode with more disks copies one for each disk.");
     public static final Setting<Integer> REPLICATION_QUEUE = Setting.integer(
             "hdds.datanode.replication.queue.limit",
             4096,
@@ -260,7 +262,7 @@ public final class DatanodeSettings {
             "100MB",
             "The datanode receives container copies at no more than this many bytes per second. The same limit"
                     + " applies separately to the copies that it sends. Copies slow down while clients are delayed. 0"
-                    + " means no limit.");
+                    + " means no limit. If not set, the limit applies to each disk.");
 
     // Disks
     public static final Setting<Duration> DISK_CHECK_INTERVAL = Setting.duration(
@@ -295,7 +297,8 @@ public final class DatanodeSettings {
             "hdds.container.scrub.volume.bytes.per.second",
             "5242880",
             "Periodic scans read at most this many bytes per second from each disk, and slow down while clients"
-                    + " are delayed. 0 means no limit.");
+                    + " are delayed. 0 means no limit. If neither this nor the limit for reported data is set, scans run"
+ + " as fast as hdds.container.scrub.data.scan.interval needs, up to 100 MB per second.");
     public static final Setting<Long> SCRUB_SUSPECT_BANDWIDTH = Setting.size(
             "hdds.container.scrub.on.demand.volume.bytes.per.second",
             "5242880",
@@ -309,7 +312,7 @@ public final class DatanodeSettings {
             "The datanode frees the space of deleted blocks at this interval.");
     public static final Setting<Integer> DELETING_LIMIT = Setting.integer(
             "hdds.datanode.block.deleting.limit.per.interval",
-            500_000,
+            Integer.MAX_VALUE,
             1,
             Integer.MAX_VALUE,
             "In each interval, the datanode frees at most this many extents (stored chunks) on each disk.");

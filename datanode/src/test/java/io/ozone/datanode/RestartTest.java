@@ -225,7 +225,7 @@ class RestartTest {
     }
 
     private static Path damageLog(Datanodes nodes, int node, Pipeline pipeline, Damage damage) throws IOException {
-        Path current = DataDirectories.raft(nodes.settings.get(node)).resolve(pipeline.getId() + "/current");
+        Path current = DataDirectories.raft(nodes.settings.get(node)).get(0).resolve(pipeline.getId() + "/current");
         Path log;
         try (Stream<Path> files = Files.list(current)) {
             log = files.filter(file -> file.getFileName().toString().startsWith("log_inprogress_"))

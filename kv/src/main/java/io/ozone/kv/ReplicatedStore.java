@@ -225,6 +225,11 @@ public final class ReplicatedStore implements AppliedStore, AutoCloseable {
         return rocks.property(family(table), "rocksdb.estimate-num-keys");
     }
 
+    /** Whether the files are larger than the cache, so that reads may wait for the disk. */
+    public boolean exceedsCache() {
+        return rocks.property("rocksdb.live-sst-files-size") > options.store().blockCacheBytes();
+    }
+
     /** Compacts a table's files, which frees the space of deleted rows. May take long. */
     public void compact(Table<?, ?> table) {
         rocks.compact(family(table), null, null);

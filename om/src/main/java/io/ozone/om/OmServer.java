@@ -1,5 +1,6 @@
 package io.ozone.om;
 
+import io.ozone.om.service.CallThreads;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;
 import io.ozone.common.error.ErrorCode;
@@ -86,7 +87,12 @@ import org.slf4j.LoggerFactory;
 /** One Ozone Manager. The constructor wires its components in reading order. */
 public final class OmServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OmServer.class);
-    private static final int TASK_THREADS = 4;
+    /** Deletions, lifecycles and clean-ups can run for hours, and must leave threads for the short tasks. */
+    private static final int TASK_THREADS = 8;
+    /** Enough to fill the queue of an SSD. */
+    private static final int READ_THREADS = 32;
+
+    private static final String STORE_SIZE = "store-size";
     private static final int MAX_PENDING_BYTES = 64 << 20;
     /** Synchronised clocks differ by far less, and no user notices this much in a modification time. */
     private static final Duration STAMP_TOLERANCE = Duration.ofMinutes(1);
@@ -255,6 +261,10 @@ public final class OmServer implements AutoCloseable {
                     addresses,
                     listThreads,
                     metrics);
+            ExecutorService readers = DaemonThreads.pool("om-reads", READ_THREADS);
+            parts.add(readers::shutdownNow);
+            CallThreads callThreads = new CallThreads(() -> node.store().exceedsCache(), readers);
+            service.beginCallsOn(callThreads);
             server = parts.add(openServer(
                     configured,
                     OmLogins.addTo(
@@ -283,6 +293,8 @@ public final class OmServer implements AutoCloseable {
             Proposals proposals = new Proposals(node);
             tasks = parts.add(new PeriodicTasks("om", TASK_THREADS, Clock.SYSTEM, metrics));
             new OmTasks(tasks, node, group, clock, scm, proposals, targets).schedule(settings, metrics);
+            tasks.add(STORE_SIZE, Duration.ofMinutes(1), callThreads::update);
+            tasks.trigger(STORE_SIZE);
             tasks.add(SERVICE_CLAIM, CLAIM_INTERVAL, claim::renew);
             tasks.add(CLUSTER_VERSION, VERSION_INTERVAL, this::followVersion);
             onLeading = this::claimSoon;

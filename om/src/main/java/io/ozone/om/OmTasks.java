@@ -1,5 +1,7 @@
 package io.ozone.om;
 
+import io.ozone.om.background.TaskRuns;
+import java.util.ArrayList;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.TokenSettings;
 import io.ozone.common.time.Clock;
@@ -37,6 +39,7 @@ final class OmTasks {
     static final String TOKEN_CLEANUP = "token-cleanup";
     static final String NOTIFICATION_CLEANUP = "notification-cleanup";
     static final String TRASH_EMPTIER = "trash-emptier";
+    static final String DUE_TASKS = "due-tasks";
     static final String GROUP_CLOCK = "group-clock";
     static final String DIRECTORY_DELETION = "directory-deletion";
 
@@ -54,6 +57,7 @@ final class OmTasks {
     private final ScmCalls scm;
     private final Proposals proposals;
     private final NotificationTargets targets;
+    private final List<TaskRuns> remembered = new ArrayList<>();
 
     /** @param clock is updated every few seconds with the clocks of the other OMs */
     OmTasks(
@@ -90,19 +94,13 @@ final class OmTasks {
         Duration lease = settings.get(OmSettings.BLOCK_LEASE_EXPIRE);
         tasks.add(LEASE_CLEANUP, lease, new LeaseCleanup(proposals, clock::millis, lease));
         tasks.add(DIRECTORY_DELETION, DIRECTORY_DELETION_INTERVAL, new DirectoryDeletion(proposals));
-        tasks.add(
-                OPEN_KEY_CLEANUP,
-                settings.get(OmSettings.OPEN_KEY_CLEANUP_INTERVAL),
-                new OpenKeyCleanup(
+        add(new TaskRuns(proposals, time, OPEN_KEY_CLEANUP, settings.get(OmSettings.OPEN_KEY_CLEANUP_INTERVAL)), new OpenKeyCleanup(
                         proposals,
                         time,
                         settings.get(OmSettings.OPEN_KEY_EXPIRE),
                         settings.get(OmSettings.OPEN_KEY_CLEANUP_LIMIT)));
-        tasks.add(
-                UPLOAD_CLEANUP,
-                settings.get(OmSettings.UPLOAD_CLEANUP_INTERVAL),
-                new UploadCleanup(proposals, time, settings.get(OmSettings.UPLOAD_EXPIRE)));
-        tasks.add(TOKEN_CLEANUP, settings.get(TokenSettings.CLEANUP_INTERVAL), new TokenCleanup(proposals, time));
+        add(new TaskRuns(proposals, time, UPLOAD_CLEANUP, settings.get(OmSettings.UPLOAD_CLEANUP_INTERVAL)), new UploadCleanup(proposals, time, settings.get(OmSettings.UPLOAD_EXPIRE)));
+        add(new TaskRuns(proposals, time, TOKEN_CLEANUP, settings.get(TokenSettings.CLEANUP_INTERVAL)), new TokenCleanup(proposals, time));
         tasks.add(GROUP_CLOCK, GROUP_CLOCK_INTERVAL, this::updateClock);
         tasks.trigger(GROUP_CLOCK);
         tasks.add(
@@ -112,17 +110,26 @@ final class OmTasks {
         double trashMinutes = settings.get(OmSettings.TRASH_INTERVAL);
         if (trashMinutes > 0) {
             double checkpoint = settings.get(OmSettings.TRASH_CHECKPOINT_INTERVAL);
-            tasks.add(
-                    TRASH_EMPTIER,
-                    minutes(checkpoint > 0 ? Math.min(checkpoint, trashMinutes) : trashMinutes),
-                    new TrashEmptier(proposals, time, minutes(trashMinutes)));
+            add(new TaskRuns(proposals, time, TRASH_EMPTIER, minutes(checkpoint > 0 ? Math.min(checkpoint, trashMinutes) : trashMinutes)), new TrashEmptier(proposals, time, minutes(trashMinutes)));
         }
         if (settings.get(OmSettings.LIFECYCLE_ENABLED)) {
-            tasks.add(
-                    LIFECYCLE_EXPIRY,
-                    settings.get(OmSettings.LIFECYCLE_INTERVAL),
-                    new LifecycleExpiry(proposals, time, settings.get(OmSettings.LIFECYCLE_BATCH)));
+            TaskRuns runs = new TaskRuns(proposals, time, LIFECYCLE_EXPIRY, settings.get(OmSettings.LIFECYCLE_INTERVAL));
+            add(runs, new LifecycleExpiry(proposals, time, settings.get(OmSettings.LIFECYCLE_BATCH), runs));
         }
+        tasks.add(DUE_TASKS, TaskRuns.CHECK_INTERVAL, this::triggerDue);
+    }
+
+    private void add(TaskRuns runs, PeriodicTasks.Task task) {
+        if (runs.interval().compareTo(TaskRuns.CHECK_INTERVAL) <= 0) {
+            tasks.add(runs.name(), runs.interval(), task);
+        } else {
+            tasks.add(runs.name(), runs.interval(), () -> runs.run(task));
+            remembered.add(runs);
+        }
+    }
+
+    private void triggerDue() {
+        remembered.stream().filter(runs -> runs.isDue(clock.millis())).map(TaskRuns::name).forEach(tasks::trigger);
     }
 
     private static Duration minutes(double minutes) {

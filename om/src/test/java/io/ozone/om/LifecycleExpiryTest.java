@@ -1,5 +1,6 @@
 package io.ozone.om;
 
+import io.ozone.om.background.TaskRuns;
 import static io.ozone.om.Commands.lifecycle;
 import static io.ozone.om.Commands.rule;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -57,7 +58,12 @@ class LifecycleExpiryTest extends OneOmTest {
     }
 
     private void run(int batchSize) throws InterruptedException {
-        new LifecycleExpiry(new Proposals(log), new GroupTime(clock, () -> clockIsTrusted), batchSize).run();
+        new LifecycleExpiry(new Proposals(log), new GroupTime(clock, () -> clockIsTrusted), batchSize, runs()).run();
+    }
+
+    /** As in a process that has just started. */
+    private TaskRuns runs() {
+        return new TaskRuns(new Proposals(om.node()), new GroupTime(clock, () -> clockIsTrusted), OmTasks.LIFECYCLE_EXPIRY, Duration.ofDays(1));
     }
 
     private void configure(String bucket, LifecycleRule.Builder... rules) {
@@ -416,7 +422,7 @@ class LifecycleExpiryTest extends OneOmTest {
                             later = Duration.ofDays(9000);
                             return true;
                         }),
-                        10)
+10, runs())
                 .run();
         assertThat(log.submitted).isEmpty();
     }

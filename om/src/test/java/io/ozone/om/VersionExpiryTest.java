@@ -1,5 +1,6 @@
 package io.ozone.om;
 
+import io.ozone.om.background.TaskRuns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -287,7 +288,9 @@ class VersionExpiryTest {
             }
             int before = history.lines().size();
             om.markers.clear();
-            new LifecycleExpiry(new Proposals(om), new GroupTime(om, () -> true), 1 + random.nextInt(4)).run();
+            GroupTime time = new GroupTime(om, () -> true);
+TaskRuns runs = new TaskRuns(new Proposals(om), time, "lifecycles", Duration.ofDays(1));
+new LifecycleExpiry(new Proposals(om), time, 1 + random.nextInt(4), runs).run();
             history.expire(built, om.markers, om.millis);
             assertThat(left(om))
                     .as("seed %d, step %d, %s, %s", seed, step, Instant.ofEpochMilli(om.millis), built)

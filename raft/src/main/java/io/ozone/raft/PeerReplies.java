@@ -38,6 +38,7 @@ final class PeerReplies extends DurableReplies {
     private final RaftOptions options;
     private final ShutdownState shutdown;
     private final Senders senders;
+    private final LogPins pins;
     private final SnapshotTransfers snapshots = new SnapshotTransfers();
     private volatile RaftServer.Division division;
     private volatile Supplier<CompletableFuture<Void>> confirmLeadership;
@@ -50,7 +51,12 @@ final class PeerReplies extends DurableReplies {
         this.options = options;
         this.shutdown = shutdown;
         this.senders = new Senders(options.self());
+        this.pins = new LogPins(options.keptEntries(), () -> LogPins.leavesSpace(options.logDirectory()));
     }
+
+    LogPins pins() {
+ return pins;
+}
 
     Senders senders() {
         return senders;
@@ -58,7 +64,7 @@ final class PeerReplies extends DurableReplies {
 
     @Override
     protected LogAppender appender(RaftServer.Division member, LeaderState leader, FollowerInfo follower) {
-        return senders.appender(member, leader, follower);
+        return senders.appender(member, leader, follower, pins);
     }
 
     /**
@@ -75,6 +81,9 @@ final class PeerReplies extends DurableReplies {
     public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
         if (arguments != null) {
             requireOwn(arguments[0]);
+            if (arguments[0] instanceof ReadIndexRequestProto request && TableFiles.isQuestion(request)) {
+                return CompletableFuture.completedFuture(TableFiles.answer(snapshots.offer(division)));
+            }
         }
         if (method.getName().equals("readIndexAsync") && division.getInfo().isLeader()) {
             return readIndex((ReadIndexRequestProto) arguments[0]);

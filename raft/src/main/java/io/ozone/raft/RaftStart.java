@@ -120,6 +120,7 @@ final class RaftStart {
             RaftServer.Division division = server.getDivision(groupId(options));
             LogMarker marker = new LogMarker(mark, lastLogged, division, shutdown);
             machine.markWith(marker);
+            machine.beforePurge(() -> replies.pins().beforePurge(division.getRaftLog()));
             RaftNode<C, R> node =
                     new RaftNode<>(options, replica, shutdown, leaderEvents, server, marker, replies.senders());
             replies.of(division, node::confirmLeadership);

@@ -88,7 +88,7 @@ final class Senders {
     }
 
     /** Ratis' appender, with this peer's address in each request. */
-    LogAppender appender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
+    LogAppender appender(RaftServer.Division division, LeaderState leader, FollowerInfo follower, LogPins pins) {
         return new PausingAppender(division, leader, follower) {
             @Override
             public AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat) {
@@ -102,8 +102,12 @@ final class Senders {
 
             @Override
             public Iterable<InstallSnapshotRequestProto> newInstallSnapshotRequests(String id, SnapshotInfo snapshot) {
+                pins.pin(follower, snapshot.getIndex());
+                Set<String> offered = SnapshotRequests.ask(division, follower.getId());
+                Iterable<InstallSnapshotRequestProto> requests =
+                        () -> new SnapshotRequests(snapshot, offered, files -> super.newInstallSnapshotRequests(id, files));
                 return Iterables.transform(
-                        super.newInstallSnapshotRequests(id, snapshot),
+                        requests,
                         request -> request.toBuilder()
                                 .setServerRequest(withAddress(request.getServerRequest()))
                                 .build());

@@ -1,5 +1,9 @@
 package io.ozone.raft;
 
+import java.util.Set;
+import io.ozone.kv.Applied;
+import java.util.List;
+import org.apache.ratis.server.storage.FileInfo;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
@@ -13,15 +17,42 @@ import org.apache.ratis.statemachine.SnapshotInfo;
  * one transfer for those of another, and replace a snapshot while it is being installed.
  */
 final class SnapshotTransfers {
+    private final OfferedFiles offered = new OfferedFiles();
     private String current = "";
+
+    /** The fingerprints of the {@link TableFiles} that the next snapshot need not bring. */
+    synchronized Set<String> offer(RaftServer.Division member) throws IOException {
+        SnapshotInfo installed = member.getStateMachine().getLatestSnapshot();
+        return offered.collect(
+                receiving(member),
+                installed == null ? List.of() : installed.getFiles().stream().map(FileInfo::getPath).toList());
+    }
 
     synchronized InstallSnapshotReplyProto receive(InstallSnapshotRequestProto request, RaftServer.Division member)
             throws IOException {
         // Ratis refuses a deposed leader itself, and tells it the term.
-        if (request.getLeaderTerm() >= member.getInfo().getCurrentTerm()) {
-            admit(request.getSnapshotChunk(), member);
+        if (request.getLeaderTerm() < member.getInfo().getCurrentTerm()) {
+            return member.getRaftServer().installSnapshot(request);
         }
-        return member.getRaftServer().installSnapshot(request);
+        SnapshotChunkProto chunk = request.getSnapshotChunk();
+        admit(chunk, member);
+        if (chunk.getFileChunksCount() == 0 || chunk.getFileChunks(0).getOffset() != TableFiles.REFERENCE) {
+            // References come first, so the other offered files are not needed.
+            StoreFiles.delete(receiving(member).resolve(OfferedFiles.DIRECTORY));
+            return member.getRaftServer().installSnapshot(request);
+        }
+        Applied position = new Applied(chunk.getTermIndex().getTerm(), chunk.getTermIndex().getIndex());
+        Path transfer = receiving(member).resolve("snapshot-" + UUID.fromString(chunk.getRequestId()));
+        // After a failure, the rest of the transfer must not complete a snapshot without this file.
+        current = "";
+        offered.use(receiving(member), chunk.getFileChunks(0), transfer.resolve(Checkpoint.name(position)));
+        current = chunk.getRequestId();
+        return member.getRaftServer()
+                .installSnapshot(request.toBuilder().setSnapshotChunk(chunk.toBuilder().clearFileChunks()).build());
+    }
+
+    private static Path receiving(RaftServer.Division member) {
+        return member.getStateMachine().getStateMachineStorage().getTmpDir().toPath();
     }
 
     private void admit(SnapshotChunkProto chunk, RaftServer.Division member) throws IOException {
@@ -38,10 +69,10 @@ final class SnapshotTransfers {
             throw new IOException("the snapshot at " + received + " is still being installed");
         }
         current = "";
-        Path receiving =
-                member.getStateMachine().getStateMachineStorage().getTmpDir().toPath();
-        for (Path broken : StoreFiles.children(receiving)) {
-            StoreFiles.delete(broken);
+        for (Path broken : StoreFiles.children(receiving(member))) {
+            if (!broken.endsWith(OfferedFiles.DIRECTORY)) {
+                StoreFiles.delete(broken);
+            }
         }
         current = chunk.getRequestId();
     }

@@ -53,6 +53,7 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
     private final ShutdownState shutdown;
     private final SilentPeers silentPeers = new SilentPeers();
     private volatile LogMarker marker;
+    private volatile Runnable beforePurge = () -> {};
     private volatile Path directory;
     private volatile LifeCycle.State lifeCycleState = LifeCycle.State.NEW;
     /** Ratis' updater, once a stopped replica has not installed a snapshot. */
@@ -167,7 +168,13 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
         if (shutdown.halted()) {
             throw new IOException("this replica has stopped");
         }
-        return snapshots.take(replica.store()).index();
+        long index = snapshots.take(replica.store()).index();
+        beforePurge.run();
+        return index;
+    }
+
+    void beforePurge(Runnable action) {
+        beforePurge = action;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.ozone.scm;
 
+import io.ozone.wire.scm.PipelineRow;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
 import io.ozone.raft.LeaderListener;
@@ -104,7 +105,7 @@ public final class ScmComponents {
 
         WritablePipelines pipelines = new WritablePipelines(space, nodes, watch);
         OpenContainers containers = new OpenContainers(
-                space, ids, settings.get(ScmSettings.OWNER_CONTAINER_COUNT), () -> tasks.trigger(ScmTasks.CONTAINERS));
+                space, ids, openContainers(settings, nodes), () -> tasks.trigger(ScmTasks.CONTAINERS));
         Locations locations = new Locations(space, nodes, pipelines);
 
         // Health of containers
@@ -301,5 +302,16 @@ public final class ScmComponents {
                 settings.get(ScmSettings.DATANODE_PIPELINE_LIMIT),
                 settings.get(ScmSettings.PIPELINE_LIMIT),
                 settings.get(ScmSettings.CREATE_FACTOR_ONE));
+    }
+
+    /** A container is on one disk of each member, so a datanode's pipelines together need one for each of its disks. */
+    private static ToIntFunction<PipelineRow> openContainers(Settings settings, Nodes nodes) {
+        int count = settings.get(ScmSettings.OWNER_CONTAINER_COUNT);
+        int pipelines = Math.max(1, settings.get(ScmSettings.DATANODE_PIPELINE_LIMIT));
+        return settings.isSet(ScmSettings.OWNER_CONTAINER_COUNT)
+                ? pipeline -> count
+                : pipeline -> pipeline.getMembersList().stream()
+                        .mapToInt(member -> (nodes.workingDisks(member.getUuid()) + pipelines - 1) / pipelines)
+                        .reduce(count, Math::max);
     }
 }

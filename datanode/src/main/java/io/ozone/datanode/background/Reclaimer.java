@@ -33,39 +33,41 @@ public final class Reclaimer {
     private static final Logger LOG = LoggerFactory.getLogger(Reclaimer.class);
     private static final int MAX_ROWS_AT_A_TIME = 20_000;
 
-    private final Volumes volumes;
     private final Containers containers;
     private final Pipelines pipelines;
     private final int limit;
 
     /** @param limit most extents for each volume and run */
-    public Reclaimer(Volumes volumes, Containers containers, Pipelines pipelines, int limit) {
-        this.volumes = volumes;
+    public Reclaimer(Containers containers, Pipelines pipelines, int limit) {
         this.containers = containers;
         this.pipelines = pipelines;
         this.limit = limit;
     }
 
-    public void run() throws IOException {
+    /** Runs for different volumes may overlap. */
+    public void run(Volume volume) throws IOException {
         Set<String> behind = new HashSet<>();
-        reclaim(behind);
+        reclaim(volume, behind);
         if (!behind.isEmpty()) {
             // Extents that only wait for this member's snapshot are freed now: take the snapshot and run again.
-            for (String pipelineId : behind) {
-                pipelines.snapshot(pipelineId);
-            }
-            reclaim(new HashSet<>());
+            snapshot(behind);
+            reclaim(volume, new HashSet<>());
         }
     }
 
-    private void reclaim(Set<String> behind) {
-        Map<String, Long> reclaimable = new HashMap<>();
-        for (Volume volume : volumes.working()) {
-            try {
-                reclaim(volume, reclaimable, behind);
-            } catch (OzoneException e) {
-                LOG.warn("Space on {} can't be freed now", volume, e);
+    private synchronized void snapshot(Set<String> pipelineIds) throws IOException {
+        for (String pipelineId : pipelineIds) {
+            pipelines.snapshot(pipelineId);
+        }
+    }
+
+    private void reclaim(Volume volume, Set<String> behind) {
+        try {
+            if (!volume.isFailed()) {
+                reclaim(volume, new HashMap<>(), behind);
             }
+        } catch (OzoneException e) {
+            LOG.warn("Space on {} can't be freed now", volume, e);
         }
     }
 
@@ -77,7 +79,7 @@ public final class Reclaimer {
             free(volume, page.extents);
             done += page.extents.size();
             last = page.last;
-        } while (last != null && done < limit);
+        } while (last != null && done < limit && !Thread.currentThread().isInterrupted());
     }
 
     private record FreeExtent(RowKey key, long length) {

@@ -101,6 +101,15 @@ public final class IncomingReplica implements AutoCloseable {
         return nextLocalId;
     }
 
+    /** Records that the blocks before this one need not be computed again. */
+    public void computedUpTo(long localId) {
+        nextLocalId = localId;
+    }
+
+    public long storedBytes() {
+        return position;
+    }
+
     /**
      * Called before a stream from another source. What a quasi-closed replica has depends on the member that wrote it,
      * so a copy of one can't go on from another source and starts again.

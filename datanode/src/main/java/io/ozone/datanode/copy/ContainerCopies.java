@@ -1,5 +1,9 @@
 package io.ozone.datanode.copy;
 
+import io.ozone.datanode.volume.DiskPaces;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.DataCall;
@@ -34,6 +38,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Fetches copies of containers from other datanodes, or computes lost indexes of erasure-coded ones. A few run at a
  * time; the urgent ones go first. A broken stream goes on where it ended, at the same source or the next one.
+ *
+ * <p>A copy protects data only when it is complete. So while the bandwidth limits an older copy, the younger ones give
+ * way. A copy that has come far waits for sources that restart, instead of discarding what it has.
  */
 public final class ContainerCopies implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ContainerCopies.class);
@@ -46,9 +53,23 @@ public final class ContainerCopies implements AutoCloseable {
     /** Times that every source is tried without any progress. */
     private static final int ROUNDS = 2;
 
+    /** A copy of so many bytes is kept for {@link #PATIENCE} while its sources can't be reached. */
+    private static final long WORTH_KEEPING_BYTES = 16 << 20;
+
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
+
+    /** A copy that gives way takes one piece after this time, so that its connections stay in use. */
+    private static final Duration LONGEST_YIELD = Duration.ofSeconds(10);
+    /** An older copy counts as limited for this long after it has waited. Its source may have stalled since. */
+    private static final Duration LIMITED_FOR = Duration.ofSeconds(2);
+
+    private static final Comparator<Copy> ORDER =
+            Comparator.comparing((Copy copy) -> !copy.command.getUrgent()).thenComparing(copy -> copy.number);
+
     private final Containers containers;
     private final Lanes lanes;
-    private final DiskPace pace;
+    private final DiskPaces paces;
 
     private final int queueLimit;
     private final Consumer<CopyFailure> onFailure;
@@ -66,6 +87,12 @@ public final class ContainerCopies implements AutoCloseable {
         /** Its latest of the {@link #steps}; 0 while it waits for a thread or for its share of the bandwidth. */
         volatile long step;
 
+        /** The pace that has last made it wait, and when; null = none. */
+        volatile @Nullable DiskPace limitedBy;
+
+        volatile long limitedNanos;
+        final CountDownLatch ended = new CountDownLatch(1);
+
         Copy(CopyContainerCommand command) {
             this.command = command;
         }
@@ -81,6 +108,7 @@ public final class ContainerCopies implements AutoCloseable {
                 }
             } finally {
                 copies.remove(command.getContainerId(), this);
+                ended.countDown();
             }
         }
 
@@ -106,13 +134,13 @@ public final class ContainerCopies implements AutoCloseable {
     public ContainerCopies(
             Containers containers,
             Lanes lanes,
-            DiskPace pace,
+            DiskPaces paces,
             int streams,
             int queueLimit,
             Consumer<CopyFailure> onFailure) {
         this.containers = containers;
         this.lanes = lanes;
-        this.pace = pace;
+        this.paces = paces;
 
         this.queueLimit = queueLimit;
         this.onFailure = onFailure;
@@ -123,8 +151,7 @@ public final class ContainerCopies implements AutoCloseable {
                 TimeUnit.SECONDS,
                 new PriorityBlockingQueue<>(
                         16,
-                        Comparator.comparing((Runnable one) -> !((Copy) one).command.getUrgent())
-                                .thenComparing(one -> ((Copy) one).number)),
+                        Comparator.comparing(Copy.class::cast, ORDER)),
                 DaemonThreads.factory("container-copy"));
         threads.allowCoreThreadTimeOut(true);
     }
@@ -175,50 +202,92 @@ public final class ContainerCopies implements AutoCloseable {
         CopyFailure.Builder failure = CopyFailure.newBuilder().setContainerId(copy.command.getContainerId());
         try (IncomingReplica replica = containers.receive(copy.command.getContainerId(), copy.command.getUsedBytes())) {
             advance(copy, replica, LEAST_BYTES);
-            if (copy.command.getSourcesCount() == 0) {
-                new Reconstruction(
-                                copy.command,
-                                lanes,
-                                replica,
-                                copy.idleTimeout(),
-                                bytes -> advance(copy, replica, bytes))
-                        .run();
-                return null;
-            }
-            Datanode last = null;
-            for (int round = 0; round < ROUNDS; ) {
+            Attempts attempts = new Attempts(copy, replica, failure);
+            long progressNanos = System.nanoTime();
+            for (int round = 1; ; round++) {
                 long before = replica.nextLocalId();
-                for (Datanode source : copy.command.getSourcesList()) {
-                    if (last != null && !source.equals(last)) {
-                        replica.changeSource();
-                    }
-                    last = source;
-                    try {
-                        fetch(copy, source, replica);
-                        replica.finish();
-                        return null;
-                    } catch (OzoneException e) {
-                        if (copy.cancelled) {
-                            return null;
-                        }
-                        String address = Units.format(source.getHost(), source.getReplicationPort());
-                        LOG.info(
-                                "A copy of container {} from {} broke: {}",
-                                failure.getContainerId(),
-                                address,
-                                e.getMessage());
-                        failure.setReason(address + ": " + e.getMessage());
-                        if (e.code() == ErrorCode.CONTAINER_UNHEALTHY) {
-                            failure.setDamagedSource(source.getUuid());
-                        }
-                    }
+                if (attempts.round() || copy.cancelled) {
+                    return null;
                 }
-                round = replica.nextLocalId() > before ? 0 : round + 1;
+                if (replica.nextLocalId() > before) {
+                    round = 0;
+                    progressNanos = System.nanoTime();
+                } else if (round >= ROUNDS) {
+                    if (!attempts.sourceMayReturn
+                            || replica.storedBytes() < WORTH_KEEPING_BYTES
+                            || System.nanoTime() - progressNanos > PATIENCE.toNanos()) {
+                        break;
+                    }
+                    LockSupport.parkNanos(RETRY_PAUSE.toNanos());
+                }
             }
         } catch (OzoneException e) {
             failure.setReason(e.getMessage());
         }
         return failure.build();
+    }
+
+    /** The attempts of one copy, each of which continues the one before. */
+    private final class Attempts {
+        private final Copy copy;
+        private final IncomingReplica replica;
+        private final CopyFailure.Builder failure;
+        private @Nullable Datanode last;
+        /** Whether a source of the last round was unreachable, silent or starting. */
+        boolean sourceMayReturn;
+
+        Attempts(Copy copy, IncomingReplica replica, CopyFailure.Builder failure) {
+            this.copy = copy;
+            this.replica = replica;
+            this.failure = failure;
+        }
+
+        /** Tries each source, and returns whether the replica is complete. */
+        boolean round() {
+            sourceMayReturn = false;
+            return copy.command.getSourcesCount() == 0
+                    ? compute()
+                    : copy.command.getSourcesList().stream().anyMatch(source -> !copy.cancelled && copyFrom(source));
+        }
+
+        private boolean compute() {
+            try {
+                new Reconstruction(copy.command, lanes, replica, copy.idleTimeout(), bytes -> advance(copy, replica, bytes)).run();
+                return true;
+            } catch (OzoneException e) {
+                if (!isPassing(e) || replica.storedBytes() < WORTH_KEEPING_BYTES) {
+                    throw e;
+                }
+                sourceMayReturn = true;
+                failure.setReason(e.getMessage());
+                return false;
+            }
+        }
+
+        private boolean copyFrom(Datanode source) {
+            if (last != null && !source.equals(last)) {
+                replica.changeSource();
+            }
+            last = source;
+            try {
+                fetch(copy, source, replica);
+            } catch (OzoneException e) {
+                String address = Units.format(source.getHost(), source.getReplicationPort());
+                LOG.info("A copy of container {} from {} broke: {}", failure.getContainerId(), address, e.getMessage());
+                failure.setReason(address + ": " + e.getMessage());
+                if (e.code() == ErrorCode.CONTAINER_UNHEALTHY) {
+                    failure.setDamagedSource(source.getUuid());
+                }
+                sourceMayReturn |= isPassing(e);
+                return false;
+            }
+            replica.finish();
+            return true;
+        }
+
+        private static boolean isPassing(OzoneException e) {
+            return e.code() == ErrorCode.UNREACHABLE || e.code() == ErrorCode.TIMEOUT || e.code() == ErrorCode.NOT_READY;
+        }
     }
 
     private void fetch(Copy copy, Datanode source, IncomingReplica replica) {
@@ -248,9 +317,34 @@ public final class ContainerCopies implements AutoCloseable {
 
     private void advance(Copy copy, IncomingReplica replica, long bytes) {
         copy.step = 0;
-        pace.await(bytes, !copy.command.getUrgent() && replica.volume().servesClients());
+        DiskPace pace = paces.of(replica.volume());
+        if (bytes > 0 && copy.command.getUsedBytes() > LEAST_BYTES) {
+            giveWay(copy, pace);
+        }
+        if (pace.await(bytes, !copy.command.getUrgent() && replica.volume().servesClients())) {
+            copy.limitedNanos = System.nanoTime();
+            copy.limitedBy = pace;
+        }
         copy.step = steps.incrementAndGet();
         copy.requireWanted();
+    }
+
+    private void giveWay(Copy copy, DiskPace pace) {
+        long until = System.nanoTime() + LONGEST_YIELD.toNanos();
+        try {
+            for (Copy older : copies.values()) {
+                while (ORDER.compare(older, copy) < 0
+                        && pace.equals(older.limitedBy)
+                        && System.nanoTime() - older.limitedNanos < LIMITED_FOR.toNanos()
+                        && System.nanoTime() - until < 0
+                        && !older.ended.await(RETRY_PAUSE.toNanos(), TimeUnit.NANOSECONDS)) {
+                    copy.requireWanted();
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            copy.cancel();
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.ozone.datanode.copy;
 
+import io.ozone.datanode.volume.DiskPaces;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -48,7 +49,7 @@ final class ExportCall {
             Containers containers,
             ExportRequest request,
             String selfUuid,
-            DiskPace pace,
+            DiskPaces paces,
             ServerCallStreamObserver<ExportReply> receiver) {
         Container container = containers.get(request.getContainerId(), request.getReplicaIndex());
         container.beginExport();
@@ -58,7 +59,7 @@ final class ExportCall {
                     container,
                     describe(container, request, selfUuid),
                     request,
-                    pace,
+paces.of(container.volume()),
                     receiver,
                     new ChunkReader(containers, container));
         } catch (RuntimeException e) {

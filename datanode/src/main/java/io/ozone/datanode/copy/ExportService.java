@@ -1,5 +1,6 @@
 package io.ozone.datanode.copy;
 
+import io.ozone.datanode.volume.DiskPaces;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
@@ -26,12 +27,12 @@ public final class ExportService extends DatanodeCopiesGrpc.DatanodeCopiesImplBa
     private static final int BLOCKS_IN_REPLY = 10_000;
 
     private final String selfUuid;
-    private final DiskPace pace;
+    private final DiskPaces paces;
     private volatile Containers containers;
 
-    public ExportService(String selfUuid, DiskPace pace) {
+    public ExportService(String selfUuid, DiskPaces paces) {
         this.selfUuid = selfUuid;
-        this.pace = pace;
+        this.paces = paces;
     }
 
     public void serve(Containers all) {
@@ -41,7 +42,7 @@ public final class ExportService extends DatanodeCopiesGrpc.DatanodeCopiesImplBa
     @Override
     public void export(ExportRequest request, StreamObserver<ExportReply> replies) {
         try {
-            ExportCall.start(opened(), request, selfUuid, pace, (ServerCallStreamObserver<ExportReply>) replies);
+            ExportCall.start(opened(), request, selfUuid, paces, (ServerCallStreamObserver<ExportReply>) replies);
         } catch (OzoneException e) {
             Rpc.fail(replies, e);
         }

@@ -29,10 +29,14 @@ public final class BlockList {
     private boolean intact = true;
 
     public BlockList(Lanes lanes, ShardSource source, long containerId) {
+        this(lanes, source, containerId, 0);
+    }
+
+    BlockList(Lanes lanes, ShardSource source, long containerId, long fromLocalId) {
         this.lanes = lanes;
         this.source = source;
         this.containerId = containerId;
-        load(0);
+        load(fromLocalId);
         this.first = page;
     }
 

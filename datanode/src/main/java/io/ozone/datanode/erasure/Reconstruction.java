@@ -63,7 +63,7 @@ public final class Reconstruction {
         };
     }
 
-    /** @throws OzoneException when the replica was not made */
+    /** @throws OzoneException when the replica was not made; another reconstruction can continue it */
     public void run() {
         requireEnoughSources();
         List<BlockList> lists = lists();
@@ -86,6 +86,7 @@ public final class Reconstruction {
             } else {
                 rebuild(localId, lists, keeping);
             }
+            replica.computedUpTo(localId + 1);
             having.forEach(BlockList::advance);
         }
         replica.finish();
@@ -124,7 +125,7 @@ public final class Reconstruction {
     }
 
     private BlockList list(ShardSource source) {
-        BlockList list = new BlockList(lanes, source, command.getContainerId());
+        BlockList list = new BlockList(lanes, source, command.getContainerId(), replica.nextLocalId());
         if (list.listsDeleted() && !list.isIntact()) {
             throw ErrorCode.CONTAINER_UNHEALTHY.failure("its replica is not intact any more");
         }
@@ -155,7 +156,7 @@ public final class Reconstruction {
                 .collect(Collectors.joining());
         int needed = command.getCode().getData();
         if (result.failures().entrySet().stream().anyMatch(failure -> mayPass(failure.getKey(), failure.getValue()))) {
-            throw ErrorCode.IO_ERROR.failure(
+            throw ErrorCode.NOT_READY.failure(
                     "fewer than %d shards of block %d can be read now%s", needed, localId, reasons);
         }
         boolean deletedMeanwhile = having.stream()

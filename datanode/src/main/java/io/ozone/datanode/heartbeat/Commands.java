@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Carries out Storage Container Manager's commands. All commands are idempotent, because it sends them again
  * until a report shows their effect. Commands with a lower Raft term than the highest seen are ignored: their
- * sender is no longer the leader. Deletions of blocks run on a thread of their own, because there can be many.
+ * sender is no longer the leader. Deletions of blocks run on threads of their own, because there can be many.
  */
 public final class Commands implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Commands.class);
@@ -54,12 +54,10 @@ public final class Commands implements AutoCloseable {
     private final Reconciler reconciler;
     private final PendingReports pendingReports;
     private final ThreadPoolExecutor main = DaemonThreads.pool("datanode-commands", 1);
-    private final ThreadPoolExecutor deletions = DaemonThreads.pool("datanode-deletions", 1);
+    private final BlockDeleter deleter;
     private final HighestTerm highestTerm = new HighestTerm();
     /** Highest term of which no command of an earlier one is running any more. */
     private volatile long obeyedTerm;
-    /** Deletion transactions that were proposed to a pipeline and are not applied yet. */
-    private final Set<Long> proposed = ConcurrentHashMap.newKeySet();
 
     public Commands(
             Containers containers,
@@ -72,6 +70,7 @@ public final class Commands implements AutoCloseable {
         this.pipelines = pipelines;
         this.remover = remover;
         this.copies = copies;
+        this.deleter = new BlockDeleter(containers, pipelines, pendingReports);
         this.reconciler = reconciler;
         this.pendingReports = pendingReports;
     }
@@ -92,15 +91,18 @@ public final class Commands implements AutoCloseable {
             main.execute(() -> obeyedTerm = Math.max(obeyedTerm, term));
         }
         for (DatanodeCommand command : reply.getCommandsList()) {
-            ThreadPoolExecutor executor = command.hasDeleteBlocks() ? deletions : main;
-            if (executor.getQueue().size() >= QUEUE_LIMIT) {
+            if (command.hasDeleteBlocks()) {
+ deleter.start(command.getDeleteBlocks(), () -> highestTerm.admits(term));
+ continue;
+}
+            if (main.getQueue().size() >= QUEUE_LIMIT) {
                 LOG.warn(
                         "{} commands are queued; {} is dropped, and Storage Container Manager sends it again",
                         QUEUE_LIMIT,
                         command.getCommandCase());
                 continue;
             }
-            executor.execute(() -> run(command, term));
+            main.execute(() -> run(command, term));
         }
     }
 
@@ -124,9 +126,6 @@ public final class Commands implements AutoCloseable {
                     break;
                 case CLOSE_CONTAINER:
                     close(command.getCloseContainer());
-                    break;
-                case DELETE_BLOCKS:
-                    delete(command.getDeleteBlocks());
                     break;
                 case DELETE_CONTAINER:
                     remove(
@@ -216,91 +215,18 @@ public final class Commands implements AutoCloseable {
         remover.start(command, main, () -> highestTerm.admits(term));
     }
 
-    /** A container or disk that fails keeps its blocks, and holds up no others. */
-    private void delete(DeleteBlocksCommand command) {
-        Map<Volume, List<Long>> done = new HashMap<>();
-        for (DeletedBlocksTx transaction : command.getTransactionsList()) {
-            Optional<Container> found = containers.find(transaction.getContainerId());
-            if (found.isEmpty()) {
-                pendingReports.blocksDeleted(transaction.getId());
-                continue;
-            }
-            Container container = found.get();
-            if (container.isAway()) {
-                // Its disk may return with the blocks, after SCM has forgotten the deletion.
-                continue;
-            }
-            if (container.isOpen() && pipelines.contains(container.pipelineId())) {
-                propose(container, transaction);
-                continue;
-            }
-            try {
-                if (delete(container, transaction)) {
-                    done.computeIfAbsent(container.volume(), volume -> new ArrayList<>())
-                            .add(transaction.getId());
-                }
-            } catch (RuntimeException e) {
-                LOG.warn("Container {} keeps its deleted blocks: {}", container.id(), e.toString());
-            }
-        }
-        done.forEach((volume, transactions) -> {
-            try {
-                volume.store().flush();
-                transactions.forEach(pendingReports::blocksDeleted);
-            } catch (RuntimeException e) {
-                LOG.warn("Deletions on {} are not confirmed: {}", volume, e.toString());
-            }
-        });
-    }
-
-    private boolean delete(Container container, DeletedBlocksTx transaction) {
-        boolean deleted = BlockChanges.delete(
-                container,
-                new BlockDeletion(transaction.getLocalIdsList(), transaction.getId(), transaction.getPrevious()),
-                container.pipelineId(),
-                pipelines.appliedIndex(container.pipelineId()),
-                null);
-        // The report shows the deletion, and goes before the confirmation or with it.
-        pendingReports.containerChanged(container.id());
-        return deleted;
-    }
-
-    /** Proposes the deletion to the pipeline. Each member acknowledges it to SCM when it has applied the entry. */
-    private void propose(Container container, DeletedBlocksTx transaction) {
-        if (!pipelines.leads(container.pipelineId()) || !proposed.add(transaction.getId())) {
-            return;
-        }
-        DeleteBlocksEntry entry = DeleteBlocksEntry.newBuilder()
-                .setContainerId(container.id())
-                .addAllLocalIds(transaction.getLocalIdsList())
-                .setTransactionId(transaction.getId())
-                .setPrevious(transaction.getPrevious())
-                .build();
-        try {
-            pipelines.delete(container.pipelineId(), entry).whenComplete((index, failure) -> {
-                proposed.remove(transaction.getId());
-                if (failure != null) {
-                    LOG.info(
-                            "Deletion {} waits to be sent again: {}",
-                            transaction.getId(),
-                            Rpc.unwrap(failure).getMessage());
-                }
-            });
-        } catch (OzoneException e) {
-            proposed.remove(transaction.getId());
-            LOG.info("Deletion {} waits to be sent again: {}", transaction.getId(), e.getMessage());
-        }
-    }
-
     /** Waits a short time for the running command. */
     @Override
     public void close() {
         remover.close();
         main.shutdownNow();
-        deletions.shutdownNow();
+        List<ThreadPoolExecutor> all = new ArrayList<>(deleter.shutDown());
+        all.add(main);
         try {
-            if (!main.awaitTermination(5, TimeUnit.SECONDS) || !deletions.awaitTermination(5, TimeUnit.SECONDS)) {
-                LOG.warn("A command is still running");
+            for (ThreadPoolExecutor thread : all) {
+                if (!thread.awaitTermination(5, TimeUnit.SECONDS)) {
+                    LOG.warn("A command is still running");
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

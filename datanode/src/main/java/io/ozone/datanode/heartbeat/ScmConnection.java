@@ -1,5 +1,6 @@
 package io.ozone.datanode.heartbeat;
 
+import java.util.concurrent.ExecutionException;
 import com.google.common.util.concurrent.FutureCallback;
 import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.ListenableFuture;
@@ -124,10 +125,7 @@ final class ScmConnection implements Runnable {
         // Empty the queue first: the registration reports everything up to here, and later changes must be queued.
         ReportQueue.Batch batch = queue.take();
         try {
-            RegisterReply reply = ScmDatanodesGrpc.newBlockingStub(channels.to(address))
-                    .withDeadlineAfter(timing.extra.toMillis(), TimeUnit.MILLISECONDS)
-                    .register(
-                            state.registration().toBuilder().setNumber(++calls).build());
+            RegisterReply reply = ReportPages.register(channels.to(address), state.registration().toBuilder().setNumber(++calls).build(), timing.extra).get();
             queue.requeue(batch.withoutContainers());
             registered = true;
             if (reply.getHeartbeatMillis() > 0) {
@@ -138,7 +136,7 @@ final class ScmConnection implements Runnable {
             nextNanos = clock.nanos();
             LOG.info("Registered with Storage Container Manager {}, heartbeat every {} ms", address, intervalMillis);
             failures = 0;
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | ExecutionException e) {
             queue.requeue(batch);
             failed("Registration", Rpc.fromStatus(e));
             pause();
@@ -233,13 +231,11 @@ final class ScmConnection implements Runnable {
         nextNanos = now + TimeUnit.MILLISECONDS.toNanos(intervalMillis);
         ListenableFuture<HeartbeatReply> call;
         try {
-            call = ScmDatanodesGrpc.newFutureStub(channels.to(address))
-                    .withDeadlineAfter(intervalMillis + timing.extra.toMillis(), TimeUnit.MILLISECONDS)
-                    .sendHeartbeat(state.heartbeat(batch, withNode, withAll)
+            Heartbeat heartbeat = state.heartbeat(batch, withNode, withAll)
                             .mergeFrom(pipelines)
                             .setTerm(term)
-                            .setNumber(++calls)
-                            .build());
+                            .setNumber(++calls).build();
+ call = ReportPages.heartbeat(channels.to(address), heartbeat, Duration.ofMillis(intervalMillis), timing.extra);
         } catch (RuntimeException e) {
             received(new Response(null, Rpc.fromStatus(e), batch, reports));
             return;

@@ -1,5 +1,7 @@
 package io.ozone.datanode.pipeline;
 
+import java.util.List;
+import java.util.ArrayList;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
 import io.ozone.common.error.OzoneException;
@@ -26,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The directory with the logs of the pipelines. A log may hold the only record of acknowledged writes, so the datanode
- * remembers which logs it has, and deletes a log only when its replicas have all of it.
+ * The directories with the logs of the pipelines. A log may hold the only record of acknowledged writes, so the
+ * datanode remembers which logs it has, and deletes a log only when its replicas have all of it.
  *
  * <ul>
  *   <li>{@code <pipeline id>}: Raft runs for it.
@@ -44,7 +46,7 @@ public final class PipelineLogs {
     private static final Pattern SET_ASIDE =
             Pattern.compile("(" + WAITING + "|" + DAMAGED + "|" + DELETED + ")([0-9a-f-]{36})");
 
-    private final Path directory;
+    private final List<Path> directories;
     private final Inventory inventory;
     private final boolean firstStart;
     /** Each snapshot file is checked once, so that replicas and logs are treated alike when an error comes and goes. */
@@ -52,14 +54,23 @@ public final class PipelineLogs {
 
     private final Set<String> kept = ConcurrentHashMap.newKeySet();
 
-    public PipelineLogs(Path directory, Inventory inventory) {
-        this.directory = directory;
+    public PipelineLogs(List<Path> directories, Inventory inventory) {
+        this.directories = directories;
         this.inventory = inventory;
         this.firstStart = !inventory.wasUsed();
     }
 
-    Path directory() {
-        return directory;
+    List<Path> directories() {
+        return directories;
+    }
+
+    /** The places where a log of this name can be. */
+    private Stream<Path> places(String name) {
+        return directories.stream().map(directory -> directory.resolve(name));
+    }
+
+    private boolean isSetAsideAsDamaged(String pipelineId) {
+        return places(DAMAGED + pipelineId).anyMatch(Files::exists);
     }
 
     /** Pipelines whose logs are set aside as waiting or damaged. They may hold blocks that no replica shows. */
@@ -82,15 +93,15 @@ public final class PipelineLogs {
         if (has(pipelineId)) {
             return false;
         }
-        if (firstStart && isPipelineId(pipelineId) && !Files.exists(directory.resolve(DAMAGED + pipelineId))) {
-            inventory.remember(pipelineId, directory);
+        if (firstStart && isPipelineId(pipelineId) && !isSetAsideAsDamaged(pipelineId)) {
+            inventory.remember(pipelineId, directories.get(0));
             return true;
         }
         return inventory.items().containsKey(pipelineId);
     }
 
     private boolean has(String pipelineId) {
-        return Stream.of(directory.resolve(pipelineId), directory.resolve(WAITING + pipelineId))
+        return Stream.concat(places(pipelineId), places(WAITING + pipelineId))
                 .anyMatch(log -> isLog(log) && findFlaw(log).isEmpty());
     }
 
@@ -112,6 +123,7 @@ public final class PipelineLogs {
 
     /** Remembers a log that Raft has just created. Its name is synced first, or a power failure would fake a loss. */
     void created(String pipelineId) {
+        Path directory = places(pipelineId).filter(PipelineLogs::isLog).findFirst().map(Path::getParent).orElse(directories.get(0));
         PrivateDirectories.tighten(directory.resolve(pipelineId));
         try {
             DurableFiles.syncDirectory(directory.resolve(pipelineId));
@@ -124,17 +136,14 @@ public final class PipelineLogs {
 
     /** For a pipeline for which Raft does not run: whether its log is missing or was set aside. */
     boolean wasMember(String pipelineId) {
-        return inventory.items().containsKey(pipelineId) || Files.exists(directory.resolve(DAMAGED + pipelineId));
+        return inventory.items().containsKey(pipelineId) || isSetAsideAsDamaged(pipelineId);
     }
 
     /** Before Raft starts: leaves only logs with which this datanode can vote, and reports missing ones. */
     void recover(Volumes volumes, PipelineEvents events, Function<String, PipelineStateMachine> stateMachines)
             throws IOException {
-        DurableFiles.createDirectories(directory);
-        PrivateDirectories.tightenUnlessShared(directory);
         Set<String> missing = missing();
-        try (Stream<Path> logs = Files.list(directory)) {
-            for (Path log : logs.filter(Files::isDirectory).toList()) {
+        for (Path log : list()) {
                 String name = log.getFileName().toString();
                 String id = name.startsWith(WAITING) ? name.substring(WAITING.length()) : name;
                 if (name.startsWith(DELETED) && isPipelineId(name.substring(DELETED.length()))) {
@@ -159,11 +168,23 @@ public final class PipelineLogs {
                 } else {
                     recover(id, log, stateMachines).ifPresent(why -> events.pipelineFailed(id, why));
                 }
-            }
         }
         if (!missing.isEmpty()) {
             reportMissing(missing, volumes, events);
         }
+    }
+
+    /** What is in the directories, which are created if they are missing. */
+    private List<Path> list() throws IOException {
+        List<Path> all = new ArrayList<>();
+        for (Path directory : directories) {
+            DurableFiles.createDirectories(directory);
+            PrivateDirectories.tightenUnlessShared(directory);
+            try (Stream<Path> logs = Files.list(directory)) {
+                logs.filter(Files::isDirectory).forEach(all::add);
+            }
+        }
+        return all;
     }
 
     /** The log counts as missing until its snapshot file can be read, or an operator gives it up. */
@@ -182,6 +203,7 @@ public final class PipelineLogs {
 
     private void reportMissing(Set<String> missing, Volumes volumes, PipelineEvents events) {
         String first = missing.iterator().next();
+        Path directory = directories.get(0);
         missing.forEach(id -> events.pipelineFailed(id, "its log is missing in " + directory));
         volumes.reportLoss(
                 directory,
@@ -210,7 +232,7 @@ public final class PipelineLogs {
         Optional<String> damage = found.damage().map(String::valueOf).or(() -> findLostEnd(log, last));
         if (damage.isEmpty() && log.endsWith(id)) {
             if (isLog(log)) {
-                inventory.remember(id, directory);
+                inventory.remember(id, log.getParent());
             }
             return Optional.empty();
         }
@@ -235,7 +257,7 @@ public final class PipelineLogs {
      */
     Optional<String> end(String pipelineId, Path log, LogFinisher.Outcome outcome) throws IOException {
         if (outcome == LogFinisher.Outcome.AWAITS_DISK) {
-            inventory.remember(pipelineId, directory);
+            inventory.remember(pipelineId, log.getParent());
             return Optional.of(
                     "a disk with its replicas is away, or their files can't be read or written; the log waits for them in "
                             + rename(log, WAITING + pipelineId));
@@ -259,6 +281,7 @@ public final class PipelineLogs {
 
     /** Raft loads only directories that have the name of a pipeline. */
     private Path rename(Path log, String name) throws IOException {
+        Path directory = log.getParent();
         if (!log.endsWith(name)) {
             Files.move(log, directory.resolve(name));
             DurableFiles.syncDirectory(directory);

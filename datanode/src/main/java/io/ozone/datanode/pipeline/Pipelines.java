@@ -1,5 +1,7 @@
 package io.ozone.datanode.pipeline;
 
+import org.apache.ratis.server.RaftServerConfigKeys;
+import java.nio.file.Path;
 import io.grpc.BindableService;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
@@ -100,7 +102,7 @@ public final class Pipelines implements AutoCloseable {
                         settings,
                         ServerSettings.bindHost(settings, self.getHost()),
                         self.getRatisPort(),
-                        logs.directory()))
+                        logs.directories()))
                 .setParameters(replies.parameters(credentials, Role.DATANODE))
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setStateMachineRegistry(groupId -> stateMachines.computeIfAbsent(
@@ -142,7 +144,7 @@ public final class Pipelines implements AutoCloseable {
         } catch (IOException e) {
             throw new OzoneException(
                     ErrorCode.IO_ERROR,
-                    "The pipelines in " + logs.directory() + " can't be started: " + IoReason.of(e),
+                    "The pipelines in " + logs.directories() + " can't be started: " + IoReason.of(e),
                     e);
         }
     }
@@ -189,6 +191,9 @@ public final class Pipelines implements AutoCloseable {
         }
         PeerAddresses.update(server, peers);
         LOG.info("Pipeline {} of {} members is created", pipeline.getId(), peers.size());
+        // Ratis takes the directory with the fewest logs. After a rollback, the earlier release reads only the first.
+        int usable = containers.clusterVersion() > ClusterVersion.OLDEST ? logs.directories().size() : 1;
+        RaftServerConfigKeys.setStorageDir(server.getProperties(), logs.directories().stream().limit(usable).map(Path::toFile).toList());
         request(GroupManagementRequest.newAdd(
                 clientId, server.getId(), callIds.incrementAndGet(), RaftGroup.valueOf(groupId, peers)));
         logs.created(pipeline.getId());
@@ -331,10 +336,6 @@ public final class Pipelines implements AutoCloseable {
                                 "This datanode takes the shards of index %d of pipeline %s, and the chunk, of index %d, is none; erasure coding takes a client that knows it",
                                 index, request.getPipelineId(), request.getReplicaIndex());
             }
-            if (request.getSegment() > 0) {
-                ClusterVersion.requireActive(
-                        "A growing block", ClusterVersion.GROWING_BLOCKS, containers.clusterVersion());
-            }
             long containerId = request.getBlock().getContainerId();
             Container container = stateMachines
                     .get(request.getPipelineId())
@@ -342,6 +343,11 @@ public final class Pipelines implements AutoCloseable {
                     .orElseThrow(() -> ErrorCode.CONTAINER_NOT_OPEN.failure(
                             "Container %d is closed; write to a block of an open one", containerId));
             container.requireOpen(request.getPipelineId());
+            if (request.getSegment() > 0) {
+                // After a start, the disk knows the version before SCM has told it.
+                ClusterVersion.requireActive("A growing block", ClusterVersion.GROWING_BLOCKS,
+                        Math.max(containers.clusterVersion(), container.volume().recordedVersion()));
+            }
             container.volume().requireSpace(data.length());
             return propose(
                     division,

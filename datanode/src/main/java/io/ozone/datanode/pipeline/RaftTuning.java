@@ -39,13 +39,13 @@ final class RaftTuning {
 
     private RaftTuning() {}
 
-    static RaftProperties properties(Settings settings, String host, int port, Path directory) {
+    static RaftProperties properties(Settings settings, String host, int port, List<Path> directories) {
         RaftProperties properties = new RaftProperties();
         RaftConfigKeys.Rpc.setType(properties, DurableReplies.RPC);
         // By default Ratis closes its server when the process was suspended for a minute, and the process runs on
         // without it.
         RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.valueOf(10_000, TimeUnit.DAYS));
-        RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
+        RaftServerConfigKeys.setStorageDir(properties, directories.stream().map(Path::toFile).toList());
         transport(properties, settings, host, port);
         elections(properties, settings);
         log(properties, settings);

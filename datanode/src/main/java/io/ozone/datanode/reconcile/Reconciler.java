@@ -1,5 +1,6 @@
 package io.ozone.datanode.reconcile;
 
+import io.ozone.datanode.volume.DiskPaces;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.Lanes;
 import io.ozone.common.time.Clock;
@@ -38,16 +39,16 @@ public final class Reconciler implements AutoCloseable {
     private final Lanes lanes;
     private final Detachment detachment;
     private final Clock clock;
-    private final Map<Volume, DiskPace> paces;
+    private final DiskPaces paces;
     private final ThreadPoolExecutor threads;
     private final ThreadPoolExecutor merges;
-    private final DiskPace mergePace;
+    private final DiskPaces mergePaces;
     /** Reconciliations that run or wait. */
     private final Set<Work> accepted = ConcurrentHashMap.newKeySet();
 
     /**
      * @param bytesPerSecond that scans read from each volume; 0 = no limit
-     * @param mergePace of the blocks that merges fetch
+     * @param mergePaces of the blocks that merges fetch
      */
     public Reconciler(
             Containers containers,
@@ -55,18 +56,17 @@ public final class Reconciler implements AutoCloseable {
             Lanes lanes,
             Detachment detachment,
             long bytesPerSecond,
-            DiskPace mergePace,
+            DiskPaces mergePaces,
             ClientDelay delay,
             Clock clock) {
         this.containers = containers;
         this.lanes = lanes;
         this.detachment = detachment;
         this.clock = clock;
-        this.paces = volumes.stream()
-                .collect(Collectors.toMap(Function.identity(), volume -> new DiskPace(bytesPerSecond, delay, clock)));
+        this.paces = DiskPaces.forEachDisk(() -> new DiskPace(bytesPerSecond, delay, clock));
         this.threads = DaemonThreads.pool("reconcile", Math.max(1, volumes.size()));
         this.merges = DaemonThreads.pool("merge", volumes.size() + 1);
-        this.mergePace = mergePace;
+        this.mergePaces = mergePaces;
     }
 
     /** Starts a reconciliation, or queues it. */
@@ -118,7 +118,7 @@ public final class Reconciler implements AutoCloseable {
                             command,
                             lanes,
                             detachment,
-                            command.getMergeOnly() ? mergePace : paces.get(container.volume()),
+                            (command.getMergeOnly() ? mergePaces : paces).of(container.volume()),
                             clock,
                             () -> containers.changed(container.id()))
                     .run();

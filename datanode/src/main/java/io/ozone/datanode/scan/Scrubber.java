@@ -36,6 +36,11 @@ import org.slf4j.LoggerFactory;
 public final class Scrubber implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Scrubber.class);
     private static final long LONGEST_WAIT_MILLIS = 60_000;
+    /** Scans rest for a fifth of the time beside clients, and the datanode is sometimes down. */
+    private static final double RATE_MARGIN = 1.4;
+    /** About half of what a hard disk delivers. */
+    private static final double MOST_NEEDED_RATE = 100 << 20;
+
     private static final long CLOSE_MILLIS = 5_000;
     /** Counts towards the bandwidth for each scan, so that many small replicas don't keep the disk busy. */
     private static final long LEAST_BYTES = 1 << 20;
@@ -48,13 +53,22 @@ public final class Scrubber implements AutoCloseable {
      * @param gap least time between two scans of a replica
      * @param bytesPerSecond of each volume
      * @param suspectBytesPerSecond of each volume, for replicas with bad data
+     * @param keepsInterval whether scans exceed both rates when the interval needs that
      */
     public record Schedule(
             Duration dataInterval,
             Duration fileInterval,
             Duration gap,
             long bytesPerSecond,
-            long suspectBytesPerSecond) {}
+            long suspectBytesPerSecond,
+            boolean keepsInterval) {
+        /** The bytes per second with which a disk of so many bytes is scanned in time; 0 = any. */
+        double neededRate(long bytes) {
+            return keepsInterval
+                    ? Math.min(MOST_NEEDED_RATE, RATE_MARGIN * bytes * 1000 / Math.max(1, dataInterval.toMillis()))
+                    : 0;
+        }
+    }
 
     private final Containers containers;
     private final Schedule schedule;
@@ -195,6 +209,7 @@ public final class Scrubber implements AutoCloseable {
 
         private void scan(Container container) {
             DiskPace own = suspects.remove(container.id()) ? suspectPace : pace;
+            own.need(schedule.neededRate(own().mapToLong(replica -> LEAST_BYTES + replica.stats().getUsedBytes()).sum()));
             ReplicaScan scan = new ReplicaScan(container, own, disk);
             // Also an empty replica costs a search and a sync of its descriptor.
             own.await(LEAST_BYTES, volume.servesClients());

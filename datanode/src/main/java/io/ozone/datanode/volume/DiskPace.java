@@ -32,6 +32,7 @@ public final class DiskPace {
     private long freeNanos;
     private final double leastShare;
     private double share;
+    private double neededRate;
     /** Number of the last measurement that is contained in {@link #share}. */
     private long measured;
 
@@ -46,20 +47,27 @@ public final class DiskPace {
         this.share = Math.max(FIRST_SHARE, leastShare);
     }
 
+    /** Sets the bytes per second that work with a deadline gets in any case, also above the limit and beside clients. */
+    public synchronized void need(double rate) {
+        neededRate = rate;
+    }
+
     /**
      * Waits until so many bytes may pass. Returns early when the thread is interrupted.
      *
      * @param besideClients whether clients use the disk and are given way
+     * @return whether the bytes had to wait
      */
-    public void await(long bytes, boolean besideClients) {
+    public boolean await(long bytes, boolean besideClients) {
         if (bytesPerSecond == 0) {
-            return;
+            return false;
         }
         long until = reserve(bytes, besideClients);
-        for (long left;
-                (left = until - clock.nanos()) > 0 && !Thread.currentThread().isInterrupted(); ) {
+        boolean waits = until - clock.nanos() > 0;
+        for (long left; (left = until - clock.nanos()) > 0 && !Thread.currentThread().isInterrupted(); ) {
             LockSupport.parkNanos(this, left);
         }
+        return waits;
     }
 
     /** @return when the bytes may pass */
@@ -76,6 +84,7 @@ public final class DiskPace {
             rate *= share;
             start += delay.restNanos(start - now);
         }
+        rate = Math.max(rate, neededRate);
         freeNanos = start + (long) (bytes * (double) TimeUnit.SECONDS.toNanos(1) / rate);
         return start;
     }

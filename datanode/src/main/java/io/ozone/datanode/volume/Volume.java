@@ -60,6 +60,7 @@ public final class Volume implements AutoCloseable {
     private final Clock clock;
     private final FileStore disk;
     private final Store store;
+    private volatile int recordedVersion;
     private volatile Space space;
     /** Bytes of incoming copies that are not written yet. */
     private final AtomicLong expected = new AtomicLong();
@@ -158,7 +159,9 @@ public final class Volume implements AutoCloseable {
                         .write(file);
             }
             Store store = Store.open(home.resolve(storageId).resolve(STORE), VolumeTables.SCHEMA, options);
-            return new Volume(root, home, storageId, guard, clock, Files.getFileStore(home), store);
+            Volume volume = new Volume(root, home, storageId, guard, clock, Files.getFileStore(home), store);
+volume.recordedVersion = found.map(VersionFile::clusterVersion).orElse(0);
+return volume;
         } catch (IOException e) {
             throw ErrorCode.IO_ERROR.failure("The volume %s can't be prepared: %s", root, IoReason.of(e));
         }
@@ -178,6 +181,11 @@ public final class Volume implements AutoCloseable {
         }
         version.requireUsable(versionFile(root));
     }
+
+    /** The cluster version that its files had at the start. */
+ public int recordedVersion() {
+ return recordedVersion;
+}
 
     /** Keeps earlier releases from opening this volume. */
     void raiseVersion(int clusterVersion) {
@@ -311,6 +319,10 @@ public final class Volume implements AutoCloseable {
     public void expect(long bytes) {
         expected.addAndGet(bytes);
     }
+
+    public boolean receivesCopy() {
+ return expected.get() > 0;
+}
 
     /** Notes that a client's data is read from this disk or written to it. */
     public void noticeClient() {

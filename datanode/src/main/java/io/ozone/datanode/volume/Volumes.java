@@ -1,5 +1,7 @@
 package io.ozone.datanode.volume;
 
+import java.util.function.Predicate;
+import java.util.Set;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
@@ -144,15 +146,14 @@ public final class Volumes implements AutoCloseable {
      * @throws io.ozone.common.error.OzoneException DISK_OUT_OF_SPACE when all are nearly full
      */
     public Volume choose() {
-        return choose(0);
+        return choose(0, Set.of());
     }
 
-    /** As {@link #choose()}, for a container of a known size. */
-    public Volume choose(long bytes) {
+    /** As {@link #choose()}, for a container of a known size. Volumes that are not being written come first. */
+    public Volume choose(long bytes, Set<Volume> written) {
         List<Volume> roomy =
                 working().stream().filter(volume -> volume.hasRoom(bytes)).toList();
-        List<Volume> fast = roomy.stream().filter(volume -> !volume.isSlow()).toList();
-        List<Volume> open = fast.isEmpty() ? roomy : fast;
+        List<Volume> open = preferring(preferring(roomy, volume -> !volume.isSlow()), volume -> !written.contains(volume));
         if (open.isEmpty()) {
             throw ErrorCode.DISK_OUT_OF_SPACE.failure(
                     "All %d volumes are nearly full: add a disk or lower hdds.datanode.volume.min.free.space",
@@ -161,6 +162,11 @@ public final class Volumes implements AutoCloseable {
         Volume one = open.get(random.nextInt(open.size()));
         Volume other = open.get(random.nextInt(open.size()));
         return one.free() >= other.free() ? one : other;
+    }
+
+    private static List<Volume> preferring(List<Volume> all, Predicate<Volume> better) {
+        List<Volume> some = all.stream().filter(better).toList();
+        return some.isEmpty() ? all : some;
     }
 
     /** Whether the open containers of a volume are to be closed: it is nearly full, or slow where another is not. */

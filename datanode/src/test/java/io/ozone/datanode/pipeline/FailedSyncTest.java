@@ -93,7 +93,7 @@ class FailedSyncTest implements PipelineEvents {
         pipelines = Pipelines.start(
                 Settings.of(Map.of()),
                 pipeline.getMembers(0),
-                new PipelineLogs(directory.resolve("raft"), Inventory.NONE),
+                new PipelineLogs(List.of(directory.resolve("raft")), Inventory.NONE),
                 volumes,
                 containers,
                 this,

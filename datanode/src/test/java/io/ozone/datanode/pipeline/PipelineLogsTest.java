@@ -1,5 +1,6 @@
 package io.ozone.datanode.pipeline;
 
+import io.ozone.datanode.volume.Volume;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -107,7 +108,7 @@ class PipelineLogsTest implements PipelineEvents {
     }
 
     private PipelineLogs logs() {
-        return new PipelineLogs(directory.resolve("raft"), Inventory.read(directory.resolve("pipelines")));
+        return new PipelineLogs(List.of(directory.resolve("raft")), Inventory.read(directory.resolve("pipelines")));
     }
 
     private void load(String... disks) {
@@ -635,7 +636,9 @@ class PipelineLogsTest implements PipelineEvents {
         Files.move(other, directory.resolve("hidden"));
         assertThatThrownBy(() -> pipelines.remove(id)).hasMessageContaining(other.toString());
 
-        new Reclaimer(volumes, containers, pipelines, 10).run();
+        for (Volume volume : volumes.working()) {
+ new Reclaimer(containers, pipelines, 10).run(volume);
+}
 
         restartWith(other);
         pipelines.remove(id);

@@ -72,7 +72,7 @@ class PipelineStateMachineTest {
                     Containers.of(volumes, Clock.SYSTEM),
                     new PendingReports(1),
                     PipelineOptions.of(Settings.of(Map.of())),
-                    new PipelineLogs(directory.resolve("raft"), Inventory.NONE));
+                    new PipelineLogs(List.of(directory.resolve("raft")), Inventory.NONE));
             stateMachine.initialize(withoutGroup, group, storage);
             stateMachine.ending(log);
             LogEntryProto entry = LogEntryProto.newBuilder()

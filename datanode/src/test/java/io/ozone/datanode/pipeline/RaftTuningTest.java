@@ -1,5 +1,6 @@
 package io.ozone.datanode.pipeline;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.common.settings.Settings;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class RaftTuningTest {
     private final RaftProperties properties =
-            RaftTuning.properties(Settings.of(Map.of()), "127.0.0.1", 1, Path.of("raft"));
+            RaftTuning.properties(Settings.of(Map.of()), "127.0.0.1", 1, List.of(Path.of("raft")));
 
     @Test
     void aSuspendedProcessKeepsItsRaftServer() {

@@ -27,6 +27,8 @@ import org.slf4j.LoggerFactory;
  * <p>A block without commit id was handed out to a session that did not use it in the end. A chunk of it may still be
  * on its way to a datanode, and would create the block again after its deletion. So it is kept for some minutes.
  *
+ * <p>A run continues where the last one stopped, so the deletions of one bucket can't starve the buckets after it.
+ *
  * <p>Backups hold the rows from some time on ({@link DeletionHolds}). Held rows can be many, so the table is read again
  * only when that time has moved.
  */
@@ -98,6 +100,8 @@ public final class KeyDeletion implements PeriodicTasks.Task {
         int chars;
         /** The last row that was read, also when it is not in the batch; null = there was none. */
         String last;
+        /** Whether the table has no row after these. A pass ends there, however fast new rows follow. */
+        boolean isLast;
 
         boolean isFull() {
             return chars >= MAX_NAME_CHARS || blocks.size() >= MAX_BLOCKS;
@@ -138,18 +142,11 @@ public final class KeyDeletion implements PeriodicTasks.Task {
     @Override
     public void run() throws InterruptedException {
         try {
-            int done = 0;
-            choosePass();
-            while (done < limit && !pass.isComplete && proposals.isLeader()) {
-                Batch batch = next(limit - done);
-                if (batch.last == null) {
-                    pass.isComplete = true;
-                } else if (batch.rows.isEmpty() || deleteBlocks(batch)) {
-                    done += batch.rows.size();
-                    pass.last = batch.last;
-                } else {
-                    break;
-                }
+            boolean resumes = !pass.isComplete && pass.last != null;
+            int done = resumes ? continuePass(limit) : 0;
+            if (!resumes || pass.isComplete) {
+                choosePass();
+                done += continuePass(limit - done);
             }
             if (done > 0) {
                 LOG.debug("SCM has queued the blocks of {} deleted keys for deletion", done);
@@ -164,6 +161,21 @@ public final class KeyDeletion implements PeriodicTasks.Task {
                 waiting = count();
             }
         }
+    }
+
+    /** Returns the number of deleted rows. */
+    private int continuePass(int maxRows) throws InterruptedException {
+        int done = 0;
+        while (done < maxRows && !pass.isComplete && proposals.isLeader()) {
+            Batch batch = next(maxRows - done);
+            if (!batch.rows.isEmpty() && !deleteBlocks(batch)) {
+                break;
+            }
+            done += batch.rows.size();
+            pass.last = batch.last;
+            pass.isComplete = batch.isLast;
+        }
+        return done;
     }
 
     private void choosePass() {
@@ -185,8 +197,11 @@ public final class KeyDeletion implements PeriodicTasks.Task {
             // From the same snapshot as the rows: a hold may have begun during this pass.
             long heldFrom = DeletionHolds.heldFromMillis(rows);
             for (int read = 0;
-                    read < MAX_READ && batch.rows.size() < maxRows && !batch.isFull() && deleted.next();
-                    read++) {
+                    read < MAX_READ && batch.rows.size() < maxRows && !batch.isFull(); read++) {
+ if (!deleted.next()) {
+ batch.isLast = true;
+ break;
+}
                 DeletedBlocks row = deleted.value();
                 batch.last = deleted.key();
                 if (row.getDeletedMillis() >= heldFrom) {

@@ -1,5 +1,6 @@
 package io.ozone.om.background;
 
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
@@ -45,6 +46,8 @@ import org.slf4j.LoggerFactory;
 public final class LifecycleExpiry implements PeriodicTasks.Task {
     private static final Logger LOG = LoggerFactory.getLogger(LifecycleExpiry.class);
     private static final int PAGE_ROWS = 10_000;
+    /** The cursor advances after each full page, and after so many buckets. */
+    private static final int BUCKETS_IN_STEP = 100;
 
     /**
      * Errors that mean that the key, upload, lifecycle or bucket has changed since the rows were read. The next round
@@ -60,10 +63,12 @@ public final class LifecycleExpiry implements PeriodicTasks.Task {
     private final Proposals proposals;
     private final GroupTime time;
     private final int batchSize;
+    private final TaskRuns runs;
     private GroupTime.Round round;
 
     /** @param batchSize most keys or versions deleted by one command */
-    public LifecycleExpiry(Proposals proposals, GroupTime time, int batchSize) {
+    public LifecycleExpiry(Proposals proposals, GroupTime time, int batchSize, TaskRuns runs) {
+ this.runs = runs;
         this.proposals = proposals;
         this.time = time;
         this.batchSize = batchSize;
@@ -76,7 +81,7 @@ public final class LifecycleExpiry implements PeriodicTasks.Task {
 
     @Override
     public void run() throws InterruptedException {
-        String first = nextLifecycle(null);
+        String first = runs.cursor().isEmpty() || !proposals.isLeader() ? nextLifecycle(null) : runs.cursor().get(0);
         if (first == null) {
             return;
         }
@@ -87,16 +92,35 @@ public final class LifecycleExpiry implements PeriodicTasks.Task {
         long keys = 0;
         long versions = 0;
         long uploads = 0;
+        int buckets = 0;
+        OzoneException failure = null;
         for (String row = first; row != null; row = nextLifecycle(row)) {
             String[] parts = row.split("/", -1);
             Place place = new Place(parts[1], parts[2]);
-            keys += expireKeys(place);
-            versions += new VersionExpiry(proposals, place.volume, place.bucket, batchSize).expire(round.now());
-            uploads += abortUploads(place);
+            LifecycleCursor cursor = new LifecycleCursor(runs, row);
+            try {
+                keys += expireKeys(place, cursor);
+                versions += new VersionExpiry(proposals, place.volume, place.bucket, batchSize).expire(round.now(), cursor);
+                uploads += abortUploads(place, cursor);
+            } catch (OzoneException e) {
+                if (e.code().retry() != ErrorCode.Retry.NEVER) {
+                    throw e;
+                }
+                // It would fail again, and no later bucket would get its turn.
+                LOG.error("The lifecycle of {} is not carried out: {}", Rows.bucketOf(row), e.getMessage());
+                failure = e;
+            }
+            if (++buckets % BUCKETS_IN_STEP == 0) {
+                runs.advance(List.of(row));
+            }
         }
+        runs.advance(List.of());
         if (keys + versions + uploads > 0) {
             LOG.info("Lifecycles expired {} keys, {} versions and {} multipart uploads", keys, versions, uploads);
         }
+ if (failure != null) {
+ throw failure;
+}
     }
 
     /** The row of the next lifecycle; null when there is none, or when this OM no longer leads. */
@@ -115,16 +139,17 @@ public final class LifecycleExpiry implements PeriodicTasks.Task {
         return null;
     }
 
-    private long expireKeys(Place place) throws InterruptedException {
+    private long expireKeys(Place place, LifecycleCursor cursor) throws InterruptedException {
         long expired = 0;
-        for (String prefix : prefixes(place)) {
-            String last = null;
+        for (String prefix : cursor.remaining(OmTables.KEYS, prefixes(place))) {
+            String last = cursor.after(OmTables.KEYS, prefix);
             do {
                 Page<ExpiredKey> page = due(OmTables.KEYS, place, prefix, last, LifecycleExpiry::dueKey);
                 if (!page.due.isEmpty()) {
                     expire(place, page);
                 }
                 expired += page.due.size();
+cursor.advance(OmTables.KEYS, page.last);
                 last = page.last;
             } while (last != null && proposals.isLeader());
         }
@@ -165,15 +190,16 @@ public final class LifecycleExpiry implements PeriodicTasks.Task {
                 OVERTAKEN);
     }
 
-    private long abortUploads(Place place) throws InterruptedException {
+    private long abortUploads(Place place, LifecycleCursor cursor) throws InterruptedException {
         long aborted = 0;
-        String last = null;
+        String last = cursor.after(OmTables.UPLOADS, "");
         do {
             Page<String> page = due(OmTables.UPLOADS, place, "", last, LifecycleExpiry::dueUpload);
             for (String row : page.due) {
                 abort(place, row, page.lifecycleId);
             }
             aborted += page.due.size();
+cursor.advance(OmTables.UPLOADS, page.last);
             last = page.last;
         } while (last != null && proposals.isLeader());
         return aborted;

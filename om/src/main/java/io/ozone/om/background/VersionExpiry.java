@@ -1,5 +1,6 @@
 package io.ozone.om.background;
 
+import io.ozone.om.state.OmTables;
 import io.ozone.kv.Snapshot;
 import io.ozone.om.state.KeyLocks;
 import io.ozone.om.state.Lifecycles;
@@ -35,10 +36,10 @@ final class VersionExpiry {
     }
 
     /** Returns the number of expired versions. */
-    long expire(long nowMillis) throws InterruptedException {
+    long expire(long nowMillis, LifecycleCursor cursor) throws InterruptedException {
         long expired = 0;
-        for (String prefix : prefixes()) {
-            VersionWalk walk = new VersionWalk(Rows.keysOf(volume, bucket) + prefix);
+        for (String prefix : cursor.remaining(OmTables.VERSIONS, prefixes())) {
+            VersionWalk walk = new VersionWalk(Rows.keysOf(volume, bucket) + prefix, cursor.after(OmTables.VERSIONS, prefix));
             boolean more = true;
             while (more && proposals.isLeader()) {
                 Batch batch;
@@ -56,6 +57,7 @@ final class VersionExpiry {
                             LifecycleExpiry.OVERTAKEN);
                 }
                 expired += batch.due;
+cursor.advance(OmTables.VERSIONS, more ? walk.beforeKey() : null);
             }
         }
         return expired;

@@ -65,9 +65,18 @@ final class VersionWalk {
     private long newerWritten;
     private int newer;
 
-    /** @param scope common prefix of the rows */
-    VersionWalk(String scope) {
+    /**
+     * @param scope common prefix of the rows
+     * @param after from {@link #beforeKey} of an earlier walk; null = all rows
+     */
+    VersionWalk(String scope, String after) {
         this.scope = scope;
+        this.last = after;
+    }
+
+    /** Where another walk can begin. It must read all versions of a key, because it counts the newer ones. */
+    String beforeKey() {
+        return versions;
     }
 
     /**

@@ -25,7 +25,9 @@ import java.util.concurrent.CompletableFuture;
  * <p>Threads: any; no call blocks. {@code requested} and {@code calling} are guarded by {@code this}.
  */
 public final class ContainerLocations {
-    private static final int MAX_CALL_SIZE = 10_000;
+    /** With the widest erasure code, the answer takes about 2 KB for each container. */
+    private static final int MAX_CALL_SIZE = 2_000;
+
 
     private final ScmCalls scm;
     private final Cache<Long, Pipeline> known;

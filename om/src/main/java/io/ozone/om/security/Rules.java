@@ -116,6 +116,7 @@ final class Rules {
         on(CommandCase.HOLD_DELETIONS, Who.OM_ITSELF);
         on(CommandCase.RELEASE_HOLD, Who.OM_ITSELF);
         on(CommandCase.LIMIT_HOLDS, Who.OM_ITSELF);
+        on(CommandCase.RECORD_TASK, Who.OM_ITSELF);
         on(CommandCase.CONFIRM_RESTORE, Who.OM_ITSELF);
         on(CommandCase.FREE_ORPHANS, Who.OM_ITSELF);
 

@@ -53,6 +53,7 @@ public final class OmService extends OzoneManagerImplBase {
     private final StoredSecrets secrets;
     private final Map<String, String> addressOfPeer;
     private final Executor listThreads;
+    private Executor callThreads = Runnable::run;
     private final CallMeters<CommandCase> commandMeters;
     private final CallMeters<QueryCase> queryMeters;
 
@@ -84,6 +85,11 @@ public final class OmService extends OzoneManagerImplBase {
         this.listThreads = listThreads;
         this.commandMeters = new CallMeters<>(metrics, "command", CommandCase.class);
         this.queryMeters = new CallMeters<>(metrics, "query", QueryCase.class);
+    }
+
+    /** Before the service is served. By default a call begins on its network thread. */
+    public void beginCallsOn(Executor threads) {
+        callThreads = threads;
     }
 
     @Override
@@ -153,7 +159,7 @@ public final class OmService extends OzoneManagerImplBase {
      * again.
      */
     private <T> CompletableFuture<T> underLeader(Supplier<CompletableFuture<T>> call) {
-        return call.get().exceptionallyCompose(failure -> {
+        return CompletableFuture.supplyAsync(call, callThreads).thenCompose(result -> result).exceptionallyCompose(failure -> {
             if (Rpc.unwrap(failure) instanceof OzoneException error
                     && (error.code() == ErrorCode.NOT_LEADER || error.code() == ErrorCode.NOT_READY)) {
                 CompletableFuture<Void> leaderChange = node.awaitLeaderChange();

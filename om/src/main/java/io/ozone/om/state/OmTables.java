@@ -1,5 +1,6 @@
 package io.ozone.om.state;
 
+import io.ozone.wire.om.TaskProgress;
 import io.ozone.kv.Codec;
 import io.ozone.kv.Schema;
 import io.ozone.kv.Table;
@@ -103,6 +104,9 @@ public final class OmTables {
     public static final Table<String, DeletionHold> DELETION_HOLDS =
             new Table<>("deletionHoldTable", Codec.TEXT, Codec.message(DeletionHold.parser()));
 
+    /** Name → when a background task with a long interval has last run, or how far it is. */
+    public static final Table<String, TaskProgress> TASKS = new Table<>("taskTable", Codec.TEXT, Codec.message(TaskProgress.parser()));
+
     /** Name → a number of the whole namespace; see {@link #BUCKET_COUNT} and {@link #READ_ONLY}. */
     public static final Table<String, Long> META = new Table<>("metaTable", Codec.TEXT, Codec.LONG);
 
@@ -146,7 +150,8 @@ public final class OmTables {
                     ENCRYPTION_KEYS,
                     PREFIXES,
                     DELETION_HOLDS,
-                    META));
+TASKS,
+META));
 
     private OmTables() {}
 }

@@ -1,5 +1,6 @@
 package io.ozone.scm.block;
 
+import io.ozone.wire.scm.PipelineRow;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.scm.state.BlockSpace;
@@ -25,7 +26,7 @@ public final class OpenContainers {
 
     private final BlockSpace space;
     private final SequenceIds ids;
-    private final int wanted;
+    private final ToIntFunction<PipelineRow> wanted;
     private final Runnable fillSoon;
     private final Map<Slot, Ring> rings = new ConcurrentHashMap<>();
 
@@ -33,7 +34,7 @@ public final class OpenContainers {
      * @param wanted number of open containers for each owner in each pipeline
      * @param fillSoon triggers {@link #fill} in the background
      */
-    public OpenContainers(BlockSpace space, SequenceIds ids, int wanted, Runnable fillSoon) {
+    public OpenContainers(BlockSpace space, SequenceIds ids, ToIntFunction<PipelineRow> wanted, Runnable fillSoon) {
         this.space = space;
         this.ids = ids;
         this.wanted = wanted;
@@ -50,7 +51,7 @@ public final class OpenContainers {
         synchronized (ring) {
             found = ring.next(excluded);
             // A limit, because each request that excludes all containers would create another one.
-            boolean enough = ring.ids.size() >= MOST_TO_WANTED * wanted;
+            boolean enough = ring.ids.size() >= MOST_TO_WANTED * wanted(pipelineId);
             return found.isPresent() || enough ? found : create(new Slot(pipelineId, owner), ring);
         }
     }
@@ -65,7 +66,7 @@ public final class OpenContainers {
             synchronized (ring) {
                 ring.dropClosed();
                 boolean taken = true;
-                while (taken && ring.ids.size() < wanted) {
+                while (taken && ring.ids.size() < wanted(slot.pipelineId)) {
                     taken = create(slot, ring).isPresent();
                 }
             }
@@ -92,10 +93,14 @@ public final class OpenContainers {
             throw e;
         }
         ring.ids.add(id);
-        if (ring.ids.size() < wanted) {
+        if (ring.ids.size() < wanted(slot.pipelineId)) {
             fillSoon.run();
         }
         return OptionalLong.of(id);
+    }
+
+    private int wanted(String pipelineId) {
+        return space.pipeline(pipelineId).map(wanted::applyAsInt).orElse(1);
     }
 
     private Ring known(Slot slot) {

@@ -429,6 +429,11 @@ public final class Nodes {
                                         && volume.getRemaining() - bytes >= volume.getReserve()));
     }
 
+    public int workingDisks(String uuid) {
+        Node node = nodes.get(uuid);
+        return node == null ? 0 : (int) node.report.getVolumesList().stream().filter(volume -> !volume.getFailed()).count();
+    }
+
     public boolean hasFailedDisk(String uuid) {
         Node node = nodes.get(uuid);
         return node != null && node.report.getVolumesList().stream().anyMatch(VolumeReport::getFailed);

@@ -1,5 +1,6 @@
 package io.ozone.scm.service;
 
+import java.util.concurrent.CompletableFuture;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
@@ -156,7 +157,31 @@ public final class DatanodeService extends ScmDatanodesGrpc.ScmDatanodesImplBase
     }
 
     @Override
+    public StreamObserver<RegisterRequest> registerInPages(StreamObserver<RegisterReply> observer) {
+        return new PagedCall<>(RegisterRequest.getDefaultInstance(), observer, this::register);
+    }
+
+    @Override
+    public StreamObserver<Heartbeat> sendHeartbeatInPages(StreamObserver<HeartbeatReply> observer) {
+        CompletableFuture<Void> cancelled = whenCancelled(observer);
+        return new PagedCall<>(Heartbeat.getDefaultInstance(), observer, (whole, replies) -> hold(whole, replies, cancelled));
+    }
+
+    @Override
     public void sendHeartbeat(Heartbeat heartbeat, StreamObserver<HeartbeatReply> observer) {
+        hold(heartbeat, observer, whenCancelled(observer));
+    }
+
+    /** gRPC takes the handler only when the call begins. */
+    private static CompletableFuture<Void> whenCancelled(StreamObserver<HeartbeatReply> observer) {
+        CompletableFuture<Void> cancelled = new CompletableFuture<>();
+        if (observer instanceof ServerCallStreamObserver<HeartbeatReply> call) {
+            call.setOnCancelHandler(() -> cancelled.complete(null));
+        }
+        return cancelled;
+    }
+
+    private void hold(Heartbeat heartbeat, StreamObserver<HeartbeatReply> observer, CompletableFuture<Void> cancelled) {
         String uuid = heartbeat.getDatanodeUuid();
         try {
             Processes processes = nodes.processes(uuid);
@@ -175,9 +200,7 @@ public final class DatanodeService extends ScmDatanodesGrpc.ScmDatanodesImplBase
             }
             reports.heartbeat(heartbeat, changes);
             HeldHeartbeat held = new HeldHeartbeat(observer, processes, heartbeat.getProcess());
-            if (observer instanceof ServerCallStreamObserver<HeartbeatReply> call) {
-                call.setOnCancelHandler(() -> commands.release(uuid, held));
-            }
+            var unused = cancelled.thenRun(() -> commands.release(uuid, held));
             commands.await(uuid, held);
             if (processes.isProbing()) {
                 answerHeldHeartbeat(uuid);

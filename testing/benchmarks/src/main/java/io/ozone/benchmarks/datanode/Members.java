@@ -89,7 +89,7 @@ final class Members implements AutoCloseable {
         Pipelines pipelines = Pipelines.start(
                 settings,
                 self,
-                new PipelineLogs(home.resolve("raft"), Inventory.NONE),
+                new PipelineLogs(List.of(home.resolve("raft")), Inventory.NONE),
                 volumes,
                 containers,
                 new PendingReports(0),

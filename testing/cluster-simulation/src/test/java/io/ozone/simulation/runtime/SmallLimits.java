@@ -23,6 +23,8 @@ public final class SmallLimits {
             Map.entry("io/ozone/datanode/reconcile/Merge.BATCH", 2),
             Map.entry("io/ozone/datanode/reconcile/Reconciliation.LIMIT", 2),
             Map.entry("io/ozone/datanode/service/ReadCall.LEAST_FILE_BYTES", 1_000),
+            Map.entry("io/ozone/datanode/copy/ContainerCopies.WORTH_KEEPING_BYTES", 4_000),
+            Map.entry("io/ozone/datanode/heartbeat/ReportPages.PAGE_BYTES", 1_000),
             Map.entry("io/ozone/om/query/KeyWindow.PAGE_BLOCKS", 2),
             Map.entry("io/ozone/scm/background/BlockDeletion.MAX_IDS_IN_TRANSACTION", 2),
             Map.entry("io/ozone/scm/repair/ContainerRepair.CHECKS_IN_RUN", 10)));

@@ -1,0 +1,153 @@
+package io.ozone.datanode.heartbeat;
+
+import io.ozone.datanode.container.Container;
+import java.util.concurrent.ThreadPoolExecutor;
+import io.ozone.datanode.container.BlockChanges;
+import io.ozone.common.error.OzoneException;
+import io.ozone.common.rpc.Rpc;
+import org.slf4j.LoggerFactory;
+import io.ozone.wire.scm.DeleteBlocksCommand;
+import io.ozone.datanode.pipeline.Pipelines;
+import io.ozone.wire.scm.DeletedBlocksTx;
+import java.util.List;
+import org.slf4j.Logger;
+import java.util.Optional;
+import java.util.Set;
+import io.ozone.wire.datanode.DeleteBlocksEntry;
+import java.util.function.BooleanSupplier;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.LinkedHashMap;
+import io.ozone.server.DaemonThreads;
+import io.ozone.datanode.container.BlockDeletion;
+import java.util.ArrayList;
+import io.ozone.datanode.container.Containers;
+import java.util.Map;
+import io.ozone.datanode.volume.Volume;
+/** Deletes blocks for Storage Container Manager. Each disk has a thread, so a slow disk holds up no other. */
+final class BlockDeleter {
+    private static final Logger LOG = LoggerFactory.getLogger(BlockDeleter.class);
+    private static final int QUEUE_LIMIT = 5_000;
+
+    private final Containers containers;
+    private final Pipelines pipelines;
+    private final PendingReports pendingReports;
+    /** Guarded by this, as is {@link #closed}. */
+    private final Map<Volume, ThreadPoolExecutor> threads = new LinkedHashMap<>();
+
+    private boolean closed;
+    /** Transactions that wait for their disk. SCM repeats them, and those for a stuck disk must not pile up. */
+    private final Set<Long> queued = ConcurrentHashMap.newKeySet();
+    /** Transactions that were proposed to a pipeline and are not applied yet. */
+    private final Set<Long> proposed = ConcurrentHashMap.newKeySet();
+
+    BlockDeleter(Containers containers, Pipelines pipelines, PendingReports pendingReports) {
+        this.containers = containers;
+        this.pipelines = pipelines;
+        this.pendingReports = pendingReports;
+    }
+
+    /** @param obeyed whether the command's sender still leads */
+    void start(DeleteBlocksCommand command, BooleanSupplier obeyed) {
+        Map<Volume, List<DeletedBlocksTx>> byVolume = new LinkedHashMap<>();
+        for (DeletedBlocksTx transaction : command.getTransactionsList()) {
+            Optional<Container> found = containers.find(transaction.getContainerId());
+            if (found.isEmpty()) {
+                pendingReports.blocksDeleted(transaction.getId());
+            } else if (queued.add(transaction.getId())) {
+                byVolume.computeIfAbsent(found.get().volume(), volume -> new ArrayList<>()).add(transaction);
+            }
+        }
+        byVolume.forEach((volume, transactions) -> enqueue(volume, transactions, obeyed));
+    }
+
+    private synchronized void enqueue(Volume volume, List<DeletedBlocksTx> transactions, BooleanSupplier obeyed) {
+        Runnable dequeue = () -> transactions.forEach(transaction -> queued.remove(transaction.getId()));
+        ThreadPoolExecutor thread = threads.computeIfAbsent(volume, any -> DaemonThreads.pool("datanode-deletions", 1));
+        if (closed || thread.getQueue().size() >= QUEUE_LIMIT) {
+            LOG.warn("{} takes no more deletions now; Storage Container Manager sends them again", volume);
+            dequeue.run();
+            return;
+        }
+        thread.execute(() -> {
+            dequeue.run();
+            if (obeyed.getAsBoolean()) {
+                delete(volume, transactions);
+            }
+        });
+    }
+
+    /** A container that fails keeps its blocks, and holds up no others. */
+    private void delete(Volume volume, List<DeletedBlocksTx> transactions) {
+        List<Long> done = new ArrayList<>();
+        for (DeletedBlocksTx transaction : transactions) {
+            Container container = containers.find(transaction.getContainerId()).orElse(null);
+            // A disk that is away may return with the blocks, after SCM has forgotten the deletion.
+            if (container == null || container.volume() != volume || container.isAway()) {
+                continue;
+            }
+            try {
+                if (container.isOpen() && pipelines.contains(container.pipelineId())) {
+                    propose(container, transaction);
+                } else if (delete(container, transaction)) {
+                    done.add(transaction.getId());
+                }
+            } catch (RuntimeException e) {
+                LOG.warn("Container {} keeps its deleted blocks: {}", container.id(), e.toString());
+            }
+        }
+        try {
+            if (!done.isEmpty()) {
+                volume.store().flush();
+                done.forEach(pendingReports::blocksDeleted);
+            }
+        } catch (RuntimeException e) {
+            LOG.warn("Deletions on {} are not confirmed: {}", volume, e.toString());
+        }
+    }
+
+    private boolean delete(Container container, DeletedBlocksTx transaction) {
+        boolean deleted = BlockChanges.delete(
+                container,
+                new BlockDeletion(transaction.getLocalIdsList(), transaction.getId(), transaction.getPrevious()),
+                container.pipelineId(),
+                pipelines.appliedIndex(container.pipelineId()),
+                null);
+        // The report shows the deletion, and goes before the confirmation or with it.
+        pendingReports.containerChanged(container.id());
+        return deleted;
+    }
+
+    /** Proposes the deletion to the pipeline. Each member acknowledges it to SCM when it has applied the entry. */
+    private void propose(Container container, DeletedBlocksTx transaction) {
+        if (!pipelines.leads(container.pipelineId()) || !proposed.add(transaction.getId())) {
+            return;
+        }
+        DeleteBlocksEntry entry = DeleteBlocksEntry.newBuilder()
+                .setContainerId(container.id())
+                .addAllLocalIds(transaction.getLocalIdsList())
+                .setTransactionId(transaction.getId())
+                .setPrevious(transaction.getPrevious())
+                .build();
+        try {
+            pipelines.delete(container.pipelineId(), entry).whenComplete((index, failure) -> {
+                proposed.remove(transaction.getId());
+                if (failure != null) {
+                    LOG.info(
+                            "Deletion {} waits to be sent again: {}",
+                            transaction.getId(),
+                            Rpc.unwrap(failure).getMessage());
+                }
+            });
+        } catch (OzoneException e) {
+            proposed.remove(transaction.getId());
+            LOG.info("Deletion {} waits to be sent again: {}", transaction.getId(), e.getMessage());
+        }
+    }
+
+    /** Interrupts the threads, and returns them. */
+    synchronized List<ThreadPoolExecutor> shutDown() {
+        closed = true;
+        threads.values().forEach(ThreadPoolExecutor::shutdownNow);
+        return List.copyOf(threads.values());
+    }
+}

@@ -1,0 +1,103 @@
+package io.ozone.om.background;
+
+import io.ozone.kv.Snapshot;
+import java.util.Optional;
+import io.ozone.common.version.ClusterVersion;
+import io.ozone.om.state.OmTables;
+import io.ozone.wire.om.TaskProgress;
+import io.ozone.om.state.DeletionHolds;
+import io.ozone.wire.om.OmCommand;
+import io.ozone.server.PeriodicTasks;
+import java.util.List;
+import java.time.Duration;
+/**
+ * The runs of one background task, as the whole group remembers them. A timer of the process would never expire on OMs
+ * that restart more often than the task's interval, and a long run would begin again after each restart.
+ *
+ * <p>Before cluster version 3, only this process remembers.
+ */
+public final class TaskRuns {
+    /** Tasks with a longer interval are due by the group's memory, which is checked this often. */
+    public static final Duration CHECK_INTERVAL = Duration.ofMinutes(10);
+
+    private final Proposals proposals;
+    private final GroupTime time;
+    private final String name;
+    private final Duration interval;
+    private volatile TaskProgress own = TaskProgress.getDefaultInstance();
+    private volatile boolean running;
+
+    public TaskRuns(Proposals proposals, GroupTime time, String name, Duration interval) {
+        this.proposals = proposals;
+        this.time = time;
+        this.name = name;
+        this.interval = interval;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public Duration interval() {
+        return interval;
+    }
+
+    /** A time far in the future comes from a clock that was wrong. */
+    public boolean isDue(long nowMillis) {
+        return !running && proposals.isLeader() && !isReadOnly()
+                && Math.abs(nowMillis - progress().getCompletedMillis()) >= interval.toMillis();
+    }
+
+    /** Runs the task on the leader, and records that it was completed. After a failure it stays due. */
+    public void run(PeriodicTasks.Task task) throws Exception {
+        running = true;
+        try {
+            Optional<GroupTime.Round> round = proposals.isLeader() ? time.round("Runs of " + name) : Optional.empty();
+            if (round.isPresent()) {
+                task.run();
+                record(TaskProgress.newBuilder().setCompletedMillis(round.get().now()));
+            }
+        } finally {
+            running = false;
+        }
+    }
+
+    /** Where an unfinished run has stopped; empty = at the beginning. */
+    List<String> cursor() {
+        return progress().getCursorList();
+    }
+
+    void advance(List<String> cursor) throws InterruptedException {
+        if (!cursor.equals(cursor())) {
+            record(TaskProgress.newBuilder().addAllCursor(cursor));
+        }
+    }
+
+    private TaskProgress progress() {
+        try (Snapshot rows = proposals.rows()) {
+            return isReplicated() ? rows.get(OmTables.TASKS, name).orElse(own) : own;
+        }
+    }
+
+    /** A task stops early when this OM no longer leads, which is no progress. */
+    private void record(TaskProgress.Builder progress) throws InterruptedException {
+        if (!proposals.isLeader()) {
+            return;
+        }
+        if (isReplicated()) {
+            proposals.propose(OmCommand.newBuilder().setRecordTask(progress.setTask(name)).build());
+        } else {
+            own = progress.build();
+        }
+    }
+
+    private boolean isReplicated() {
+        return proposals.version() >= ClusterVersion.GROWING_BLOCKS;
+    }
+
+    private boolean isReadOnly() {
+        try (Snapshot rows = proposals.rows()) {
+            return rows.contains(OmTables.META, OmTables.READ_ONLY) || DeletionHolds.restoredMillis(rows) > 0;
+        }
+    }
+}

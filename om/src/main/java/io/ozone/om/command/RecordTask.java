@@ -1,0 +1,16 @@
+package io.ozone.om.command;
+
+import io.ozone.kv.Tx;
+import io.ozone.om.state.OmTables;
+import io.ozone.wire.om.TaskProgress;
+import io.ozone.raft.Stamp;
+import io.ozone.wire.om.OmReply;
+/** Stores the progress of a background task, so that the next leader continues there. */
+final class RecordTask {
+    private RecordTask() {}
+
+    static OmReply apply(Tx tx, Stamp stamp, TaskProgress progress) {
+        tx.put(OmTables.TASKS, progress.getTask(), progress);
+        return OmReply.getDefaultInstance();
+    }
+}

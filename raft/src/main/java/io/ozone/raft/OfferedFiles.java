@@ -1,0 +1,70 @@
+package io.ozone.raft;
+
+import java.util.ArrayList;
+import org.slf4j.Logger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.slf4j.LoggerFactory;
+import java.util.List;
+import java.util.HashSet;
+import java.io.IOException;
+import io.ozone.common.storage.PrivateDirectories;
+import org.apache.ratis.proto.RaftProtos.FileChunkProto;
+/**
+ * The {@link TableFiles} that a member offers for its next snapshot. They are hard links in one directory, named by
+ * their fingerprints, so they outlast the broken transfer or the checkpoint that they come from. Not thread-safe.
+ */
+final class OfferedFiles {
+    static final String DIRECTORY = "offered";
+
+    private static final Logger LOG = LoggerFactory.getLogger(OfferedFiles.class);
+
+    /** Fingerprints whose file could not be used. The next transfer brings that file. */
+    private final Set<String> refused = new HashSet<>();
+
+    /** @param installed the files of this member's latest checkpoint */
+    Set<String> collect(Path receiving, List<Path> installed) throws IOException {
+        Path offered = receiving.resolve(DIRECTORY);
+        PrivateDirectories.create(offered);
+        List<Path> files = new ArrayList<>(installed);
+        for (Path transfer : StoreFiles.children(receiving)) {
+            for (Path checkpoint : StoreFiles.children(transfer)) {
+                files.addAll(StoreFiles.children(checkpoint));
+            }
+        }
+        for (Path file : files) {
+            try {
+                if (TableFiles.isTable(file)) {
+                    Files.createLink(offered.resolve(TableFiles.fingerprint(file)), file);
+                }
+            } catch (IOException | UnsupportedOperationException e) {
+                LOG.trace("{} is offered already, or can't be", file, e);
+            }
+        }
+        return StoreFiles.children(offered).stream()
+                .map(file -> file.getFileName().toString())
+                .filter(fingerprint -> !refused.contains(fingerprint))
+                .collect(Collectors.toSet());
+    }
+
+    /** Puts the file of a reference into the checkpoint that is being received, if it has the leader's digest. */
+    void use(Path receiving, FileChunkProto reference, Path checkpoint) throws IOException {
+        String fingerprint = reference.getData().toStringUtf8();
+        if (!fingerprint.matches("[0-9a-f-]+") || !reference.getFilename().matches("\\d+\\.sst")) {
+            throw new IOException("the snapshot refers to a file that is not a table");
+        }
+        Path file = receiving.resolve(DIRECTORY).resolve(fingerprint);
+        try {
+            if (!TableFiles.digest(file).equals(reference.getFileDigest())) {
+                throw new IOException(file + " differs from the leader's " + reference.getFilename());
+            }
+            PrivateDirectories.create(checkpoint);
+            Files.createLink(checkpoint.resolve(reference.getFilename()), file);
+        } catch (IOException e) {
+            refused.add(fingerprint);
+            throw e;
+        }
+    }
+}
