@@ -37,7 +37,9 @@ final class KeyLookup {
             }
             locations.addAll(locations(first));
             if (addPages(locations, first.getUnlocatedBytes())) {
-                return key(first, locations);
+                // The last block of a synced file may have grown since the first page.
+                long length = Math.max(first.getKey().getLength(), length(locations));
+                return key(length == first.getKey().getLength() ? first : first.toBuilder().setKey(first.getKey().toBuilder().setLength(length)).build(), locations);
             }
         }
         throw ErrorCode.BUSY.failure("Key '%s' was replaced during each of %d lookups; try again", query.getKey(), MAX_ATTEMPTS);

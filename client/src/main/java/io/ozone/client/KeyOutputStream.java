@@ -361,6 +361,13 @@ public final class KeyOutputStream extends OutputStream {
         }
         int size = first ? Math.min(next, FIRST_BUFFER) : next;
         boolean granted = (first || loan == 0) && memory.tryReserve(size);
+        if (!granted && !first && loan == 0) {
+            // The previous segment's memory may be enough.
+            blocks.awaitCommit();
+            next = blocks.fitAfter(filled, next);
+            size = next;
+            granted = memory.tryReserve(size);
+        }
         if (!granted && !first && mayCompleteStripe()) {
             next = Math.min(next, blocks.restOfStripeAfter(filled));
             size = next;

@@ -423,7 +423,7 @@ class KeyWriteTest {
     }
 
     @Test
-    void memoryThatRunsShortMakesBlocksShorterAndNothingElse() throws IOException {
+    void memoryThatRunsShortEndsNoBlock() throws IOException {
         Settings settings = Settings.defaults().with(ClientSettings.WRITE_MEMORY, "3MB");
         try (FakeCluster cluster = new FakeCluster(settings)) {
             byte[] data = FakeCluster.bytes(20 * MB, 14);
@@ -434,7 +434,7 @@ class KeyWriteTest {
             other.close();
             assertThat(cluster.read("k")).isEqualTo(data);
             assertThat(cluster.read("other")).isEqualTo(data);
-            assertThat(cluster.om.key("k").getBlocksCount()).isGreaterThan(5);
+            assertThat(cluster.om.key("k").getBlocksList()).singleElement().matches(block -> block.getLaterSegments() > 5);
         }
     }
 }

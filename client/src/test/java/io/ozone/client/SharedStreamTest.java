@@ -1,5 +1,6 @@
 package io.ozone.client;
 
+import java.util.stream.Collectors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -131,8 +132,7 @@ class SharedStreamTest {
         return cluster.om.commands.stream()
                 .filter(OmCommand::hasSyncFile)
                 .flatMap(command -> command.getSyncFile().getBlocksList().stream())
-                .mapToLong(Block::getLength)
-                .sum();
+                .collect(Collectors.toMap(Block::getId, Block::getLength, Math::max)).values().stream().reduce(0L, Long::sum);
     }
 
     private interface Step {

@@ -1,5 +1,6 @@
 package io.ozone.datanode;
 
+import java.nio.file.StandardCopyOption;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.common.settings.Settings;
@@ -180,6 +181,28 @@ class DisksTest {
             for (Block block : left) {
                 assertThat(nodes.read(0, block, 0, block.getLength())).hasSize((int) block.getLength());
             }
+        }
+    }
+
+    @Test
+    void logsAreSpreadOverTheirDirectoriesAndOneThatIsAwayIsMissed() throws IOException {
+        Path first = directory.resolve("logs1");
+        Path second = directory.resolve("logs2");
+        try (Datanodes nodes = new Datanodes(directory, 1, Map.of(DatanodeSettings.RATIS_DIR.name(), first + "," + second))) {
+            List<Block> blocks = List.of(
+                    nodes.write(nodes.pipeline(), 1, 1, Datanodes.data(5_000, 1)),
+                    nodes.write(nodes.pipeline(), 2, 1, Datanodes.data(5_000, 1)));
+            assertThat(second.toFile().list()).hasSize(1);
+            nodes.server(0).kill();
+            Path away = Files.move(second, directory.resolve("away"));
+            nodes.restart(0);
+            Datanodes.await().untilAsserted(() -> assertThat(nodes.scm.failedDisks(nodes.server(0).uuid()))
+                    .anyMatch(reason -> reason.contains("expected in " + second)));
+
+            nodes.server(0).close();
+            Files.move(away, second, StandardCopyOption.REPLACE_EXISTING);
+            nodes.restart(0);
+            blocks.forEach(block -> assertThat(WriteAndReadTest.readWhenThere(nodes, 0, block)).isEqualTo(Datanodes.data(5_000, 1)));
         }
     }
 }

@@ -1,5 +1,9 @@
 package io.ozone.datanode;
 
+import io.ozone.wire.Block;
+import com.google.protobuf.ByteString;
+import io.ozone.wire.datanode.WriteRequest;
+import io.ozone.common.block.Segments;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -322,5 +326,70 @@ class MergeAndRemovalTest {
         // It is leaving while it asks itself, as each of two is that are told to rely on each other.
         assertThat(isRemoved(0, 0, false)).isFalse();
         assertReads(0, 1);
+    }
+
+    private void grow(int node, int... segments) {
+        for (int segment : segments) {
+            Pipeline pipeline = pipelines.get(node);
+            WriteRequest.Builder chunk = Datanodes.chunk(pipeline, container, 1, 0, Datanodes.data(LENGTH, segment), true).toBuilder();
+            nodes.stream(pipeline, List.of(chunk.setSegment(segment).setSegmentStart((long) segment * LENGTH).build()));
+        }
+    }
+
+    private void assertReadsSegments(int node, int first, int end) {
+        Block block = Datanodes.block(container, 1, 8 * LENGTH, 1).toBuilder().setLaterSegments(7).build();
+        ByteString all = ByteString.copyFrom(IntStream.range(first, end).mapToObj(segment -> Datanodes.data(LENGTH, segment)).toList());
+        assertThat(nodes.read(node, block, (long) first * LENGTH + 1, all.size() - 1)).isEqualTo(all.substring(1));
+    }
+
+    @Test
+    void replicasWithDifferentSegmentsServeTheirOwnAndAreMerged() {
+        grow(0, 1, 2, 5, 6);
+        grow(1, 0, 3, 4, 7, 8);
+        close(0);
+        close(1);
+        assertReadsSegments(0, 1, 3);
+        assertReadsSegments(0, 5, 7);
+        assertThatThrownBy(() -> assertReadsSegments(0, 2, 4)).hasMessageContaining("has no block");
+        assertThat(isRemoved(0, 1, false)).isFalse();
+
+        merge(1, 0);
+        awaitRemoved(0, 1);
+        assertReadsSegments(1, 0, 8);
+        assertThatThrownBy(() -> assertReadsSegments(1, 7, 9)).hasMessageContaining("are not in it");
+    }
+
+    @Test
+    void theDeletionOfATailLeavesTheEarlierSegmentsAndStopsTheWriter() {
+        grow(0, 0, 1, 3, 4);
+        Datanodes.await().until(() -> report(0).isPresent());
+        deleteBlock(0, Segments.id(1, 2));
+        assertThatThrownBy(() -> grow(0, 5)).hasMessageContaining("can't grow");
+        close(0);
+        assertThat(report(0).orElseThrow().getUsedBytes()).isEqualTo(2 * LENGTH);
+        assertReadsSegments(0, 0, 2);
+    }
+
+    @Test
+    void aDeletionCoversSegmentsThatTheReplicaNeverHad() {
+        grow(0, 0, 1, 2);
+        grow(1, 0, 1);
+        fill(0, 2);
+        close(1);
+        deleteBlock(1, 1);
+        merge(1, 0);
+        awaitRemoved(0, 1);
+        Datanodes.await().until(() -> report(1).orElseThrow().getUsedBytes() == LENGTH);
+        assertReads(1, 2);
+    }
+
+    @Test
+    void aSecondWritersDeletionTakesNoSegment() {
+        grow(0, 0, 1);
+        assertThatThrownBy(() -> nodes.write(pipelines.get(0), container, 1, Datanodes.data(5, 99))).hasMessageContaining("other bytes");
+        grow(0, 2);
+        close(0);
+        deleteBlock(0, 1);
+        assertReadsSegments(0, 0, 3);
     }
 }

@@ -179,6 +179,21 @@ class OmBlocksTest extends OneOmTest {
         }
     }
 
+    @Test
+    void endlessDeletionsOfEarlyNamesStarveNoLaterOnes() throws InterruptedException {
+        Key late = client.put(V, B, "z", 10);
+        client.submit(Commands.delete(V, B, "z").toBuilder());
+        try (ScmCalls calls = new ScmCalls(FakeScm.CLUSTER, List.of(scm.address()), Duration.ofSeconds(5))) {
+            KeyDeletion deletion = new KeyDeletion(new Proposals(om.node()), calls, clock::millis, Duration.ZERO, 1);
+            for (String early : List.of("c", "b", "a")) {
+                client.put(V, B, early, 10);
+                client.submit(Commands.delete(V, B, early).toBuilder());
+                deletion.run();
+            }
+        }
+        assertThat(scm.deleted).hasSize(3).contains(late.getBlocks(0).getId());
+    }
+
     private void deleteBlocksAfterLateWrites() throws InterruptedException {
         long later = System.currentTimeMillis() + Duration.ofMinutes(11).toMillis();
         try (ScmCalls calls = new ScmCalls(FakeScm.CLUSTER, List.of(scm.address()), Duration.ofSeconds(5))) {

@@ -1,5 +1,6 @@
 package io.ozone.raft;
 
+import java.util.UUID;
 import java.util.Set;
 import io.ozone.kv.Applied;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.ozone.scm;
 
+import java.util.function.ToIntFunction;
 import io.ozone.wire.scm.PipelineRow;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;

@@ -63,7 +63,7 @@ public final class Scrubber implements AutoCloseable {
             long suspectBytesPerSecond,
             boolean keepsInterval) {
         /** The bytes per second with which a disk of so many bytes is scanned in time; 0 = any. */
-        double neededRate(long bytes) {
+        public double neededRate(long bytes) {
             return keepsInterval
                     ? Math.min(MOST_NEEDED_RATE, RATE_MARGIN * bytes * 1000 / Math.max(1, dataInterval.toMillis()))
                     : 0;

@@ -1,5 +1,6 @@
 package io.ozone.datanode.volume;
 
+import io.ozone.datanode.scan.Scrubber;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.common.time.Clock;
@@ -47,6 +48,17 @@ class DiskPaceTest {
         assertThat(live(Duration.ofMinutes(1), 0.5)).isBetween(0.1, 0.25);
         live(Duration.ofMinutes(3), 5);
         assertThat(live(Duration.ofMinutes(1), 5)).isBetween(0.03, 0.05);
+    }
+
+    @Test
+    void aFullDiskIsScannedWithinItsIntervalBesideClients() {
+        long disk = 20_000_000_000_000L;
+        Duration week = Duration.ofDays(7);
+        pace.need(new Scrubber.Schedule(week, week, week, LIMIT, LIMIT, true).neededRate(disk));
+        for (long read = 0; read < disk / 1_000; read += MESSAGE) {
+            clock.nanos = pace.reserve(MESSAGE, true);
+        }
+        assertThat(Duration.ofNanos(clock.nanos).multipliedBy(1_000)).isBetween(Duration.ofDays(6), week);
     }
 
     @Test

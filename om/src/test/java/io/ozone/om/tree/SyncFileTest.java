@@ -1,5 +1,6 @@
 package io.ozone.om.tree;
 
+import io.ozone.common.block.Segments;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.common.error.ErrorCode;
@@ -70,6 +71,32 @@ class SyncFileTest {
         assertThat(file("file").getWriter()).isZero();
         assertThat(freed()).containsExactly(first);
         assertThat(om.rows(OmTables.OPEN_KEYS)).isEmpty();
+    }
+
+    private static Block grown(Block block, int laterSegments, boolean openEnded) {
+        return block.toBuilder().setLaterSegments(laterSegments).setLength(block.getLength() + laterSegments).setOpenEnded(openEnded).build();
+    }
+
+    @Test
+    void aBlockGrowsWithEachSyncAndOnlyItsTailIsFreedWithTheSession() {
+        long session = write("file", first);
+        for (int i = 0; i < 100; i++) {
+            om.must(Commands.sync(V, B, "file", session, grown(first, i, true)));
+        }
+        assertThat(om.refused(Commands.sync(V, B, "file", session, grown(first, 50, true)))).isEqualTo(ErrorCode.INVALID_ARGUMENT);
+        assertThat(om.bucket(V, B).getUsedBytes()).isEqualTo(3 * 109);
+        om.must(Commands.abort(V, B, "file", session));
+        assertThat(file("file").getBlocksList()).containsExactly(grown(first, 99, false));
+        assertThat(freed()).extracting(Block::getId).containsExactly(Segments.id(first.getId(), 100));
+    }
+
+    @Test
+    void aCommitKeepsWhatGrewSinceTheLastSyncAndFreesTheTailOfACutBlock() {
+        long session = write("file", first, second);
+        om.must(Commands.sync(V, B, "file", session, grown(first, 2, true), grown(second, 0, true)));
+        om.must(Commands.of(Commands.commit(V, B, "file", session, grown(first, 2, true), grown(second, 4, false))));
+        assertThat(file("file").getBlocksList()).containsExactly(grown(first, 2, false), grown(second, 4, false));
+        assertThat(freed()).extracting(Block::getId).containsExactly(Segments.id(first.getId(), 3));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.ozone.scm.block;
 
+import java.util.function.ToIntFunction;
 import io.ozone.wire.scm.PipelineRow;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;

@@ -70,7 +70,7 @@ public final class ProcessCluster implements AutoCloseable {
 
     public static final class Builder {
         private final Path directory;
-        private final Map<String, String> overrides = new TreeMap<>();
+        private final Map<String, String> overrides = new TreeMap<>(SiteFiles.timing());
         private Function<Host, Map<String, String>> own = host -> Map.of();
         private Shape shape = Shape.HIGHLY_AVAILABLE;
         private List<String> jvm = JavaCommand.small();
@@ -115,6 +115,12 @@ public final class ProcessCluster implements AutoCloseable {
         private List<String> enter(String host) {
             return Stream.concat(network.enter(host).stream(), circumstances.apply(host).stream())
                     .toList();
+        }
+
+        /** With the intervals and timeouts of production, instead of short ones. */
+        public Builder defaultTiming() {
+            overrides.entrySet().removeAll(SiteFiles.timing().entrySet());
+            return this;
         }
 
         /** A setting for every daemon and client. */

@@ -83,7 +83,7 @@ final class SiteFiles {
     }
 
     private Map<String, String> common() {
-        Map<String, String> values = new TreeMap<>(timing());
+        Map<String, String> values = new TreeMap<>();
         List<Host> oms = of(Role.OM);
         if (oms.size() == 1) {
             values.put("ozone.om.address", oms.get(0).address());
@@ -103,7 +103,7 @@ final class SiteFiles {
     }
 
     /** A cluster that notices within seconds what production notices within minutes. */
-    private static Map<String, String> timing() {
+    static Map<String, String> timing() {
         return Map.ofEntries(
                 Map.entry("ozone.om.ratis.minimum.timeout", "2s"),
                 Map.entry("ozone.scm.ha.ratis.leader.election.timeout", "2s"),

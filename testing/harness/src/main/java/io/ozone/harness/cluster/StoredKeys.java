@@ -67,7 +67,7 @@ public final class StoredKeys {
                 .build();
     }
 
-    private static ReplicatedStore open(Daemon om) {
+    public static ReplicatedStore open(Daemon om) {
         Path store = om.host().data().resolve("metadata").resolve("om.db");
         return ReplicatedStore.open(store, OmTables.SCHEMA, ReplicatedStoreOptions.defaults());
     }

@@ -1,0 +1,70 @@
+package io.ozone.om;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
+import java.time.Duration;
+import io.ozone.om.background.GroupTime;
+import org.junit.jupiter.api.Tag;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.om.background.Proposals;
+import io.ozone.wire.om.ExpiredKey;
+import java.util.List;
+import io.ozone.om.background.LifecycleExpiry;
+import io.ozone.om.background.TaskRuns;
+import static org.awaitility.Awaitility.await;
+/** Tasks with long intervals on an OM that restarts. */
+@Tag("slow")
+class TaskRunsTest extends OneOmTest {
+    private boolean clockIsTrusted = true;
+    private final GroupTime time = new GroupTime(clock, () -> clockIsTrusted);
+
+    private TaskRuns runs(String task) {
+        await().until(om.node()::isLeader);
+        return new TaskRuns(new Proposals(om.node()), time, task, Duration.ofDays(1));
+    }
+
+    @Test
+    void theIntervalCountsFromTheLastRunAndNotFromTheStart() throws Exception {
+        assertThat(runs(OmTasks.UPLOAD_CLEANUP).isDue(clock.millis())).isTrue();
+        om.runTask(OmTasks.DUE_TASKS);
+        await().until(() -> !runs(OmTasks.UPLOAD_CLEANUP).isDue(clock.millis()));
+        restartAfter(om::kill);
+        later = Duration.ofHours(23);
+        assertThat(runs(OmTasks.UPLOAD_CLEANUP).isDue(clock.millis())).isFalse();
+        later = Duration.ofHours(25);
+        assertThat(runs(OmTasks.UPLOAD_CLEANUP).isDue(clock.millis())).isTrue();
+    }
+
+    @Test
+    void aRunWithoutAConfirmedTimeStaysDue() throws Exception {
+        clockIsTrusted = false;
+        runs("task").run(() -> {});
+        assertThat(runs("task").isDue(clock.millis())).isTrue();
+    }
+
+    @Test
+    void aLifecycleContinuesBehindTheLastPageOfAFailedRun() throws Exception {
+        List.of("b", "c", "d").forEach(key -> client.put(V, B, key, 1));
+        client.submit(Commands.configure(V, B, "", Commands.lifecycle(Commands.rule("r", "").setExpirationDays(1))).toBuilder());
+        later = Duration.ofDays(3);
+        Meddler failing = new Meddler(om.node());
+        failing.before = () -> failing.before = () -> {
+            throw ErrorCode.TIMEOUT.failure("no majority");
+        };
+        assertThatThrownBy(() -> expire(failing)).hasMessageContaining("no majority");
+        client.put(V, B, "a", 1);
+        restartAfter(om::kill);
+
+        assertThat(runs("lifecycles").isDue(clock.millis())).isTrue();
+        assertThat(expire(new Meddler(om.node()))).containsExactly("c", "d");
+        assertThat(runs("lifecycles").isDue(clock.millis())).isFalse();
+        assertThat(expire(new Meddler(om.node()))).containsExactly("a");
+    }
+
+    private List<String> expire(Meddler log) throws Exception {
+        TaskRuns runs = runs("lifecycles");
+        runs.run(new LifecycleExpiry(new Proposals(log), time, 1, runs));
+        return log.submitted.stream().flatMap(command -> command.getExpireKeys().getKeysList().stream()).map(ExpiredKey::getKey).toList();
+    }
+}
