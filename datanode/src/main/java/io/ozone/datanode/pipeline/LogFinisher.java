@@ -1,5 +1,10 @@
 package io.ozone.datanode.pipeline;
 
+import org.jspecify.annotations.Nullable;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import java.time.Duration;
+import com.google.common.base.Throwables;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.container.DataFile;
@@ -37,12 +42,16 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The replicas are complete only if every entry that this member may have acknowledged was applied. An entry or
  * chunk that is damaged or absent is never taken for one that was not acknowledged. A read that could not take place,
- * such as without a free file handle, fails the attempt, and the next attempt continues.
+ * such as without a free file handle, fails the attempt, and the next attempt continues. So does an I/O error, until it
+ * has lasted for minutes.
  */
 final class LogFinisher {
     private static final Logger LOG = LoggerFactory.getLogger(LogFinisher.class);
     /** The name of a closed file of the log ends with its last entry. */
     private static final Pattern CLOSED_SEGMENT = Pattern.compile("log_\\d+-(\\d+)");
+
+    /** A bad sector must not keep the replicas open for ever. */
+    private static final Duration LASTING_ERROR = Duration.ofMinutes(5);
 
     enum Outcome {
         /** Everything that the log has for replicas on this datanode is on stable storage. */
@@ -64,6 +73,8 @@ final class LogFinisher {
     private final Volumes volumes;
 
     // The following fields outlast a failed attempt.
+    /** When a file of the log has first failed to be read; null = never. */
+    private @Nullable Long unreadableNanos;
     /** Containers whose sync has failed, until their chunks are written again. */
     private final Set<Container> suspects = new HashSet<>();
     /** Containers for which an entry that Raft had not applied says to close. */
@@ -131,7 +142,7 @@ final class LogFinisher {
      *
      * @return the last entry that the visitor accepted, or {@code after}
      */
-    private static long read(RaftStorage storage, long after, Visitor visitor) throws IOException {
+    private long read(RaftStorage storage, long after, Visitor visitor) throws IOException {
         long reached = after;
         for (LogSegmentPath segment : LogSegmentPath.getLogSegmentPaths(storage)) {
             Matcher closed =
@@ -139,7 +150,7 @@ final class LogFinisher {
             if (closed.matches() && Long.parseLong(closed.group(1)) <= reached) {
                 continue;
             }
-            for (LogEntryProto entry : entriesOf(segment)) {
+            for (LogEntryProto entry : entriesOf(segment, this::hasErrorLasted)) {
                 if (entry.getIndex() <= reached) {
                     continue;
                 }
@@ -152,8 +163,19 @@ final class LogFinisher {
         return reached;
     }
 
-    /** The entries before the first damaged one. Ratis' own policy for that also hides files that it can't open. */
-    static List<LogEntryProto> entriesOf(LogSegmentPath segment) throws IOException {
+    private boolean hasErrorLasted() {
+        if (unreadableNanos == null) {
+            unreadableNanos = System.nanoTime();
+        }
+        return System.nanoTime() - unreadableNanos > LASTING_ERROR.toNanos();
+    }
+
+    /**
+     * The entries before the first damaged one. Ratis' own policy for that also hides files that it can't open.
+     *
+     * @param errorIsDamage asked after an I/O error
+     */
+    static List<LogEntryProto> entriesOf(LogSegmentPath segment, BooleanSupplier errorIsDamage) throws IOException {
         List<LogEntryProto> entries = new ArrayList<>();
         try {
             LogSegment.readSegmentFile(
@@ -166,10 +188,20 @@ final class LogFinisher {
         } catch (FileNotFoundException | FileSystemException | ClosedChannelException | InterruptedIOException e) {
             throw e;
         } catch (IOException | IllegalStateException e) {
+            if (isIoError(e) && !errorIsDamage.getAsBoolean()) {
+ throw e;
+}
             // The second is how Ratis refuses a complete entry with the wrong index.
             LOG.warn("{} is damaged after {} entries", segment.getPath(), entries.size(), e);
         }
         return entries;
+    }
+
+    /** The JDK reports EIO as a plain IOException, and Ratis reports some damage so. Only the origin tells which. */
+    private static boolean isIoError(Exception failure) {
+        Throwable cause = Throwables.getRootCause(failure);
+        return cause.getClass() == IOException.class
+                && Stream.of(cause.getStackTrace()).limit(1).noneMatch(origin -> origin.getClassName().startsWith("org.apache.ratis."));
     }
 
     private static LogEntry bodyOf(LogEntryProto entry) {

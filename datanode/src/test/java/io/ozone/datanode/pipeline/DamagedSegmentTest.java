@@ -1,5 +1,6 @@
 package io.ozone.datanode.pipeline;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.common.fuzz.Fuzz;
@@ -38,10 +39,18 @@ class DamagedSegmentTest {
         assertThat(read(write("log_inprogress_0", entries(0, 1, 3)))).isEqualTo(entries(0, 1));
     }
 
+    @Test
+    void anErrorOfTheDiskIsDamageOnlyWhenItLasts() throws IOException {
+        // A directory can be opened, and its read fails like that of a bad sector.
+        Path unreadable = Files.createDirectory(directory.resolve("log_0-3"));
+        assertThatThrownBy(() -> read(unreadable)).isExactlyInstanceOf(IOException.class);
+        assertThat(LogFinisher.entriesOf(LogSegmentPath.matchLogSegment(unreadable), () -> true)).isEmpty();
+    }
+
     private static List<LogEntryProto> read(Path file) throws IOException {
         LogSegmentPath segment = LogSegmentPath.matchLogSegment(file);
         // Ratis passes over an open file that is empty.
-        return segment == null ? List.of() : LogFinisher.entriesOf(segment);
+        return segment == null ? List.of() : LogFinisher.entriesOf(segment, () -> false);
     }
 
     private static List<LogEntryProto> entries(long... indexes) {
