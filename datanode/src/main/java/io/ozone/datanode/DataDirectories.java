@@ -1,5 +1,14 @@
 package io.ozone.datanode;
 
+import org.slf4j.LoggerFactory;
+import java.util.ArrayList;
+import java.util.Set;
+import io.ozone.common.error.IoReason;
+import java.io.IOException;
+import java.util.HashSet;
+import org.slf4j.Logger;
+import java.nio.file.Files;
+import io.ozone.server.DurableFiles;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.Units;
 import io.ozone.server.ServerSettings;
@@ -8,6 +17,8 @@ import java.util.List;
 
 /** The directories that the settings name for this datanode's files. */
 final class DataDirectories {
+    private static final Logger LOG = LoggerFactory.getLogger(DataDirectories.class);
+
     private DataDirectories() {}
 
     /** Root directories of the volumes. A leading storage type, such as {@code [SSD]}, is accepted and not used. */
@@ -37,7 +48,28 @@ final class DataDirectories {
     static List<Path> raft(Settings settings) {
         return settings.isSet(DatanodeSettings.RATIS_DIR)
                         && !settings.get(DatanodeSettings.RATIS_DIR).isEmpty()
-                ? settings.get(DatanodeSettings.RATIS_DIR).stream().distinct().toList()
+                ? usable(settings.get(DatanodeSettings.RATIS_DIR))
                 : List.of(identity(settings).resolve("ratis"));
+    }
+
+    /**
+     * Leaves out further directories that fail, or that are an earlier one under another name. The inventory reports
+     * their logs as missing. The first always stays, because the earlier release reads only that one.
+     */
+    private static List<Path> usable(List<Path> logDirectories) {
+        List<Path> usable = new ArrayList<>(logDirectories.subList(0, 1));
+        Set<Path> seen = new HashSet<>();
+        for (Path directory : logDirectories.size() > 1 ? logDirectories : List.<Path>of()) {
+            try {
+                DurableFiles.createDirectories(directory);
+                Files.list(directory).close();
+                if (seen.add(directory.toRealPath()) && !usable.contains(directory)) {
+                    usable.add(directory);
+                }
+            } catch (IOException e) {
+                LOG.error("{} in {} can't be used: {}", directory, DatanodeSettings.RATIS_DIR.name(), IoReason.of(e));
+            }
+        }
+        return usable;
     }
 }

@@ -195,6 +195,7 @@ class DisksTest {
             assertThat(second.toFile().list()).hasSize(1);
             nodes.server(0).kill();
             Path away = Files.move(second, directory.resolve("away"));
+Files.createFile(second);
             nodes.restart(0);
             Datanodes.await().untilAsserted(() -> assertThat(nodes.scm.failedDisks(nodes.server(0).uuid()))
                     .anyMatch(reason -> reason.contains("expected in " + second)));

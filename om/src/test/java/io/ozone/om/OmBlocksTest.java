@@ -1,5 +1,7 @@
 package io.ozone.om;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static io.ozone.om.OmCaller.looking;
 import static io.ozone.om.OmCaller.opening;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -179,13 +181,14 @@ class OmBlocksTest extends OneOmTest {
         }
     }
 
-    @Test
-    void endlessDeletionsOfEarlyNamesStarveNoLaterOnes() throws InterruptedException {
+    @ParameterizedTest
+@ValueSource(strings = {"c b a", "a b c"})
+    void endlessDeletionsOfEarlyNamesStarveNoLaterOnes(String names) throws InterruptedException {
         Key late = client.put(V, B, "z", 10);
         client.submit(Commands.delete(V, B, "z").toBuilder());
         try (ScmCalls calls = new ScmCalls(FakeScm.CLUSTER, List.of(scm.address()), Duration.ofSeconds(5))) {
             KeyDeletion deletion = new KeyDeletion(new Proposals(om.node()), calls, clock::millis, Duration.ZERO, 1);
-            for (String early : List.of("c", "b", "a")) {
+            for (String early : names.split(" ", -1)) {
                 client.put(V, B, early, 10);
                 client.submit(Commands.delete(V, B, early).toBuilder());
                 deletion.run();

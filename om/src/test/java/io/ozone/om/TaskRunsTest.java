@@ -1,5 +1,6 @@
 package io.ozone.om;
 
+import io.ozone.om.background.UploadCleanup;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
@@ -39,8 +40,25 @@ class TaskRunsTest extends OneOmTest {
     @Test
     void aRunWithoutAConfirmedTimeStaysDue() throws Exception {
         clockIsTrusted = false;
-        runs("task").run(() -> {});
+        runs("task").run(new UploadCleanup(new Proposals(om.node()), time, Duration.ZERO));
         assertThat(runs("task").isDue(clock.millis())).isTrue();
+    }
+
+    @Test
+    void aBucketThatFailsForGoodHoldsUpNoOtherAndCausesNoEarlyRun() {
+        client.submit(Commands.of(Commands.bucket(V, "later")).toBuilder());
+        for (String bucket : List.of(B, "later")) {
+            client.put(V, bucket, "key", 1);
+            client.submit(Commands.configure(V, bucket, "", Commands.lifecycle(Commands.rule("r", "").setExpirationDays(1))).toBuilder());
+        }
+        later = Duration.ofDays(3);
+        Meddler failing = new Meddler(om.node());
+        failing.before = () -> {
+            throw ErrorCode.CORRUPT.failure("bad row");
+        };
+        assertThatThrownBy(() -> expire(failing)).hasMessageContaining("bad row");
+        assertThat(failing.submitted).extracting(command -> command.getExpireKeys().getBucket()).containsExactly(B, "later");
+        assertThat(runs("lifecycles").isDue(clock.millis())).isFalse();
     }
 
     @Test

@@ -69,7 +69,7 @@ final class LogPins {
                 pins.remove(follower.getId(), pin);
             } else if (lag < MOST_ENTRIES && hasSpace.getAsBoolean()) {
                 // Twice, because Ratis counts from the end of the log, which moves.
-                kept = Math.max(kept, 2 * lag);
+                kept = Math.max(kept, Math.min(MOST_ENTRIES, 2 * lag));
             } else {
                 LOG.warn(
                         "Peer {} lags by {} entries, which this leader can't keep, and will need another snapshot. If this"

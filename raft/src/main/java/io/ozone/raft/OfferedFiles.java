@@ -1,5 +1,10 @@
 package io.ozone.raft;
 
+import java.util.Map;
+import org.apache.ratis.util.MD5FileUtil;
+import java.util.HashMap;
+import org.apache.ratis.io.MD5Hash;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import org.slf4j.Logger;
 import java.nio.file.Files;
@@ -24,6 +29,9 @@ final class OfferedFiles {
     /** Fingerprints whose file could not be used. The next transfer brings that file. */
     private final Set<String> refused = new HashSet<>();
 
+    /** By fingerprint. Reading files takes time that Ratis counts against the transfer, so each is read at most once. */
+    private final Map<String, ByteString> digests = new HashMap<>();
+
     /** @param installed the files of this member's latest checkpoint */
     Set<String> collect(Path receiving, List<Path> installed) throws IOException {
         Path offered = receiving.resolve(DIRECTORY);
@@ -37,7 +45,7 @@ final class OfferedFiles {
         for (Path file : files) {
             try {
                 if (TableFiles.isTable(file)) {
-                    Files.createLink(offered.resolve(TableFiles.fingerprint(file)), file);
+                    add(offered, file);
                 }
             } catch (IOException | UnsupportedOperationException e) {
                 LOG.trace("{} is offered already, or can't be", file, e);
@@ -49,6 +57,16 @@ final class OfferedFiles {
                 .collect(Collectors.toSet());
     }
 
+    private void add(Path offered, Path file) throws IOException {
+        String fingerprint = TableFiles.fingerprint(file);
+        Files.createLink(offered.resolve(fingerprint), file);
+        digests.remove(fingerprint);
+        MD5Hash received = MD5FileUtil.readStoredMd5ForFile(file.toFile());
+        if (received != null) {
+            digests.put(fingerprint, ByteString.copyFrom(received.getDigest()));
+        }
+    }
+
     /** Puts the file of a reference into the checkpoint that is being received, if it has the leader's digest. */
     void use(Path receiving, FileChunkProto reference, Path checkpoint) throws IOException {
         String fingerprint = reference.getData().toStringUtf8();
@@ -57,11 +75,16 @@ final class OfferedFiles {
         }
         Path file = receiving.resolve(DIRECTORY).resolve(fingerprint);
         try {
-            if (!TableFiles.digest(file).equals(reference.getFileDigest())) {
+            if (!digests.containsKey(fingerprint)) {
+ digests.put(fingerprint, TableFiles.digest(file));
+}
+            if (!digests.get(fingerprint).equals(reference.getFileDigest())) {
                 throw new IOException(file + " differs from the leader's " + reference.getFilename());
             }
             PrivateDirectories.create(checkpoint);
-            Files.createLink(checkpoint.resolve(reference.getFilename()), file);
+            Path linked = Files.createLink(checkpoint.resolve(reference.getFilename()), file);
+            // The installation verifies it again, like the files that were sent.
+            MD5FileUtil.saveMD5File(linked.toFile(), MD5Hash.newInstance(reference.getFileDigest().toByteArray()));
         } catch (IOException e) {
             refused.add(fingerprint);
             throw e;

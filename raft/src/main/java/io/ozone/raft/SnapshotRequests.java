@@ -1,5 +1,6 @@
 package io.ozone.raft;
 
+import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import java.io.UncheckedIOException;
 import org.slf4j.LoggerFactory;
@@ -49,12 +50,15 @@ final class SnapshotRequests implements Iterator<InstallSnapshotRequestProto> {
         missing = Iterators.peekingIterator(ratis.apply(new FileListSnapshotInfo(others, snapshot.getTermIndex())).iterator());
     }
 
-    /** None when the follower does not answer within Ratis' timeout for requests. */
+    /** A late answer fails the transfer, which Ratis begins again. Sending all would discard what the follower has. */
     static Set<String> ask(RaftServer.Division leader, RaftPeerId follower) {
         try {
             return TableFiles.fingerprintsIn(
                     leader.getRaftServer().getServerRpc().async().readIndexAsync(TableFiles.question(leader, follower)).get());
         } catch (IOException | ExecutionException e) {
+            if (Status.fromThrowable(e).getCode() == Status.Code.DEADLINE_EXCEEDED) {
+ throw new IllegalStateException("peer " + follower + " has not said yet which files it has", e);
+}
             LOG.debug("Peer {} does not say which files it has", follower, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -1,5 +1,6 @@
 package io.ozone.datanode.copy;
 
+import java.util.function.BooleanSupplier;
 import io.ozone.datanode.volume.DiskPaces;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
@@ -204,12 +205,13 @@ public final class ContainerCopies implements AutoCloseable {
             advance(copy, replica, LEAST_BYTES);
             Attempts attempts = new Attempts(copy, replica, failure);
             long progressNanos = System.nanoTime();
+            long furthest = 0;
             for (int round = 1; ; round++) {
-                long before = replica.nextLocalId();
                 if (attempts.round() || copy.cancelled) {
                     return null;
                 }
-                if (replica.nextLocalId() > before) {
+                if (replica.nextLocalId() > furthest) {
+ furthest = replica.nextLocalId();
                     round = 0;
                     progressNanos = System.nanoTime();
                 } else if (round >= ROUNDS) {
@@ -265,12 +267,10 @@ public final class ContainerCopies implements AutoCloseable {
         }
 
         private boolean copyFrom(Datanode source) {
-            if (last != null && !source.equals(last)) {
-                replica.changeSource();
-            }
-            last = source;
             try {
-                fetch(copy, source, replica);
+                while (!fetch(copy, source, replica, () -> continuesAt(source))) {
+                    LOG.info("The copy of quasi-closed container {} begins again at another source", failure.getContainerId());
+                }
             } catch (OzoneException e) {
                 String address = Units.format(source.getHost(), source.getReplicationPort());
                 LOG.info("A copy of container {} from {} broke: {}", failure.getContainerId(), address, e.getMessage());
@@ -285,12 +285,23 @@ public final class ContainerCopies implements AutoCloseable {
             return true;
         }
 
+        /** A change of the source may discard what the copy has, so it waits until the source has answered. */
+        private boolean continuesAt(Datanode source) {
+            long before = replica.nextLocalId();
+            if (last != null && !source.equals(last)) {
+                replica.changeSource();
+            }
+            last = source;
+            return replica.nextLocalId() == before;
+        }
+
         private static boolean isPassing(OzoneException e) {
             return e.code() == ErrorCode.UNREACHABLE || e.code() == ErrorCode.TIMEOUT || e.code() == ErrorCode.NOT_READY;
         }
     }
 
-    private void fetch(Copy copy, Datanode source, IncomingReplica replica) {
+    /** @return false when the copy does not continue where it has asked the source to begin */
+    private boolean fetch(Copy copy, Datanode source, IncomingReplica replica, BooleanSupplier continues) {
         ExportRequest request = ExportRequest.newBuilder()
                 .setContainerId(copy.command.getContainerId())
                 .setBcsid(copy.command.getBcsid())
@@ -307,11 +318,15 @@ public final class ContainerCopies implements AutoCloseable {
             DataCall.Reply<ExportReply> reply;
             do {
                 reply = call.take();
+ if (!continues.getAsBoolean()) {
+ return false;
+}
                 replica.add(reply.message(), reply.data().bytes());
                 reply.data().release();
                 advance(copy, replica, reply.data().length());
             } while (!reply.message().getEnd());
             call.finish();
+ return true;
         }
     }
 

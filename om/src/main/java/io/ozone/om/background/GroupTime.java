@@ -1,5 +1,6 @@
 package io.ozone.om.background;
 
+import java.util.concurrent.atomic.AtomicLong;
 import io.ozone.common.time.Clock;
 import java.time.Instant;
 import java.util.Optional;
@@ -24,6 +25,7 @@ public final class GroupTime {
 
     private final Clock clock;
     private final BooleanSupplier clockIsTrusted;
+    private final AtomicLong refusals = new AtomicLong();
 
     /** @param clockIsTrusted whether a majority confirms the clock's time now; called once per round */
     public GroupTime(Clock clock, BooleanSupplier clockIsTrusted) {
@@ -41,11 +43,22 @@ public final class GroupTime {
         if (clockIsTrusted.getAsBoolean()) {
             return Optional.of(round);
         }
+        refusals.incrementAndGet();
         LOG.warn(
                 "{} delete nothing in this round: no majority of the OMs confirms that it is about {}",
                 task,
                 Instant.ofEpochMilli(round.startMillis));
         return Optional.empty();
+    }
+
+    /** The number of rounds so far that got no time. */
+    long refusals() {
+        return refusals.get();
+    }
+
+    /** Not confirmed, so not for deletions. */
+    long ownMillis() {
+        return clock.millis();
     }
 
     /** The time within one round. */

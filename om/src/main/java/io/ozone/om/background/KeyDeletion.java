@@ -49,7 +49,7 @@ public final class KeyDeletion implements PeriodicTasks.Task {
     private final int limit;
     private volatile Waiting waiting = new Waiting();
     private long countedMillis;
-    private Pass pass = new Pass(DeletionHolds.NONE);
+    private Pass pass = new Pass(DeletionHolds.NONE, 0);
 
     /**
      * @param millis the time with which rows are stamped
@@ -82,6 +82,7 @@ public final class KeyDeletion implements PeriodicTasks.Task {
     /** One reading of the table, which can take several runs. */
     private static final class Pass {
         final long heldFromMillis;
+        final long startMillis;
         /** The last row that is done with; null = none. */
         String last;
 
@@ -89,7 +90,8 @@ public final class KeyDeletion implements PeriodicTasks.Task {
         /** Whether all remaining rows are held. Later rows are too, because stamps never decrease. */
         boolean isComplete;
 
-        Pass(long heldFromMillis) {
+        Pass(long heldFromMillis, long startMillis) {
+ this.startMillis = startMillis;
             this.heldFromMillis = heldFromMillis;
         }
     }
@@ -184,13 +186,14 @@ public final class KeyDeletion implements PeriodicTasks.Task {
             if (heldFrom == DeletionHolds.NONE
                     || heldFrom != pass.heldFromMillis
                     || (pass.isComplete && pass.hasSkipped)) {
-                pass = new Pass(heldFrom);
+                pass = new Pass(heldFrom, millis.getAsLong());
             }
         }
     }
 
     private Batch next(int maxRows) {
-        long lateWrites = millis.getAsLong() - unusedDelay.toMillis();
+        long now = millis.getAsLong();
+        long lateWrites = now - unusedDelay.toMillis();
         Batch batch = new Batch();
         try (Snapshot rows = proposals.rows();
                 Cursor<String, DeletedBlocks> deleted = rows.scan(OmTables.DELETED, null, pass.last)) {
@@ -207,7 +210,10 @@ public final class KeyDeletion implements PeriodicTasks.Task {
                 if (row.getDeletedMillis() >= heldFrom) {
                     continue;
                 }
-                if (row.getDeletedMillis() < lateWrites
+                // Newer rows could keep the pass in one bucket. Rows from a clock that was ahead need not wait.
+                if (row.getDeletedMillis() > pass.startMillis && row.getDeletedMillis() <= now) {
+                    pass.hasSkipped = true;
+                } else if (row.getDeletedMillis() < lateWrites
                         || row.getBlocksList().stream().allMatch(block -> block.getBcsid() > 0)) {
                     batch.add(deleted.key(), row.getBlocksList());
                 } else {

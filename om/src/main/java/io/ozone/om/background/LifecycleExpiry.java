@@ -103,7 +103,7 @@ public final class LifecycleExpiry implements PeriodicTasks.Task {
                 versions += new VersionExpiry(proposals, place.volume, place.bucket, batchSize).expire(round.now(), cursor);
                 uploads += abortUploads(place, cursor);
             } catch (OzoneException e) {
-                if (e.code().retry() != ErrorCode.Retry.NEVER) {
+                if (!TaskRuns.isLasting(e)) {
                     throw e;
                 }
                 // It would fail again, and no later bucket would get its turn.

@@ -1,5 +1,7 @@
 package io.ozone.om.background;
 
+import io.ozone.common.error.OzoneException;
+import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Snapshot;
 import java.util.Optional;
 import io.ozone.common.version.ClusterVersion;
@@ -48,18 +50,35 @@ public final class TaskRuns {
                 && Math.abs(nowMillis - progress().getCompletedMillis()) >= interval.toMillis();
     }
 
-    /** Runs the task on the leader, and records that it was completed. After a failure it stays due. */
+    /** Runs the task on the leader, and records that it was completed. After a passing failure it stays due. */
     public void run(PeriodicTasks.Task task) throws Exception {
+        if (!proposals.isLeader()) {
+            return;
+        }
         running = true;
+        long refusals = time.refusals();
         try {
-            Optional<GroupTime.Round> round = proposals.isLeader() ? time.round("Runs of " + name) : Optional.empty();
-            if (round.isPresent()) {
-                task.run();
-                record(TaskProgress.newBuilder().setCompletedMillis(round.get().now()));
+            task.run();
+            if (time.refusals() == refusals) {
+                complete();
             }
+        } catch (OzoneException e) {
+            if (isLasting(e)) {
+                complete();
+            }
+            throw e;
         } finally {
             running = false;
         }
+    }
+
+    /** Whether an early repetition would fail in the same way. */
+    static boolean isLasting(OzoneException failure) {
+        return failure.code().retry() == ErrorCode.Retry.NEVER && failure.code() != ErrorCode.OUTCOME_UNKNOWN;
+    }
+
+    private void complete() throws InterruptedException {
+        record(TaskProgress.newBuilder().setCompletedMillis(time.ownMillis()));
     }
 
     /** Where an unfinished run has stopped; empty = at the beginning. */

@@ -76,7 +76,8 @@ final class VersionWalk {
 
     /** Where another walk can begin. It must read all versions of a key, because it counts the newer ones. */
     String beforeKey() {
-        return versions;
+        // The common prefix itself is the row of the null version.
+        return versions.substring(0, versions.length() - 1);
     }
 
     /**

@@ -19,7 +19,7 @@ final class KeyWindow {
 
     /** By identity. The store keeps large rows decoded, so their lookups bring the same object. */
     private static final Cache<Key, long[]> BLOCK_STARTS =
-            Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
+            Caffeine.newBuilder().weakKeys().build();
 
     private final Key key;
     private long from;
