@@ -1,7 +1,7 @@
 package io.ozone.backup;
 
-import io.ozone.common.block.Segments;
 import com.google.protobuf.ByteString;
+import io.ozone.common.block.Segments;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Settings;
 import io.ozone.kv.Cursor;

@@ -1,7 +1,7 @@
 package io.ozone.backup;
 
-import io.ozone.common.block.Segments;
 import io.grpc.StatusRuntimeException;
+import io.ozone.common.block.Segments;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -119,7 +119,9 @@ final class StoredBlocks implements AutoCloseable {
                 BLOCKS,
                 key(row.getId(), localId),
                 (Long.bitCount(found) >= needed ? READABLE : 0)
-                        | (row.getState() == ContainerState.CONTAINER_CLOSED && !contested.contains(localId) && !Segments.isLater(localId)
+                        | (row.getState() == ContainerState.CONTAINER_CLOSED
+                                        && !contested.contains(localId)
+                                        && !Segments.isLater(localId)
                                 ? ORPHANED
                                 : 0)));
         store.write(batch);

@@ -131,7 +131,7 @@ public final class ClientSettings {
             "256MB",
             "The client uses at most this much memory, and at most an eighth of the heap, for all keys that it"
                     + " is writing. When this memory is used up, writes continue with small buffers. Erasure-coded"
- + " writes may use half as much again to complete their stripes.");
+                    + " writes may use half as much again to complete their stripes.");
 
     public static final Setting<Duration> READ_TIMEOUT = Setting.duration(
             "ozone.client.read.timeout",

@@ -80,7 +80,8 @@ final class Datanodes {
         this.leased = new LeasedBlocks(settings.get(ClientSettings.LEASED_BLOCKS));
         this.writeOptions = WriteOptions.from(settings);
         this.readOptions = ReadOptions.from(settings);
-        long writeBytes = Math.min(settings.get(ClientSettings.WRITE_MEMORY), Runtime.getRuntime().maxMemory() / 8);
+        long writeBytes = Math.min(
+                settings.get(ClientSettings.WRITE_MEMORY), Runtime.getRuntime().maxMemory() / 8);
         this.memory = new WriteMemory(writeBytes);
         this.loans = new StripeLoans(writeBytes / 2, LOAN_WAIT);
         this.badReplicas = Caffeine.newBuilder()
@@ -107,8 +108,8 @@ final class Datanodes {
     }
 
     StripeLoans loans() {
- return loans;
-}
+        return loans;
+    }
 
     WriteMemory memory() {
         return memory;

@@ -1,16 +1,17 @@
 package io.ozone.client;
 
-import java.util.List;
+import io.ozone.common.lane.SharedBuffer;
+import io.ozone.wire.Block;
+import io.ozone.wire.BlockId;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.stream.Stream;
-import io.ozone.wire.BlockId;
-import io.ozone.common.lane.SharedBuffer;
-import java.util.Optional;
+import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import io.ozone.wire.Block;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Turns the chunks of a key into blocks that grow by segments. Used by one thread at a time.
  *
@@ -70,7 +71,8 @@ final class KeyBlocks {
         long room = roomAfter(chunk);
         long end = writer.length() + chunk;
         if (room == 0) {
-            return (int) Math.min(wanted, behind(writer.segment(), end).map(this::capacity).orElse(Long.MAX_VALUE));
+            return (int) Math.min(
+                    wanted, behind(writer.segment(), end).map(this::capacity).orElse(Long.MAX_VALUE));
         }
         long beyondStripe = (end + wanted) % writer.segment().stripeBytes();
         return (int) Math.min(room, beyondStripe < wanted ? wanted - beyondStripe : wanted);
@@ -128,7 +130,11 @@ final class KeyBlocks {
             throw new IllegalStateException(block + " does not continue " + before);
         }
         // Two segments that are sent at the same time can be committed in either order.
-        committed.set(last, block.toBuilder().setBcsid(Math.max(before.getBcsid(), block.getBcsid())).build());
+        committed.set(
+                last,
+                block.toBuilder()
+                        .setBcsid(Math.max(before.getBcsid(), block.getBcsid()))
+                        .build());
         firstChanged = Math.min(firstChanged, last);
     }
 

@@ -1,6 +1,5 @@
 package io.ozone.client;
 
-import java.util.Optional;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.Replication;
 import io.ozone.wire.om.Encryption;
@@ -8,6 +7,7 @@ import io.ozone.wire.om.Expiration;
 import io.ozone.wire.om.KeyLock;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A key at the time of the call that returned it.

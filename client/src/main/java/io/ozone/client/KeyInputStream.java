@@ -1,21 +1,21 @@
 package io.ozone.client;
 
-import java.util.HashMap;
-import java.util.function.UnaryOperator;
-import java.util.Map;
-import io.ozone.wire.BlockId;
-import io.ozone.wire.Block;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.wire.Block;
+import io.ozone.wire.BlockId;
 import io.ozone.wire.BlockLocation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.UnaryOperator;
 
 /**
  * Reads a range of a key's bytes and verifies their checksums. The stream reads only the blocks and checksum windows
@@ -210,7 +210,9 @@ public final class KeyInputStream extends InputStream {
             long blockLength = location.getBlock().getLength();
             nextBlock++;
             nextBlockStart += blockLength;
-            if (start <= position && position < nextBlockStart && location.getBlock().hasId()) {
+            if (start <= position
+                    && position < nextBlockStart
+                    && location.getBlock().hasId()) {
                 long blockEnd = Math.min(blockLength, end - start);
                 block = new BlockReader(datanodes, location, position - start, blockEnd, this::relocate);
                 return;
@@ -224,7 +226,11 @@ public final class KeyInputStream extends InputStream {
     /** Looks the key up again, and uses the new locations for the later blocks too. */
     BlockLocation relocate(BlockLocation stale) {
         BlockId id = stale.getBlock().getId();
-        long start = locations.stream().map(BlockLocation::getBlock).takeWhile(before -> !before.getId().equals(id)).mapToLong(Block::getLength).sum();
+        long start = locations.stream()
+                .map(BlockLocation::getBlock)
+                .takeWhile(before -> !before.getId().equals(id))
+                .mapToLong(Block::getLength)
+                .sum();
         Map<BlockId, BlockLocation> fresh = new HashMap<>();
         lookup.refresh(ReadRange.of(start, Math.max(1, end - start)), id.getContainerId())
                 .forEach(location -> fresh.put(location.getBlock().getId(), location));
@@ -233,7 +239,9 @@ public final class KeyInputStream extends InputStream {
         }
         // The last block of a synced file may have grown, and this stream reads the file as it was.
         UnaryOperator<BlockLocation> moved =
-                old -> fresh.getOrDefault(old.getBlock().getId(), old).toBuilder().setBlock(old.getBlock()).build();
+                old -> fresh.getOrDefault(old.getBlock().getId(), old).toBuilder()
+                        .setBlock(old.getBlock())
+                        .build();
         locations = locations.stream().map(moved).toList();
         return moved.apply(stale);
     }

@@ -1,15 +1,16 @@
 package io.ozone.client;
 
-import java.util.ArrayList;
+import io.ozone.common.error.ErrorCode;
 import io.ozone.wire.Block;
 import io.ozone.wire.BlockLocation;
-import java.util.HashMap;
+import io.ozone.wire.Pipeline;
 import io.ozone.wire.om.LookupKeyQuery;
 import io.ozone.wire.om.OmQuery;
-import io.ozone.common.error.ErrorCode;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import io.ozone.wire.Pipeline;
 import java.util.Map;
+
 /** Looks one version of a key up. OM sends the locations of a long key in pages. */
 final class KeyLookup {
     private static final int MAX_ATTEMPTS = 5;
@@ -20,7 +21,12 @@ final class KeyLookup {
     /** @param versionId empty = the newest */
     KeyLookup(OmCalls om, String volume, String bucket, String key, String versionId) {
         this.om = om;
-        this.query = LookupKeyQuery.newBuilder().setVolume(volume).setBucket(bucket).setKey(key).setVersionId(versionId).build();
+        this.query = LookupKeyQuery.newBuilder()
+                .setVolume(volume)
+                .setBucket(bucket)
+                .setKey(key)
+                .setVersionId(versionId)
+                .build();
     }
 
     KeyInfo head() {
@@ -33,16 +39,25 @@ final class KeyLookup {
             var first = ask(query.toBuilder().setRange(range.toWire()));
             List<BlockLocation> locations = new ArrayList<>();
             if (first.getLocatedFrom() > 0) {
-                locations.add(BlockLocation.newBuilder().setBlock(Block.newBuilder().setLength(first.getLocatedFrom())).build());
+                locations.add(BlockLocation.newBuilder()
+                        .setBlock(Block.newBuilder().setLength(first.getLocatedFrom()))
+                        .build());
             }
             locations.addAll(locations(first));
             if (addPages(locations, first.getUnlocatedBytes())) {
                 // The last block of a synced file may have grown since the first page.
                 long length = Math.max(first.getKey().getLength(), length(locations));
-                return key(length == first.getKey().getLength() ? first : first.toBuilder().setKey(first.getKey().toBuilder().setLength(length)).build(), locations);
+                return key(
+                        length == first.getKey().getLength()
+                                ? first
+                                : first.toBuilder()
+                                        .setKey(first.getKey().toBuilder().setLength(length))
+                                        .build(),
+                        locations);
             }
         }
-        throw ErrorCode.BUSY.failure("Key '%s' was replaced during each of %d lookups; try again", query.getKey(), MAX_ATTEMPTS);
+        throw ErrorCode.BUSY.failure(
+                "Key '%s' was replaced during each of %d lookups; try again", query.getKey(), MAX_ATTEMPTS);
     }
 
     /** Pages overlap by one block. Returns false when that block shows that the key was replaced. */
@@ -50,8 +65,8 @@ final class KeyLookup {
         long end = length(locations) + bytes;
         for (long located = end - bytes; located < end; located = length(locations)) {
             Block last = locations.get(locations.size() - 1).getBlock();
-            List<BlockLocation> page =
-                    locations(ask(query.toBuilder().setRange(ReadRange.of(located - 1, end - located + 1).toWire())));
+            List<BlockLocation> page = locations(ask(query.toBuilder()
+                    .setRange(ReadRange.of(located - 1, end - located + 1).toWire())));
             if (page.size() < 2 || !page.get(0).getBlock().equals(last)) {
                 return false;
             }
@@ -78,8 +93,12 @@ final class KeyLookup {
         Map<Long, Pipeline> pipelines = new HashMap<>();
         List<BlockLocation> locations = new ArrayList<>(page.getLocationsCount());
         for (BlockLocation location : page.getLocationsList()) {
-            Pipeline earlier = pipelines.putIfAbsent(location.getBlock().getId().getContainerId(), location.getPipeline());
-            locations.add(earlier == null || location.hasPipeline() ? location : location.toBuilder().setPipeline(earlier).build());
+            Pipeline earlier =
+                    pipelines.putIfAbsent(location.getBlock().getId().getContainerId(), location.getPipeline());
+            locations.add(
+                    earlier == null || location.hasPipeline()
+                            ? location
+                            : location.toBuilder().setPipeline(earlier).build());
         }
         return locations;
     }

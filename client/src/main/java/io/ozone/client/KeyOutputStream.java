@@ -4,13 +4,9 @@ import com.google.protobuf.ByteString;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.SharedBuffer;
-import io.ozone.wire.Block;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -80,7 +76,6 @@ public final class KeyOutputStream extends OutputStream {
     private volatile boolean closedByWriter;
 
     private volatile KeyInfo info;
-
 
     /** The bytes of a chunk that is not sent yet, and the memory reserved for them. */
     private record Filled(SharedBuffer data, long kept) {}
@@ -532,7 +527,9 @@ public final class KeyOutputStream extends OutputStream {
             stream.write(data.asReadOnlyByteBuffer());
             stream.close();
         } catch (IOException e) {
-            throw stream.failure instanceof OzoneException refusal ? refusal : new OzoneException(ErrorCode.IO_ERROR, e.getMessage(), e);
+            throw stream.failure instanceof OzoneException refusal
+                    ? refusal
+                    : new OzoneException(ErrorCode.IO_ERROR, e.getMessage(), e);
         }
         return stream.info();
     }

@@ -1,17 +1,18 @@
 package io.ozone.client;
 
-import java.util.Arrays;
-import java.util.function.ToLongFunction;
-import java.util.Objects;
-import io.ozone.wire.om.PartRun;
-import com.google.protobuf.ByteString;
-import java.util.Optional;
-import java.util.Base64;
-import java.util.List;
-import java.util.Collections;
 import com.google.common.collect.Lists;
-import java.util.RandomAccess;
+import com.google.protobuf.ByteString;
+import io.ozone.wire.om.PartRun;
 import java.util.AbstractList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.RandomAccess;
+import java.util.function.ToLongFunction;
+
 /** The parts of a key. Each is made when it is asked for, because a read needs one or two of 10,000. */
 final class KeyParts extends AbstractList<KeyPart> implements RandomAccess {
     private final List<PartRun> runs;
@@ -47,7 +48,8 @@ final class KeyParts extends AbstractList<KeyPart> implements RandomAccess {
         int at = found >= 0 ? found : -found - 2;
         PartRun run = runs.get(at);
         int inRun = index - indexes[at];
-        String checksum = Base64.getEncoder().encodeToString(value(run.getChecksums(), run, inRun).toByteArray());
+        String checksum = Base64.getEncoder()
+                .encodeToString(value(run.getChecksums(), run, inRun).toByteArray());
         return new KeyPart(
                 run.getFirstNumber() + inRun,
                 offsets[at] + inRun * run.getLength(),

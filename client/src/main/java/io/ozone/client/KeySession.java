@@ -188,8 +188,8 @@ final class KeySession {
         return WriteRequest.newBuilder()
                 .setPipelineId(block.getPipeline().getId())
                 .setBlock(segment.block())
-.setSegment(segment.number())
-.setSegmentStart(segment.storedStart())
+                .setSegment(segment.number())
+                .setSegmentStart(segment.storedStart())
                 .setToken(block.getToken())
                 .setCaller(om.caller());
     }

@@ -11,7 +11,6 @@ import io.ozone.wire.om.KeyList;
 import io.ozone.wire.om.KeyLock;
 import io.ozone.wire.om.ListKeyVersionsQuery;
 import io.ozone.wire.om.ListKeysQuery;
-import io.ozone.wire.om.LookupKeyQuery;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmQuery;
 import io.ozone.wire.om.RenameKeyCommand;
@@ -138,7 +137,8 @@ public final class OzoneBucket {
                     "%d bytes from offset %d can't be read from key '%s' of %d bytes",
                     length, offset, key.name(), key.length());
         }
-        return new KeyInputStream(lookupOf(key.name(), key.versionId()), datanodes, key, offset, Math.min(length, key.length() - offset));
+        return new KeyInputStream(
+                lookupOf(key.name(), key.versionId()), datanodes, key, offset, Math.min(length, key.length() - offset));
     }
 
     /** The key without its block locations. */
@@ -183,8 +183,11 @@ public final class OzoneBucket {
      * @param key from {@link #lookup}, with block locations
      */
     public List<DataChecksum> checksums(KeyInfo key) {
-        if (KeyLookup.length(key.locations()) < key.length() || key.locations().stream().anyMatch(location -> !location.getBlock().hasId())) {
-            throw ErrorCode.INVALID_ARGUMENT.failure("The checksums of key '%s' need a lookup of all its locations", key.name());
+        if (KeyLookup.length(key.locations()) < key.length()
+                || key.locations().stream()
+                        .anyMatch(location -> !location.getBlock().hasId())) {
+            throw ErrorCode.INVALID_ARGUMENT.failure(
+                    "The checksums of key '%s' need a lookup of all its locations", key.name());
         }
         try (KeyInputStream content = getStored(key, 0, key.length())) {
             BlockChecksums checksums = new BlockChecksums(datanodes, content::relocate);
@@ -193,7 +196,6 @@ public final class OzoneBucket {
                     .collect(Collectors.toCollection(ArrayList::new));
         }
     }
-
 
     /**
      * Deletes a key.
@@ -501,6 +503,6 @@ public final class OzoneBucket {
     }
 
     private KeyLookup lookupOf(String key, String versionId) {
- return new KeyLookup(om, volume, bucket, key, versionId);
+        return new KeyLookup(om, volume, bucket, key, versionId);
     }
 }

@@ -5,7 +5,6 @@ import io.ozone.common.checksum.Checksums;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.DataCall;
-import io.ozone.wire.BlockLocation;
 import io.ozone.wire.datanode.WriteReply;
 import io.ozone.wire.datanode.WriteRequest;
 import java.util.List;

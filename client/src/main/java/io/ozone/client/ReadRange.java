@@ -2,6 +2,7 @@ package io.ozone.client;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.wire.om.LookupRange;
+
 /** The bytes of a key that a lookup locates. What lies outside the key is ignored. */
 public final class ReadRange {
     public static final ReadRange ALL = new ReadRange(LookupRange.newBuilder());

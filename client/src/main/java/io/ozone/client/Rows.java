@@ -1,6 +1,5 @@
 package io.ozone.client;
 
-import com.google.protobuf.ByteString;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.KeyValue;
 import io.ozone.wire.om.Bucket;
@@ -9,11 +8,9 @@ import io.ozone.wire.om.Key;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.Part;
 import io.ozone.wire.om.PartList;
-import io.ozone.wire.om.PartRun;
 import io.ozone.wire.om.Upload;
 import io.ozone.wire.om.Volume;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +70,8 @@ final class Rows {
     }
 
     /** A key that was looked up. */
-    static KeyInfo key(String volume, String bucket, String name, io.ozone.wire.om.KeyInfo found, List<BlockLocation> locations) {
+    static KeyInfo key(
+            String volume, String bucket, String name, io.ozone.wire.om.KeyInfo found, List<BlockLocation> locations) {
         return key(
                 volume,
                 bucket,

@@ -1,12 +1,13 @@
 package io.ozone.client;
 
-import io.ozone.common.erasure.Schemes;
-import io.ozone.wire.BlockId;
-import io.ozone.common.erasure.StripeLayout;
-import io.ozone.wire.ErasureCode;
 import io.ozone.common.block.Segments;
-import java.util.Optional;
+import io.ozone.common.erasure.Schemes;
+import io.ozone.common.erasure.StripeLayout;
+import io.ozone.wire.BlockId;
 import io.ozone.wire.BlockLocation;
+import io.ozone.wire.ErasureCode;
+import java.util.Optional;
+
 /**
  * The place of a segment in its block.
  *

@@ -1,7 +1,6 @@
 package io.ozone.client;
 
 import io.ozone.client.SegmentTransfer.Chunk;
-import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.SharedBuffer;
@@ -85,7 +84,9 @@ final class SegmentWriter {
         long bcsid = drive(true);
         abandon();
         return Block.newBuilder()
-                .setId(segment.block()).setLaterSegments(segment.number()).setLength(segment.start() + length)
+                .setId(segment.block())
+                .setLaterSegments(segment.number())
+                .setLength(segment.start() + length)
                 .setBcsid(bcsid)
                 .build();
     }

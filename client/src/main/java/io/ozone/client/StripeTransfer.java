@@ -9,7 +9,6 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.DataCall;
 import io.ozone.common.lane.SharedBuffer;
-import io.ozone.wire.BlockLocation;
 import io.ozone.wire.Checksum;
 import io.ozone.wire.ChecksumType;
 import io.ozone.wire.Datanode;

@@ -379,7 +379,10 @@ final class FakeOm extends OzoneManagerGrpc.OzoneManagerImplBase implements Auto
         }
         long session = ids++;
         sessions.put(session, create);
-        OpenedKey.Builder opened = OpenedKey.newBuilder().setSession(session).setBlockSize(blockSize).setBlocksGrow(blocksGrow);
+        OpenedKey.Builder opened = OpenedKey.newBuilder()
+                .setSession(session)
+                .setBlockSize(blockSize)
+                .setBlocksGrow(blocksGrow);
         if (!create.getNoData()) {
             opened.addBlocks(allocate(AllocateBlockCommand.getDefaultInstance()));
         }

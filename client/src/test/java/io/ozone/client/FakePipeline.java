@@ -1,9 +1,9 @@
 package io.ozone.client;
 
-import io.ozone.common.block.Segments;
-import io.ozone.wire.Block;
 import com.google.protobuf.ByteString;
+import io.ozone.common.block.Segments;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.wire.Block;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.Checksum;
 import io.ozone.wire.Pipeline;
@@ -93,7 +93,8 @@ final class FakePipeline {
             if (segment == null || segment.bcsid == 0) {
                 return null;
             }
-            segment.chunks.forEach(chunk -> all.chunks.add(new FakeBlock.Chunk(segment.start + chunk.offset(), chunk.data(), chunk.checksum())));
+            segment.chunks.forEach(chunk -> all.chunks.add(
+                    new FakeBlock.Chunk(segment.start + chunk.offset(), chunk.data(), chunk.checksum())));
             all.bcsid = Math.max(all.bcsid, segment.bcsid);
         }
         return all;
@@ -109,8 +110,9 @@ final class FakePipeline {
             blocks.put(request.getBlock(), occupant);
             occupant = null;
         }
-        FakeBlock block = blocks.computeIfAbsent(Segments.id(request.getBlock(), request.getSegment()), key -> new FakeBlock());
- block.start = request.getSegmentStart();
+        FakeBlock block =
+                blocks.computeIfAbsent(Segments.id(request.getBlock(), request.getSegment()), key -> new FakeBlock());
+        block.start = request.getSegmentStart();
         boolean repeated = block.chunks.stream()
                 .anyMatch(chunk -> chunk.offset() == request.getOffset()
                         && chunk.data().equals(request.getData())

@@ -1,23 +1,24 @@
 package io.ozone.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import io.ozone.wire.Block;
+
+import io.ozone.common.block.Segments;
 import io.ozone.common.error.ErrorCode;
-import java.time.Duration;
-import java.io.IOException;
-import java.util.Arrays;
 import io.ozone.common.settings.Settings;
+import io.ozone.wire.Block;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import io.ozone.common.block.Segments;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
 class GrowingBlocksTest {
     private static final int SEGMENT = 32 << 10;
 
-    private final FakeCluster cluster = new FakeCluster(Settings.defaults()
-            .with(ClientSettings.CHUNK_SIZE, "12KB")
-            .with(ClientSettings.WRITE_RETENTION, "64KB"));
+    private final FakeCluster cluster = new FakeCluster(
+            Settings.defaults().with(ClientSettings.CHUNK_SIZE, "12KB").with(ClientSettings.WRITE_RETENTION, "64KB"));
     private final byte[] data = FakeCluster.bytes(10 * SEGMENT, 1);
 
     @AfterEach
@@ -34,7 +35,10 @@ class GrowingBlocksTest {
     @Test
     void blocksReachExactlyTheirSize() throws IOException {
         cluster.om.blockSize = 150_000;
-        assertThat(write()).noneMatch(Block::getOpenEnded).extracting(Block::getLength).containsExactly(150_000L, 150_000L, 27_680L);
+        assertThat(write())
+                .noneMatch(Block::getOpenEnded)
+                .extracting(Block::getLength)
+                .containsExactly(150_000L, 150_000L, 27_680L);
     }
 
     @Test
@@ -74,7 +78,9 @@ class GrowingBlocksTest {
                 .allMatch(Block::getOpenEnded)
                 .extracting(Block::getLength)
                 .containsExactly(1L, 2L, 3L);
-        assertThat(cluster.om.key("k").getBlocksList()).extracting(Block::getLength).containsExactly((long) Segments.MAX, 2L);
+        assertThat(cluster.om.key("k").getBlocksList())
+                .extracting(Block::getLength)
+                .containsExactly((long) Segments.MAX, 2L);
         assertThat(cluster.read("k")).isEqualTo(Arrays.copyOf(data, Segments.MAX + 2));
     }
 

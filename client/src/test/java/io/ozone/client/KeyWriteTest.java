@@ -434,7 +434,9 @@ class KeyWriteTest {
             other.close();
             assertThat(cluster.read("k")).isEqualTo(data);
             assertThat(cluster.read("other")).isEqualTo(data);
-            assertThat(cluster.om.key("k").getBlocksList()).singleElement().matches(block -> block.getLaterSegments() > 5);
+            assertThat(cluster.om.key("k").getBlocksList())
+                    .singleElement()
+                    .matches(block -> block.getLaterSegments() > 5);
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.ozone.client;
 
-import java.util.stream.Collectors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,6 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -132,7 +132,10 @@ class SharedStreamTest {
         return cluster.om.commands.stream()
                 .filter(OmCommand::hasSyncFile)
                 .flatMap(command -> command.getSyncFile().getBlocksList().stream())
-                .collect(Collectors.toMap(Block::getId, Block::getLength, Math::max)).values().stream().reduce(0L, Long::sum);
+                .collect(Collectors.toMap(Block::getId, Block::getLength, Math::max))
+                .values()
+                .stream()
+                .reduce(0L, Long::sum);
     }
 
     private interface Step {

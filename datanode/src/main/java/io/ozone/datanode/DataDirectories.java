@@ -1,19 +1,19 @@
 package io.ozone.datanode;
 
-import org.slf4j.LoggerFactory;
-import java.util.ArrayList;
-import java.util.Set;
 import io.ozone.common.error.IoReason;
-import java.io.IOException;
-import java.util.HashSet;
-import org.slf4j.Logger;
-import java.nio.file.Files;
-import io.ozone.server.DurableFiles;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.Units;
+import io.ozone.server.DurableFiles;
 import io.ozone.server.ServerSettings;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The directories that the settings name for this datanode's files. */
 final class DataDirectories {

@@ -1,7 +1,5 @@
 package io.ozone.datanode;
 
-import io.ozone.datanode.volume.DiskPaces;
-import io.ozone.datanode.volume.Volume;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.Lanes;
@@ -36,10 +34,12 @@ import io.ozone.datanode.service.BlockTokenCheck;
 import io.ozone.datanode.service.DataService;
 import io.ozone.datanode.volume.ClientDelay;
 import io.ozone.datanode.volume.DiskPace;
+import io.ozone.datanode.volume.DiskPaces;
 import io.ozone.datanode.volume.Inventory;
 import io.ozone.datanode.volume.KnownDisks;
 import io.ozone.datanode.volume.MountPoints;
 import io.ozone.datanode.volume.SpaceGuard;
+import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.Volumes;
 import io.ozone.kv.StoreOptions;
 import io.ozone.server.DaemonThreads;
@@ -227,7 +227,9 @@ public final class DatanodeServer implements AutoCloseable {
                     containers,
                     lanes,
                     copyPaces(),
-                    Math.max(settings.get(DatanodeSettings.REPLICATION_STREAMS), settings.isSet(DatanodeSettings.REPLICATION_STREAMS) ? 1 : roots.size()),
+                    Math.max(
+                            settings.get(DatanodeSettings.REPLICATION_STREAMS),
+                            settings.isSet(DatanodeSettings.REPLICATION_STREAMS) ? 1 : roots.size()),
                     settings.get(DatanodeSettings.REPLICATION_QUEUE),
                     pendingReports::copyFailed);
             Detachment detachment = new Detachment(pipelines);
@@ -270,7 +272,9 @@ public final class DatanodeServer implements AutoCloseable {
 
     /** An operator's limit is for the whole datanode, because it usually protects the network. */
     private DiskPaces copyPaces() {
-        return settings.isSet(DatanodeSettings.REPLICATION_BANDWIDTH) ? DiskPaces.shared(copyPace()) : DiskPaces.forEachDisk(this::copyPace);
+        return settings.isSet(DatanodeSettings.REPLICATION_BANDWIDTH)
+                ? DiskPaces.shared(copyPace())
+                : DiskPaces.forEachDisk(this::copyPace);
     }
 
     private DiskPace copyPace() {
@@ -284,7 +288,8 @@ public final class DatanodeServer implements AutoCloseable {
                 settings.get(DatanodeSettings.SCRUB_GAP),
                 settings.get(DatanodeSettings.SCRUB_BANDWIDTH),
                 settings.get(DatanodeSettings.SCRUB_SUSPECT_BANDWIDTH),
-!settings.isSet(DatanodeSettings.SCRUB_BANDWIDTH) && !settings.isSet(DatanodeSettings.SCRUB_SUSPECT_BANDWIDTH));
+                !settings.isSet(DatanodeSettings.SCRUB_BANDWIDTH)
+                        && !settings.isSet(DatanodeSettings.SCRUB_SUSPECT_BANDWIDTH));
         boolean enabled = settings.get(DatanodeSettings.SCRUB_ENABLED);
         Scrubber started =
                 Scrubber.start(containers, enabled ? volumes.working() : List.of(), schedule, clientDelay, clock);
@@ -309,12 +314,14 @@ public final class DatanodeServer implements AutoCloseable {
                 clock);
         Duration check = settings.get(DatanodeSettings.SNAPSHOT_INTERVAL);
         tasks.add("snapshots", check.compareTo(SNAPSHOT_CHECK) < 0 ? check : SNAPSHOT_CHECK, snapshots::run);
-        Reclaimer reclaimer =
-                new Reclaimer(containers, pipelines, settings.get(DatanodeSettings.DELETING_LIMIT));
+        Reclaimer reclaimer = new Reclaimer(containers, pipelines, settings.get(DatanodeSettings.DELETING_LIMIT));
         List<Volume> working = volumes.working();
         for (Volume volume : working) {
             int number = working.indexOf(volume) + 1;
-            tasks.add(number == 1 ? "reclaim" : "reclaim-" + number, settings.get(DatanodeSettings.DELETING_INTERVAL), () -> reclaimer.run(volume));
+            tasks.add(
+                    number == 1 ? "reclaim" : "reclaim-" + number,
+                    settings.get(DatanodeSettings.DELETING_INTERVAL),
+                    () -> reclaimer.run(volume));
         }
         tasks.add(
                 "duplicates",

@@ -30,8 +30,8 @@ public final class DatanodeSettings {
             "hdds.container.ratis.datanode.storage.dir",
             null,
             "The datanode stores the Raft logs of its pipelines in these directories, each log in one of them."
- + " Before cluster version 3 it uses only the first. If not set, the datanode uses a directory under"
- + " ozone.metadata.dirs.");
+                    + " Before cluster version 3 it uses only the first. If not set, the datanode uses a directory under"
+                    + " ozone.metadata.dirs.");
     public static final Setting<String> LOCATION = Setting.text(
             "ozone.datanode.location",
             "/default-rack",
@@ -250,7 +250,7 @@ public final class DatanodeSettings {
             1,
             1000,
             "The datanode copies at most this many containers from other datanodes at the same time. If not set, a"
- + " datanode with more disks copies one for each disk.");
+                    + " datanode with more disks copies one for each disk.");
     public static final Setting<Integer> REPLICATION_QUEUE = Setting.integer(
             "hdds.datanode.replication.queue.limit",
             4096,
@@ -298,7 +298,7 @@ public final class DatanodeSettings {
             "5242880",
             "Periodic scans read at most this many bytes per second from each disk, and slow down while clients"
                     + " are delayed. 0 means no limit. If neither this nor the limit for reported data is set, scans run"
- + " as fast as hdds.container.scrub.data.scan.interval needs, up to 100 MB per second.");
+                    + " as fast as hdds.container.scrub.data.scan.interval needs, up to 100 MB per second.");
     public static final Setting<Long> SCRUB_SUSPECT_BANDWIDTH = Setting.size(
             "hdds.container.scrub.on.demand.volume.bytes.per.second",
             "5242880",

@@ -1,6 +1,5 @@
 package io.ozone.datanode;
 
-import java.nio.file.StandardCopyOption;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.common.settings.Settings;
@@ -12,6 +11,7 @@ import io.ozone.wire.scm.DatanodeCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -188,22 +188,26 @@ class DisksTest {
     void logsAreSpreadOverTheirDirectoriesAndOneThatIsAwayIsMissed() throws IOException {
         Path first = directory.resolve("logs1");
         Path second = directory.resolve("logs2");
-        try (Datanodes nodes = new Datanodes(directory, 1, Map.of(DatanodeSettings.RATIS_DIR.name(), first + "," + second))) {
+        try (Datanodes nodes =
+                new Datanodes(directory, 1, Map.of(DatanodeSettings.RATIS_DIR.name(), first + "," + second))) {
             List<Block> blocks = List.of(
                     nodes.write(nodes.pipeline(), 1, 1, Datanodes.data(5_000, 1)),
                     nodes.write(nodes.pipeline(), 2, 1, Datanodes.data(5_000, 1)));
             assertThat(second.toFile().list()).hasSize(1);
             nodes.server(0).kill();
             Path away = Files.move(second, directory.resolve("away"));
-Files.createFile(second);
+            Files.createFile(second);
             nodes.restart(0);
-            Datanodes.await().untilAsserted(() -> assertThat(nodes.scm.failedDisks(nodes.server(0).uuid()))
-                    .anyMatch(reason -> reason.contains("expected in " + second)));
+            Datanodes.await()
+                    .untilAsserted(() -> assertThat(
+                                    nodes.scm.failedDisks(nodes.server(0).uuid()))
+                            .anyMatch(reason -> reason.contains("expected in " + second)));
 
             nodes.server(0).close();
             Files.move(away, second, StandardCopyOption.REPLACE_EXISTING);
             nodes.restart(0);
-            blocks.forEach(block -> assertThat(WriteAndReadTest.readWhenThere(nodes, 0, block)).isEqualTo(Datanodes.data(5_000, 1)));
+            blocks.forEach(block ->
+                    assertThat(WriteAndReadTest.readWhenThere(nodes, 0, block)).isEqualTo(Datanodes.data(5_000, 1)));
         }
     }
 }

@@ -1,34 +1,36 @@
 package io.ozone.datanode;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.io.IOException;
-import org.junit.jupiter.api.Tag;
-import java.util.concurrent.CopyOnWriteArrayList;
-import io.ozone.common.rpc.Rpc;
-import io.ozone.wire.datanode.BlockRow;
-import java.net.InetSocketAddress;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Server;
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
-import java.util.concurrent.atomic.AtomicInteger;
-import io.ozone.wire.datanode.ExportRequest;
+import io.ozone.common.rpc.Rpc;
 import io.ozone.wire.ContainerState;
-import io.ozone.wire.scm.DatanodeCommand;
-import java.util.List;
-import java.nio.file.Files;
+import io.ozone.wire.datanode.BlockRow;
+import io.ozone.wire.datanode.DatanodeCopiesGrpc;
+import io.ozone.wire.datanode.ExportReply;
+import io.ozone.wire.datanode.ExportRequest;
 import io.ozone.wire.datanode.ExportedBlock;
 import io.ozone.wire.datanode.ExportedReplica;
-import org.junit.jupiter.api.io.TempDir;
-import io.grpc.stub.StreamObserver;
-import com.google.protobuf.ByteString;
-import io.ozone.wire.datanode.ExportReply;
-import java.util.Map;
+import io.ozone.wire.scm.DatanodeCommand;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
-import io.ozone.wire.datanode.DatanodeCopiesGrpc;
-import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
-import io.grpc.Server;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Copies from a source that counts what it is asked for. */
 @Tag("slow")
 class LongCopiesTest {
@@ -64,7 +66,9 @@ class LongCopiesTest {
 
     private void send(ExportRequest request, StreamObserver<ExportReply> replies) {
         firstBlocks.add(request.getFromLocalId());
-        replies.onNext(ExportReply.newBuilder().setReplica(ExportedReplica.newBuilder().setState(ContainerState.CONTAINER_CLOSED)).build());
+        replies.onNext(ExportReply.newBuilder()
+                .setReplica(ExportedReplica.newBuilder().setState(ContainerState.CONTAINER_CLOSED))
+                .build());
         BlockRow.Builder row = BlockRow.newBuilder().setLength(DATA.size());
         row.addChunksBuilder().getExtentBuilder().setLength(DATA.size());
         for (long id = Math.max(1, request.getFromLocalId()); id <= BLOCKS; id++) {
@@ -72,15 +76,25 @@ class LongCopiesTest {
                 Rpc.fail(replies, ErrorCode.NOT_READY.failure("restarting"));
                 return;
             }
-            replies.onNext(ExportReply.newBuilder().addBlocks(ExportedBlock.newBuilder().setLocalId(id).setRow(row).setChunks(1)).setData(DATA).build());
+            replies.onNext(ExportReply.newBuilder()
+                    .addBlocks(ExportedBlock.newBuilder()
+                            .setLocalId(id)
+                            .setRow(row)
+                            .setChunks(1))
+                    .setData(DATA)
+                    .build());
         }
         Rpc.reply(replies, ExportReply.newBuilder().setEnd(true).build());
     }
 
     private void copy(Datanodes nodes, long container) {
         DatanodeCommand.Builder command = DatanodeCommand.newBuilder();
-        command.getCopyContainerBuilder().setContainerId(container).setUsedBytes(BLOCKS << 20)
-                .addSourcesBuilder().setHost("127.0.0.1").setReplicationPort(source.getPort());
+        command.getCopyContainerBuilder()
+                .setContainerId(container)
+                .setUsedBytes(BLOCKS << 20)
+                .addSourcesBuilder()
+                .setHost("127.0.0.1")
+                .setReplicationPort(source.getPort());
         nodes.scm.send(nodes.server(0).uuid(), command.build());
     }
 
@@ -95,7 +109,11 @@ class LongCopiesTest {
             copy(nodes, 1);
             Datanodes.await().until(() -> has(nodes, 1) || !nodes.scm.failedCopies.isEmpty());
             assertThat(firstBlocks).containsExactly(0L, 24L, 24L, 24L, 24L);
-            assertThat(nodes.scm.container(nodes.server(0).uuid(), 1).orElseThrow().getKeyCount()).isEqualTo(BLOCKS);
+            assertThat(nodes.scm
+                            .container(nodes.server(0).uuid(), 1)
+                            .orElseThrow()
+                            .getKeyCount())
+                    .isEqualTo(BLOCKS);
         }
     }
 

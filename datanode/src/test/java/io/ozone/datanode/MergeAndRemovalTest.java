@@ -1,15 +1,15 @@
 package io.ozone.datanode;
 
-import io.ozone.wire.Block;
-import com.google.protobuf.ByteString;
-import io.ozone.wire.datanode.WriteRequest;
-import io.ozone.common.block.Segments;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
+import io.ozone.common.block.Segments;
+import io.ozone.wire.Block;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.Pipeline;
+import io.ozone.wire.datanode.WriteRequest;
 import io.ozone.wire.scm.CloseContainerCommand;
 import io.ozone.wire.scm.ContainerReport;
 import io.ozone.wire.scm.CopyContainerCommand;
@@ -331,15 +331,25 @@ class MergeAndRemovalTest {
     private void grow(int node, int... segments) {
         for (int segment : segments) {
             Pipeline pipeline = pipelines.get(node);
-            WriteRequest.Builder chunk = Datanodes.chunk(pipeline, container, 1, 0, Datanodes.data(LENGTH, segment), true).toBuilder();
-            nodes.stream(pipeline, List.of(chunk.setSegment(segment).setSegmentStart((long) segment * LENGTH).build()));
+            WriteRequest.Builder chunk =
+                    Datanodes.chunk(pipeline, container, 1, 0, Datanodes.data(LENGTH, segment), true).toBuilder();
+            nodes.stream(
+                    pipeline,
+                    List.of(chunk.setSegment(segment)
+                            .setSegmentStart((long) segment * LENGTH)
+                            .build()));
         }
     }
 
     private void assertReadsSegments(int node, int first, int end) {
-        Block block = Datanodes.block(container, 1, 8 * LENGTH, 1).toBuilder().setLaterSegments(7).build();
-        ByteString all = ByteString.copyFrom(IntStream.range(first, end).mapToObj(segment -> Datanodes.data(LENGTH, segment)).toList());
-        assertThat(nodes.read(node, block, (long) first * LENGTH + 1, all.size() - 1)).isEqualTo(all.substring(1));
+        Block block = Datanodes.block(container, 1, 8 * LENGTH, 1).toBuilder()
+                .setLaterSegments(7)
+                .build();
+        ByteString all = ByteString.copyFrom(IntStream.range(first, end)
+                .mapToObj(segment -> Datanodes.data(LENGTH, segment))
+                .toList());
+        assertThat(nodes.read(node, block, (long) first * LENGTH + 1, all.size() - 1))
+                .isEqualTo(all.substring(1));
     }
 
     @Test
@@ -386,7 +396,8 @@ class MergeAndRemovalTest {
     @Test
     void aSecondWritersDeletionTakesNoSegment() {
         grow(0, 0, 1);
-        assertThatThrownBy(() -> nodes.write(pipelines.get(0), container, 1, Datanodes.data(5, 99))).hasMessageContaining("other bytes");
+        assertThatThrownBy(() -> nodes.write(pipelines.get(0), container, 1, Datanodes.data(5, 99)))
+                .hasMessageContaining("other bytes");
         grow(0, 2);
         close(0);
         deleteBlock(0, 1);

@@ -115,8 +115,8 @@ public final class ReplicatedStore implements AppliedStore, AutoCloseable {
             throw ErrorCode.INTERNAL_ERROR.failure("entry %s comes after %s", at, applied());
         }
         if (tx != null) {
- tx.forEach((family, key, value) -> stored.writing(family, key, at.index()));
-}
+            tx.forEach((family, key, value) -> stored.writing(family, key, at.index()));
+        }
         if (options.buffered()) {
             buffer.install(tx, at);
         } else {

@@ -50,7 +50,11 @@ public final class Store implements Reader, AutoCloseable {
 
     /** The rows from one key up to, but without, another. Deleted rows behind the range cost nothing. */
     public <K, V> Cursor<K, V> scanRange(Table<K, V> table, K from, K to) {
-        return StoreSnapshot.scan(rocks, table, new KeyRange(table.keys().encode(from), table.keys().encode(to)), null);
+        return StoreSnapshot.scan(
+                rocks,
+                table,
+                new KeyRange(table.keys().encode(from), table.keys().encode(to)),
+                null);
     }
 
     /** Names of all tables on disk, sorted. */

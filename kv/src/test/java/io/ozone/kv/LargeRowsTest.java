@@ -1,16 +1,19 @@
 package io.ozone.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
+
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+
 class LargeRowsTest {
     private static final String OLD = "o".repeat(100_000);
     private static final String NEW = "n".repeat(100_000);
 
     @Test
     void aLargeRowIsDecodedOnceAndEachReaderSeesItsOwnVersion(@TempDir Path directory) {
-        try (ReplicatedStore store = ReplicatedStore.open(directory, TestTables.SCHEMA, ReplicatedStoreOptions.defaults())) {
+        try (ReplicatedStore store =
+                ReplicatedStore.open(directory, TestTables.SCHEMA, ReplicatedStoreOptions.defaults())) {
             TestTables.put(store, 1, "k", OLD);
             store.flush();
             String first = read(store.reader());

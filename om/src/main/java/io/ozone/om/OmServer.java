@@ -1,6 +1,5 @@
 package io.ozone.om;
 
-import io.ozone.om.service.CallThreads;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;
 import io.ozone.common.error.ErrorCode;
@@ -31,6 +30,7 @@ import io.ozone.om.service.Admission;
 import io.ozone.om.service.BackupService;
 import io.ozone.om.service.BlockLocator;
 import io.ozone.om.service.BlockTokens;
+import io.ozone.om.service.CallThreads;
 import io.ozone.om.service.KeyAdmission;
 import io.ozone.om.service.Limits;
 import io.ozone.om.service.NotificationTargets;

@@ -256,9 +256,9 @@ public final class OmSettings {
 
     public static final Setting<Integer> KEY_DELETION_LIMIT = Setting.integer(
             "ozone.key.deleting.limit.per.task",
-Integer.MAX_VALUE,
-1,
-Integer.MAX_VALUE,
+            Integer.MAX_VALUE,
+            1,
+            Integer.MAX_VALUE,
             "In each ozone.block.deleting.service.interval, OM passes the blocks of at most this many deleted"
                     + " keys to SCM.");
 

@@ -1,7 +1,5 @@
 package io.ozone.om;
 
-import io.ozone.om.background.TaskRuns;
-import java.util.ArrayList;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.TokenSettings;
 import io.ozone.common.time.Clock;
@@ -13,6 +11,7 @@ import io.ozone.om.background.LeaseCleanup;
 import io.ozone.om.background.LifecycleExpiry;
 import io.ozone.om.background.OpenKeyCleanup;
 import io.ozone.om.background.Proposals;
+import io.ozone.om.background.TaskRuns;
 import io.ozone.om.background.TokenCleanup;
 import io.ozone.om.background.TrashEmptier;
 import io.ozone.om.background.UploadCleanup;
@@ -26,6 +25,7 @@ import io.ozone.raft.RaftNode;
 import io.ozone.server.Metrics;
 import io.ozone.server.PeriodicTasks;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /** OM's periodic background tasks and their intervals. Every OM schedules them; most do nothing unless it leads. */
@@ -94,13 +94,19 @@ final class OmTasks {
         Duration lease = settings.get(OmSettings.BLOCK_LEASE_EXPIRE);
         tasks.add(LEASE_CLEANUP, lease, new LeaseCleanup(proposals, clock::millis, lease));
         tasks.add(DIRECTORY_DELETION, DIRECTORY_DELETION_INTERVAL, new DirectoryDeletion(proposals));
-        add(new TaskRuns(proposals, time, OPEN_KEY_CLEANUP, settings.get(OmSettings.OPEN_KEY_CLEANUP_INTERVAL)), new OpenKeyCleanup(
+        add(
+                new TaskRuns(proposals, time, OPEN_KEY_CLEANUP, settings.get(OmSettings.OPEN_KEY_CLEANUP_INTERVAL)),
+                new OpenKeyCleanup(
                         proposals,
                         time,
                         settings.get(OmSettings.OPEN_KEY_EXPIRE),
                         settings.get(OmSettings.OPEN_KEY_CLEANUP_LIMIT)));
-        add(new TaskRuns(proposals, time, UPLOAD_CLEANUP, settings.get(OmSettings.UPLOAD_CLEANUP_INTERVAL)), new UploadCleanup(proposals, time, settings.get(OmSettings.UPLOAD_EXPIRE)));
-        add(new TaskRuns(proposals, time, TOKEN_CLEANUP, settings.get(TokenSettings.CLEANUP_INTERVAL)), new TokenCleanup(proposals, time));
+        add(
+                new TaskRuns(proposals, time, UPLOAD_CLEANUP, settings.get(OmSettings.UPLOAD_CLEANUP_INTERVAL)),
+                new UploadCleanup(proposals, time, settings.get(OmSettings.UPLOAD_EXPIRE)));
+        add(
+                new TaskRuns(proposals, time, TOKEN_CLEANUP, settings.get(TokenSettings.CLEANUP_INTERVAL)),
+                new TokenCleanup(proposals, time));
         tasks.add(GROUP_CLOCK, GROUP_CLOCK_INTERVAL, this::updateClock);
         tasks.trigger(GROUP_CLOCK);
         tasks.add(
@@ -110,10 +116,17 @@ final class OmTasks {
         double trashMinutes = settings.get(OmSettings.TRASH_INTERVAL);
         if (trashMinutes > 0) {
             double checkpoint = settings.get(OmSettings.TRASH_CHECKPOINT_INTERVAL);
-            add(new TaskRuns(proposals, time, TRASH_EMPTIER, minutes(checkpoint > 0 ? Math.min(checkpoint, trashMinutes) : trashMinutes)), new TrashEmptier(proposals, time, minutes(trashMinutes)));
+            add(
+                    new TaskRuns(
+                            proposals,
+                            time,
+                            TRASH_EMPTIER,
+                            minutes(checkpoint > 0 ? Math.min(checkpoint, trashMinutes) : trashMinutes)),
+                    new TrashEmptier(proposals, time, minutes(trashMinutes)));
         }
         if (settings.get(OmSettings.LIFECYCLE_ENABLED)) {
-            TaskRuns runs = new TaskRuns(proposals, time, LIFECYCLE_EXPIRY, settings.get(OmSettings.LIFECYCLE_INTERVAL));
+            TaskRuns runs =
+                    new TaskRuns(proposals, time, LIFECYCLE_EXPIRY, settings.get(OmSettings.LIFECYCLE_INTERVAL));
             add(runs, new LifecycleExpiry(proposals, time, settings.get(OmSettings.LIFECYCLE_BATCH), runs));
         }
         tasks.add(DUE_TASKS, TaskRuns.CHECK_INTERVAL, this::triggerDue);
@@ -129,7 +142,10 @@ final class OmTasks {
     }
 
     private void triggerDue() {
-        remembered.stream().filter(runs -> runs.isDue(clock.millis())).map(TaskRuns::name).forEach(tasks::trigger);
+        remembered.stream()
+                .filter(runs -> runs.isDue(clock.millis()))
+                .map(TaskRuns::name)
+                .forEach(tasks::trigger);
     }
 
     private static Duration minutes(double minutes) {

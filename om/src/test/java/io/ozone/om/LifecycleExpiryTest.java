@@ -1,6 +1,5 @@
 package io.ozone.om;
 
-import io.ozone.om.background.TaskRuns;
 import static io.ozone.om.Commands.lifecycle;
 import static io.ozone.om.Commands.rule;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,6 +12,7 @@ import io.ozone.om.background.GroupTime;
 import io.ozone.om.background.LifecycleExpiry;
 import io.ozone.om.background.OpenKeyCleanup;
 import io.ozone.om.background.Proposals;
+import io.ozone.om.background.TaskRuns;
 import io.ozone.om.background.UploadCleanup;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
@@ -63,7 +63,11 @@ class LifecycleExpiryTest extends OneOmTest {
 
     /** As in a process that has just started. */
     private TaskRuns runs() {
-        return new TaskRuns(new Proposals(om.node()), new GroupTime(clock, () -> clockIsTrusted), OmTasks.LIFECYCLE_EXPIRY, Duration.ofDays(1));
+        return new TaskRuns(
+                new Proposals(om.node()),
+                new GroupTime(clock, () -> clockIsTrusted),
+                OmTasks.LIFECYCLE_EXPIRY,
+                Duration.ofDays(1));
     }
 
     private void configure(String bucket, LifecycleRule.Builder... rules) {
@@ -422,7 +426,8 @@ class LifecycleExpiryTest extends OneOmTest {
                             later = Duration.ofDays(9000);
                             return true;
                         }),
-10, runs())
+                        10,
+                        runs())
                 .run();
         assertThat(log.submitted).isEmpty();
     }

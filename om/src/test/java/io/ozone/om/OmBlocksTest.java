@@ -1,7 +1,5 @@
 package io.ozone.om;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static io.ozone.om.OmCaller.looking;
 import static io.ozone.om.OmCaller.opening;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -36,6 +34,8 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** OM's allocation, location and deletion of blocks at SCM. */
 @Tag("slow")
@@ -182,7 +182,7 @@ class OmBlocksTest extends OneOmTest {
     }
 
     @ParameterizedTest
-@ValueSource(strings = {"c b a", "a b c"})
+    @ValueSource(strings = {"c b a", "a b c"})
     void endlessDeletionsOfEarlyNamesStarveNoLaterOnes(String names) throws InterruptedException {
         Key late = client.put(V, B, "z", 10);
         client.submit(Commands.delete(V, B, "z").toBuilder());

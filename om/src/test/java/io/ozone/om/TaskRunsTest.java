@@ -1,19 +1,21 @@
 package io.ozone.om;
 
-import io.ozone.om.background.UploadCleanup;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import java.time.Duration;
-import io.ozone.om.background.GroupTime;
-import org.junit.jupiter.api.Tag;
-import io.ozone.common.error.ErrorCode;
-import io.ozone.om.background.Proposals;
-import io.ozone.wire.om.ExpiredKey;
-import java.util.List;
-import io.ozone.om.background.LifecycleExpiry;
-import io.ozone.om.background.TaskRuns;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+
+import io.ozone.common.error.ErrorCode;
+import io.ozone.om.background.GroupTime;
+import io.ozone.om.background.LifecycleExpiry;
+import io.ozone.om.background.Proposals;
+import io.ozone.om.background.TaskRuns;
+import io.ozone.om.background.UploadCleanup;
+import io.ozone.wire.om.ExpiredKey;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
 /** Tasks with long intervals on an OM that restarts. */
 @Tag("slow")
 class TaskRunsTest extends OneOmTest {
@@ -49,7 +51,13 @@ class TaskRunsTest extends OneOmTest {
         client.submit(Commands.of(Commands.bucket(V, "later")).toBuilder());
         for (String bucket : List.of(B, "later")) {
             client.put(V, bucket, "key", 1);
-            client.submit(Commands.configure(V, bucket, "", Commands.lifecycle(Commands.rule("r", "").setExpirationDays(1))).toBuilder());
+            client.submit(
+                    Commands.configure(
+                            V,
+                            bucket,
+                            "",
+                            Commands.lifecycle(Commands.rule("r", "").setExpirationDays(1)))
+                            .toBuilder());
         }
         later = Duration.ofDays(3);
         Meddler failing = new Meddler(om.node());
@@ -57,14 +65,19 @@ class TaskRunsTest extends OneOmTest {
             throw ErrorCode.CORRUPT.failure("bad row");
         };
         assertThatThrownBy(() -> expire(failing)).hasMessageContaining("bad row");
-        assertThat(failing.submitted).extracting(command -> command.getExpireKeys().getBucket()).containsExactly(B, "later");
+        assertThat(failing.submitted)
+                .extracting(command -> command.getExpireKeys().getBucket())
+                .containsExactly(B, "later");
         assertThat(runs("lifecycles").isDue(clock.millis())).isFalse();
     }
 
     @Test
     void aLifecycleContinuesBehindTheLastPageOfAFailedRun() throws Exception {
         List.of("b", "c", "d").forEach(key -> client.put(V, B, key, 1));
-        client.submit(Commands.configure(V, B, "", Commands.lifecycle(Commands.rule("r", "").setExpirationDays(1))).toBuilder());
+        client.submit(
+                Commands.configure(
+                        V, B, "", Commands.lifecycle(Commands.rule("r", "").setExpirationDays(1)))
+                        .toBuilder());
         later = Duration.ofDays(3);
         Meddler failing = new Meddler(om.node());
         failing.before = () -> failing.before = () -> {
@@ -83,6 +96,9 @@ class TaskRunsTest extends OneOmTest {
     private List<String> expire(Meddler log) throws Exception {
         TaskRuns runs = runs("lifecycles");
         runs.run(new LifecycleExpiry(new Proposals(log), time, 1, runs));
-        return log.submitted.stream().flatMap(command -> command.getExpireKeys().getKeysList().stream()).map(ExpiredKey::getKey).toList();
+        return log.submitted.stream()
+                .flatMap(command -> command.getExpireKeys().getKeysList().stream())
+                .map(ExpiredKey::getKey)
+                .toList();
     }
 }

@@ -1,6 +1,5 @@
 package io.ozone.om;
 
-import io.ozone.om.background.TaskRuns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -12,6 +11,7 @@ import io.ozone.kv.Tx;
 import io.ozone.om.background.GroupTime;
 import io.ozone.om.background.LifecycleExpiry;
 import io.ozone.om.background.Proposals;
+import io.ozone.om.background.TaskRuns;
 import io.ozone.om.command.OmStateMachine;
 import io.ozone.om.state.Invariants;
 import io.ozone.om.state.OmTables;
@@ -289,8 +289,8 @@ class VersionExpiryTest {
             int before = history.lines().size();
             om.markers.clear();
             GroupTime time = new GroupTime(om, () -> true);
-TaskRuns runs = new TaskRuns(new Proposals(om), time, "lifecycles", Duration.ofDays(1));
-new LifecycleExpiry(new Proposals(om), time, 1 + random.nextInt(4), runs).run();
+            TaskRuns runs = new TaskRuns(new Proposals(om), time, "lifecycles", Duration.ofDays(1));
+            new LifecycleExpiry(new Proposals(om), time, 1 + random.nextInt(4), runs).run();
             history.expire(built, om.markers, om.millis);
             assertThat(left(om))
                     .as("seed %d, step %d, %s, %s", seed, step, Instant.ofEpochMilli(om.millis), built)

@@ -1,20 +1,21 @@
 package io.ozone.raft;
 
-import java.io.UncheckedIOException;
-import org.slf4j.LoggerFactory;
 import java.io.IOException;
-import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.protocol.RaftPeerId;
-import java.nio.file.Path;
-import java.nio.file.NoSuchFileException;
-import org.slf4j.Logger;
-import org.apache.ratis.server.leader.FollowerInfo;
-import java.nio.file.Files;
-import java.util.function.BooleanSupplier;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
-import java.util.Map;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Field;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * Keeps a leader's log for followers that get a snapshot, until they have caught up. Otherwise a busy leader purges the
  * entries after the snapshot during its transfer, and the follower needs the next snapshot.
@@ -43,7 +44,8 @@ final class LogPins {
     /** Whether the disk has more free space than the log takes. */
     static boolean leavesSpace(Path logDirectory) {
         try (Stream<Path> files = Files.walk(logDirectory)) {
-            return files.mapToLong(file -> file.toFile().length()).sum() < logDirectory.toFile().getUsableSpace();
+            return files.mapToLong(file -> file.toFile().length()).sum()
+                    < logDirectory.toFile().getUsableSpace();
         } catch (IOException | UncheckedIOException e) {
             LOG.debug("{} can't be measured now", logDirectory, e);
             // A segment was renamed meanwhile. The next snapshot measures again.

@@ -1,22 +1,23 @@
 package io.ozone.raft;
 
-import java.util.Map;
-import org.apache.ratis.util.MD5FileUtil;
-import java.util.HashMap;
-import org.apache.ratis.io.MD5Hash;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import java.util.ArrayList;
-import org.slf4j.Logger;
+import io.ozone.common.storage.PrivateDirectories;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.slf4j.LoggerFactory;
-import java.util.List;
-import java.util.HashSet;
-import java.io.IOException;
-import io.ozone.common.storage.PrivateDirectories;
+import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.FileChunkProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.MD5FileUtil;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * The {@link TableFiles} that a member offers for its next snapshot. They are hard links in one directory, named by
  * their fingerprints, so they outlast the broken transfer or the checkpoint that they come from. Not thread-safe.
@@ -76,15 +77,17 @@ final class OfferedFiles {
         Path file = receiving.resolve(DIRECTORY).resolve(fingerprint);
         try {
             if (!digests.containsKey(fingerprint)) {
- digests.put(fingerprint, TableFiles.digest(file));
-}
+                digests.put(fingerprint, TableFiles.digest(file));
+            }
             if (!digests.get(fingerprint).equals(reference.getFileDigest())) {
                 throw new IOException(file + " differs from the leader's " + reference.getFilename());
             }
             PrivateDirectories.create(checkpoint);
             Path linked = Files.createLink(checkpoint.resolve(reference.getFilename()), file);
             // The installation verifies it again, like the files that were sent.
-            MD5FileUtil.saveMD5File(linked.toFile(), MD5Hash.newInstance(reference.getFileDigest().toByteArray()));
+            MD5FileUtil.saveMD5File(
+                    linked.toFile(),
+                    MD5Hash.newInstance(reference.getFileDigest().toByteArray()));
         } catch (IOException e) {
             refused.add(fingerprint);
             throw e;

@@ -55,8 +55,8 @@ final class PeerReplies extends DurableReplies {
     }
 
     LogPins pins() {
- return pins;
-}
+        return pins;
+    }
 
     Senders senders() {
         return senders;

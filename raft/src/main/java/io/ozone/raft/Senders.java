@@ -104,8 +104,8 @@ final class Senders {
             public Iterable<InstallSnapshotRequestProto> newInstallSnapshotRequests(String id, SnapshotInfo snapshot) {
                 pins.pin(follower, snapshot.getIndex());
                 Set<String> offered = SnapshotRequests.ask(division, follower.getId());
-                Iterable<InstallSnapshotRequestProto> requests =
-                        () -> new SnapshotRequests(snapshot, offered, files -> super.newInstallSnapshotRequests(id, files));
+                Iterable<InstallSnapshotRequestProto> requests = () ->
+                        new SnapshotRequests(snapshot, offered, files -> super.newInstallSnapshotRequests(id, files));
                 return Iterables.transform(
                         requests,
                         request -> request.toBuilder()

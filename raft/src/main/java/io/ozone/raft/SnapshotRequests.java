@@ -1,28 +1,29 @@
 package io.ozone.raft;
 
-import org.apache.ratis.thirdparty.io.grpc.Status;
-import org.apache.ratis.statemachine.SnapshotInfo;
-import java.io.UncheckedIOException;
-import org.slf4j.LoggerFactory;
+import com.google.common.collect.Iterators;
+import com.google.common.collect.PeekingIterator;
 import java.io.IOException;
-import java.util.Queue;
-import org.apache.ratis.protocol.RaftPeerId;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.Iterator;
 import java.util.ArrayDeque;
-import java.util.function.Function;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
-import org.slf4j.Logger;
-import org.apache.ratis.server.RaftServer;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import java.util.ArrayList;
-import org.apache.ratis.statemachine.impl.FileListSnapshotInfo;
+import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.FileInfo;
-import com.google.common.collect.PeekingIterator;
-import com.google.common.collect.Iterators;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.statemachine.impl.FileListSnapshotInfo;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /** The requests of one snapshot: references to the {@link TableFiles} that the follower has, then the other files. */
 final class SnapshotRequests implements Iterator<InstallSnapshotRequestProto> {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotRequests.class);
@@ -36,29 +37,38 @@ final class SnapshotRequests implements Iterator<InstallSnapshotRequestProto> {
      * @param offered the follower's fingerprints
      * @param ratis makes the requests that send whole files
      */
-    SnapshotRequests(SnapshotInfo snapshot, Set<String> offered, Function<SnapshotInfo, Iterable<InstallSnapshotRequestProto>> ratis) {
+    SnapshotRequests(
+            SnapshotInfo snapshot,
+            Set<String> offered,
+            Function<SnapshotInfo, Iterable<InstallSnapshotRequestProto>> ratis) {
         this.snapshot = snapshot;
         List<FileInfo> others = new ArrayList<>();
         for (FileInfo file : snapshot.getFiles()) {
-            if (!offered.isEmpty() && TableFiles.isTable(file.getPath()) && offered.contains(fingerprint(file.getPath()))) {
+            if (!offered.isEmpty()
+                    && TableFiles.isTable(file.getPath())
+                    && offered.contains(fingerprint(file.getPath()))) {
                 references.add(file.getPath());
             } else {
                 others.add(file);
             }
         }
         // A store also has files that are not tables, so Ratis' last request ends the snapshot.
-        missing = Iterators.peekingIterator(ratis.apply(new FileListSnapshotInfo(others, snapshot.getTermIndex())).iterator());
+        missing = Iterators.peekingIterator(ratis.apply(new FileListSnapshotInfo(others, snapshot.getTermIndex()))
+                .iterator());
     }
 
     /** A late answer fails the transfer, which Ratis begins again. Sending all would discard what the follower has. */
     static Set<String> ask(RaftServer.Division leader, RaftPeerId follower) {
         try {
-            return TableFiles.fingerprintsIn(
-                    leader.getRaftServer().getServerRpc().async().readIndexAsync(TableFiles.question(leader, follower)).get());
+            return TableFiles.fingerprintsIn(leader.getRaftServer()
+                    .getServerRpc()
+                    .async()
+                    .readIndexAsync(TableFiles.question(leader, follower))
+                    .get());
         } catch (IOException | ExecutionException e) {
             if (Status.fromThrowable(e).getCode() == Status.Code.DEADLINE_EXCEEDED) {
- throw new IllegalStateException("peer " + follower + " has not said yet which files it has", e);
-}
+                throw new IllegalStateException("peer " + follower + " has not said yet which files it has", e);
+            }
             LOG.debug("Peer {} does not say which files it has", follower, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

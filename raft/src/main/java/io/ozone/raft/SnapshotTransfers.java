@@ -1,16 +1,16 @@
 package io.ozone.raft;
 
-import java.util.UUID;
-import java.util.Set;
 import io.ozone.kv.Applied;
-import java.util.List;
-import org.apache.ratis.server.storage.FileInfo;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.statemachine.SnapshotInfo;
 
 /**
@@ -26,7 +26,9 @@ final class SnapshotTransfers {
         SnapshotInfo installed = member.getStateMachine().getLatestSnapshot();
         return offered.collect(
                 receiving(member),
-                installed == null ? List.of() : installed.getFiles().stream().map(FileInfo::getPath).toList());
+                installed == null
+                        ? List.of()
+                        : installed.getFiles().stream().map(FileInfo::getPath).toList());
     }
 
     synchronized InstallSnapshotReplyProto receive(InstallSnapshotRequestProto request, RaftServer.Division member)
@@ -42,14 +44,17 @@ final class SnapshotTransfers {
             StoreFiles.delete(receiving(member).resolve(OfferedFiles.DIRECTORY));
             return member.getRaftServer().installSnapshot(request);
         }
-        Applied position = new Applied(chunk.getTermIndex().getTerm(), chunk.getTermIndex().getIndex());
+        Applied position =
+                new Applied(chunk.getTermIndex().getTerm(), chunk.getTermIndex().getIndex());
         Path transfer = receiving(member).resolve("snapshot-" + UUID.fromString(chunk.getRequestId()));
         // After a failure, the rest of the transfer must not complete a snapshot without this file.
         current = "";
         offered.use(receiving(member), chunk.getFileChunks(0), transfer.resolve(Checkpoint.name(position)));
         current = chunk.getRequestId();
         return member.getRaftServer()
-                .installSnapshot(request.toBuilder().setSnapshotChunk(chunk.toBuilder().clearFileChunks()).build());
+                .installSnapshot(request.toBuilder()
+                        .setSnapshotChunk(chunk.toBuilder().clearFileChunks())
+                        .build());
     }
 
     private static Path receiving(RaftServer.Division member) {

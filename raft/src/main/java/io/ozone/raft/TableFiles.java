@@ -1,19 +1,20 @@
 package io.ozone.raft;
 
-import java.util.Set;
-import org.apache.ratis.server.RaftServer;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.Set;
 import java.util.stream.Collectors;
-import org.apache.ratis.protocol.RaftPeerId;
-import java.io.InputStream;
 import org.apache.ratis.proto.RaftProtos.ReadIndexReplyProto;
-import java.io.IOException;
 import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
-import org.apache.ratis.util.MD5FileUtil;
-import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
+import org.apache.ratis.util.MD5FileUtil;
+
 /**
  * What leader and follower say about RocksDB's table files, so that a snapshot brings only the missing ones. Table files
  * never change. A follower has some from a broken transfer, or from a snapshot that it installed before.
@@ -65,7 +66,9 @@ final class TableFiles {
     }
 
     static ReadIndexReplyProto answer(Set<String> fingerprints) {
-        return ReadIndexReplyProto.newBuilder().setUnknownFields(fields(fingerprints)).build();
+        return ReadIndexReplyProto.newBuilder()
+                .setUnknownFields(fields(fingerprints))
+                .build();
     }
 
     static Set<String> fingerprintsIn(ReadIndexReplyProto answer) {

@@ -1,30 +1,32 @@
 package io.ozone.raft;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
-import java.time.Duration;
-import java.io.IOException;
-import org.junit.jupiter.api.Tag;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
 import com.google.protobuf.StringValue;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apache.ratis.proto.RaftProtos.FileChunkProto;
-import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.nio.file.Files;
-import org.junit.jupiter.api.io.TempDir;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
-import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.apache.ratis.util.CodeInjectionForTesting;
-import static org.awaitility.Awaitility.await;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
 /** Counts what a leader sends to a follower that needs a snapshot. Ratis' hook for tests sees each request. */
 @Tag("slow")
 @Isolated
@@ -48,7 +50,8 @@ class LaggingFollowerTest {
             onRequest.accept(chunk);
             return true;
         });
-        group = TestGroup.started(root, 3, options -> TestGroup.shortLog(options).withElectionTimeout(Duration.ofSeconds(4)));
+        group = TestGroup.started(
+                root, 3, options -> TestGroup.shortLog(options).withElectionTimeout(Duration.ofSeconds(4)));
         follower = group.follower();
         group.kill(follower);
         writeAndPurge(group.leader());
@@ -93,7 +96,8 @@ class LaggingFollowerTest {
     void oneSnapshotIsEnoughWhileTheLeaderWritesAndPurges() {
         RaftNode<StringValue, StringValue> leader = group.leader();
         catchUp(() -> writeAndPurge(leader));
-        assertThat(received.stream().map(SnapshotChunkProto::getTermIndex).distinct()).hasSize(1);
+        assertThat(received.stream().map(SnapshotChunkProto::getTermIndex).distinct())
+                .hasSize(1);
     }
 
     @Test
@@ -120,7 +124,8 @@ class LaggingFollowerTest {
                 .setData(ByteString.copyFromUtf8(TableFiles.fingerprint(leaders)))
                 .setFileDigest(TableFiles.digest(leaders))
                 .build();
-        assertThatThrownBy(() -> offered.use(receiving, reference, root.resolve("new"))).hasMessageContaining("differs");
+        assertThatThrownBy(() -> offered.use(receiving, reference, root.resolve("new")))
+                .hasMessageContaining("differs");
         assertThat(offered.collect(receiving, own)).isEmpty();
     }
 }

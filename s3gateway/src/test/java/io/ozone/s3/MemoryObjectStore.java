@@ -1,6 +1,5 @@
 package io.ozone.s3;
 
-import io.ozone.client.ReadRange;
 import com.google.protobuf.ByteString;
 import io.ozone.client.BegunUpload;
 import io.ozone.client.BucketInfo;
@@ -16,6 +15,7 @@ import io.ozone.client.Page;
 import io.ozone.client.PartInfo;
 import io.ozone.client.PartPage;
 import io.ozone.client.PutOptions;
+import io.ozone.client.ReadRange;
 import io.ozone.client.RequestOrigin;
 import io.ozone.client.S3Secret;
 import io.ozone.client.UploadInfo;

@@ -1,7 +1,5 @@
 package io.ozone.scm;
 
-import java.util.function.ToIntFunction;
-import io.ozone.wire.scm.PipelineRow;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
 import io.ozone.raft.LeaderListener;
@@ -44,9 +42,11 @@ import io.ozone.server.Metrics;
 import io.ozone.server.PeriodicTasks;
 import io.ozone.server.VersionFile;
 import io.ozone.wire.scm.NodeRow;
+import io.ozone.wire.scm.PipelineRow;
 import io.ozone.wire.scm.ScmInfo;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
 
 /**

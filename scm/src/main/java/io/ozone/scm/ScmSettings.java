@@ -228,7 +228,7 @@ public final class ScmSettings {
             1,
             1000,
             "SCM keeps this many containers open for writing in each pipeline. If not set, SCM opens more when a"
- + " datanode needs them to write to all its disks."));
+                    + " datanode needs them to write to all its disks."));
     public static final Setting<Integer> SEQUENCE_ID_BATCH_SIZE = own(Setting.integer(
             "ozone.scm.sequence.id.batch.size",
             1000,

@@ -1,10 +1,11 @@
 package io.ozone.common.block;
 
-import java.util.stream.IntStream;
-import io.ozone.wire.BlockId;
-import java.util.stream.Stream;
-import io.ozone.wire.Block;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.wire.Block;
+import io.ozone.wire.BlockId;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 /**
  * The ids of a block's segments. This is stored format.
  *
@@ -66,7 +67,9 @@ public final class Segments {
     }
 
     public static BlockId blockOf(BlockId id) {
-        return isLater(id.getLocalId()) ? id.toBuilder().setLocalId(blockOf(id.getLocalId())).build() : id;
+        return isLater(id.getLocalId())
+                ? id.toBuilder().setLocalId(blockOf(id.getLocalId())).build()
+                : id;
     }
 
     public static int numberOf(long id) {

@@ -1,11 +1,9 @@
 package io.ozone.common.erasure;
 
-import io.ozone.common.error.ErrorCode;
 import io.ozone.common.lane.BufferPool;
 import io.ozone.common.lane.SharedBuffer;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
 /**
@@ -31,7 +29,6 @@ public final class Cells implements AutoCloseable {
                 .limit(count)
                 .toList();
     }
-
 
     /** @param number from 0 */
     public SharedBuffer get(int number) {

@@ -7,7 +7,6 @@ import io.ozone.datanode.pipeline.Pipelines;
 import io.ozone.datanode.volume.RowKey;
 import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.VolumeTables;
-import io.ozone.datanode.volume.Volumes;
 import io.ozone.kv.Batch;
 import io.ozone.kv.Cursor;
 import io.ozone.wire.datanode.ReclaimRow;

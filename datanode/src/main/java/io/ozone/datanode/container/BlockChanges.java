@@ -104,7 +104,8 @@ public final class BlockChanges {
         if (continues && length == 0 && DeletedBlocks.contains(container, block.getLocalId())) {
             // No later deletion would name this segment.
             throw ErrorCode.BLOCK_ALREADY_COMMITTED.failure(
-                    "Block %d/%d is deleted or ended, and can't grow", container.id(), Segments.blockOf(block.getLocalId()));
+                    "Block %d/%d is deleted or ended, and can't grow",
+                    container.id(), Segments.blockOf(block.getLocalId()));
         }
         if (chunk.getOffset() != length || length == 0) {
             Optional<Long> repeated = findRepeated(container, key, chunk, batch);
@@ -124,9 +125,15 @@ public final class BlockChanges {
             open.add(batch, block.getLocalId(), row);
             return index;
         }
-        BlockRow.Builder committed =
-                BlockRow.newBuilder().setLength(length + added).setBcsid(index).setStart(chunk.getSegmentStart())
-                .setContested(continues && container.row(Segments.blockOf(block.getLocalId())).filter(BlockRow::getContested).isPresent());
+        BlockRow.Builder committed = BlockRow.newBuilder()
+                .setLength(length + added)
+                .setBcsid(index)
+                .setStart(chunk.getSegmentStart())
+                .setContested(continues
+                        && container
+                                .row(Segments.blockOf(block.getLocalId()))
+                                .filter(BlockRow::getContested)
+                                .isPresent());
         if (chunk.hasStripes()) {
             committed.setStripes(chunk.getStripes());
         }
@@ -166,8 +173,12 @@ public final class BlockChanges {
     /** Marks all segments, because the second writer's deletion would take all. */
     private static void contest(Container container, long blockId, Batch batch) {
         for (long localId : withLaterSegments(container, List.of(blockId))) {
-            container.row(localId).ifPresent(row -> batch.put(
-                    VolumeTables.BLOCKS, RowKey.of(container.id(), localId), row.toBuilder().setContested(true).build()));
+            container
+                    .row(localId)
+                    .ifPresent(row -> batch.put(
+                            VolumeTables.BLOCKS,
+                            RowKey.of(container.id(), localId),
+                            row.toBuilder().setContested(true).build()));
         }
     }
 

@@ -1,6 +1,5 @@
 package io.ozone.datanode.container;
 
-import java.util.stream.Collectors;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
@@ -26,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -215,7 +215,8 @@ public final class Containers {
      * @throws OzoneException INVALID_STATE when there is a replica already, DISK_OUT_OF_SPACE
      */
     public IncomingReplica receive(long id, long bytes) {
-        Volume volume = volumes.choose(bytes, volumes.working().stream().filter(Volume::receivesCopy).collect(Collectors.toSet()));
+        Volume volume = volumes.choose(
+                bytes, volumes.working().stream().filter(Volume::receivesCopy).collect(Collectors.toSet()));
         synchronized (this) {
             if (containers.containsKey(id) || !incoming.add(id)) {
                 throw ErrorCode.INVALID_STATE.failure("Container %d is on this datanode already", id);
@@ -281,7 +282,9 @@ public final class Containers {
         if (incoming.contains(id)) {
             throw ErrorCode.CONTAINER_NOT_OPEN.failure("Container %d is closed and being copied to this datanode", id);
         }
-        Volume volume = volumes.choose(0, all().stream().filter(Container::isOpen).map(Container::volume).collect(Collectors.toSet()));
+        Volume volume = volumes.choose(
+                0,
+                all().stream().filter(Container::isOpen).map(Container::volume).collect(Collectors.toSet()));
         requireNoDuplicate(volume, id);
         Path directory = directory(volume, id);
         Descriptor descriptor = new Descriptor(

@@ -1,11 +1,11 @@
 package io.ozone.datanode.container;
 
-import io.ozone.kv.Store;
 import io.ozone.common.block.Segments;
 import io.ozone.datanode.volume.RowKey;
 import io.ozone.datanode.volume.VolumeTables;
 import io.ozone.kv.Batch;
 import io.ozone.kv.Cursor;
+import io.ozone.kv.Store;
 import io.ozone.wire.datanode.DeletedBlockRow;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +41,8 @@ public final class DeletedBlocks {
 
     /** Whether the deletion of this block or segment would change nothing. */
     public static boolean isApplied(Container container, long localId) {
-        return contains(container, localId) && SegmentRows.laterIds(container, localId).isEmpty();
+        return contains(container, localId)
+                && SegmentRows.laterIds(container, localId).isEmpty();
     }
 
     /** Up to {@code limit} local ids in order, beginning at {@code fromLocalId}. */

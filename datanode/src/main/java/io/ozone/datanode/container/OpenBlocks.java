@@ -1,8 +1,5 @@
 package io.ozone.datanode.container;
 
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.Set;
-import java.util.NavigableMap;
 import io.ozone.datanode.volume.RowKey;
 import io.ozone.datanode.volume.VolumeTables;
 import io.ozone.kv.Batch;
@@ -11,9 +8,10 @@ import io.ozone.kv.Reader;
 import io.ozone.wire.datanode.ChunkRow;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
  * The uncommitted blocks of a container. Their chunks are kept in memory, and each also as a row of its own, so that

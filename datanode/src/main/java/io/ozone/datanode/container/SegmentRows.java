@@ -1,17 +1,18 @@
 package io.ozone.datanode.container;
 
-import java.util.Set;
+import io.ozone.common.block.Segments;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.datanode.volume.RowKey;
+import io.ozone.datanode.volume.VolumeTables;
+import io.ozone.kv.Cursor;
+import io.ozone.wire.Block;
+import io.ozone.wire.datanode.BlockRow;
 import io.ozone.wire.datanode.ChunkRow;
 import java.util.Optional;
-import io.ozone.kv.Cursor;
-import io.ozone.common.block.Segments;
-import io.ozone.datanode.volume.VolumeTables;
-import io.ozone.common.error.ErrorCode;
-import io.ozone.wire.datanode.BlockRow;
-import io.ozone.datanode.volume.RowKey;
-import java.util.stream.IntStream;
+import java.util.Set;
 import java.util.TreeSet;
-import io.ozone.wire.Block;
+import java.util.stream.IntStream;
+
 /** The rows of one block's segments in a replica. A missing segment fails only the reads that need it. */
 public final class SegmentRows {
     private final Container container;
@@ -62,7 +63,8 @@ public final class SegmentRows {
         Segment next = require(segment.number() + 1);
         if (next.start() != segment.end()) {
             throw ErrorCode.CORRUPT.failure(
-                    "Segment %d of block %s begins at %d instead of %d", next.number(), this, next.start(), segment.end());
+                    "Segment %d of block %s begins at %d instead of %d",
+                    next.number(), this, next.start(), segment.end());
         }
         return next;
     }
@@ -76,7 +78,9 @@ public final class SegmentRows {
             for (ChunkRow chunk : segment.row().getChunksList()) {
                 all.addChunks(chunk.toBuilder().setOffset(segment.start() + chunk.getOffset()));
             }
-            all.setLength(segment.end()).setBcsid(Math.max(all.getBcsid(), segment.row().getBcsid())).clearStripes();
+            all.setLength(segment.end())
+                    .setBcsid(Math.max(all.getBcsid(), segment.row().getBcsid()))
+                    .clearStripes();
         }
         return all.build();
     }
@@ -110,7 +114,9 @@ public final class SegmentRows {
     private Segment segment(int number, BlockRow row) {
         long start = row.getStart() > 0
                 ? row.getStart()
-                : IntStream.range(0, number).mapToLong(earlier -> row(earlier).getLength()).sum();
+                : IntStream.range(0, number)
+                        .mapToLong(earlier -> row(earlier).getLength())
+                        .sum();
         return new Segment(number, start, row);
     }
 
@@ -124,9 +130,14 @@ public final class SegmentRows {
         long first = Segments.id(blockId, next);
         long last = Segments.id(blockId, Segments.MAX - 1);
         Set<Long> ids = new TreeSet<>(container.openBlocks().between(first, last));
-        container.stats().getLostBlocksList().stream().filter(id -> first <= id && id <= last).forEach(ids::add);
-        try (Cursor<RowKey, BlockRow> rows = container.volume().store()
-                .scanRange(VolumeTables.BLOCKS, RowKey.of(container.id(), first), RowKey.of(container.id(), last + 1))) {
+        container.stats().getLostBlocksList().stream()
+                .filter(id -> first <= id && id <= last)
+                .forEach(ids::add);
+        try (Cursor<RowKey, BlockRow> rows = container
+                .volume()
+                .store()
+                .scanRange(
+                        VolumeTables.BLOCKS, RowKey.of(container.id(), first), RowKey.of(container.id(), last + 1))) {
             while (rows.next()) {
                 ids.add(rows.key().part(1));
             }

@@ -1,10 +1,5 @@
 package io.ozone.datanode.copy;
 
-import java.util.function.BooleanSupplier;
-import io.ozone.datanode.volume.DiskPaces;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.locks.LockSupport;
-import org.jspecify.annotations.Nullable;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.DataCall;
@@ -15,6 +10,7 @@ import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.container.IncomingReplica;
 import io.ozone.datanode.erasure.Reconstruction;
 import io.ozone.datanode.volume.DiskPace;
+import io.ozone.datanode.volume.DiskPaces;
 import io.ozone.server.DaemonThreads;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.datanode.DatanodeCopiesGrpc;
@@ -28,11 +24,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -150,9 +150,7 @@ public final class ContainerCopies implements AutoCloseable {
                 streams,
                 10,
                 TimeUnit.SECONDS,
-                new PriorityBlockingQueue<>(
-                        16,
-                        Comparator.comparing(Copy.class::cast, ORDER)),
+                new PriorityBlockingQueue<>(16, Comparator.comparing(Copy.class::cast, ORDER)),
                 DaemonThreads.factory("container-copy"));
         threads.allowCoreThreadTimeOut(true);
     }
@@ -211,7 +209,7 @@ public final class ContainerCopies implements AutoCloseable {
                     return null;
                 }
                 if (replica.nextLocalId() > furthest) {
- furthest = replica.nextLocalId();
+                    furthest = replica.nextLocalId();
                     round = 0;
                     progressNanos = System.nanoTime();
                 } else if (round >= ROUNDS) {
@@ -254,7 +252,13 @@ public final class ContainerCopies implements AutoCloseable {
 
         private boolean compute() {
             try {
-                new Reconstruction(copy.command, lanes, replica, copy.idleTimeout(), bytes -> advance(copy, replica, bytes)).run();
+                new Reconstruction(
+                                copy.command,
+                                lanes,
+                                replica,
+                                copy.idleTimeout(),
+                                bytes -> advance(copy, replica, bytes))
+                        .run();
                 return true;
             } catch (OzoneException e) {
                 if (!isPassing(e) || replica.storedBytes() < WORTH_KEEPING_BYTES) {
@@ -269,7 +273,9 @@ public final class ContainerCopies implements AutoCloseable {
         private boolean copyFrom(Datanode source) {
             try {
                 while (!fetch(copy, source, replica, () -> continuesAt(source))) {
-                    LOG.info("The copy of quasi-closed container {} begins again at another source", failure.getContainerId());
+                    LOG.info(
+                            "The copy of quasi-closed container {} begins again at another source",
+                            failure.getContainerId());
                 }
             } catch (OzoneException e) {
                 String address = Units.format(source.getHost(), source.getReplicationPort());
@@ -296,7 +302,9 @@ public final class ContainerCopies implements AutoCloseable {
         }
 
         private static boolean isPassing(OzoneException e) {
-            return e.code() == ErrorCode.UNREACHABLE || e.code() == ErrorCode.TIMEOUT || e.code() == ErrorCode.NOT_READY;
+            return e.code() == ErrorCode.UNREACHABLE
+                    || e.code() == ErrorCode.TIMEOUT
+                    || e.code() == ErrorCode.NOT_READY;
         }
     }
 
@@ -318,15 +326,15 @@ public final class ContainerCopies implements AutoCloseable {
             DataCall.Reply<ExportReply> reply;
             do {
                 reply = call.take();
- if (!continues.getAsBoolean()) {
- return false;
-}
+                if (!continues.getAsBoolean()) {
+                    return false;
+                }
                 replica.add(reply.message(), reply.data().bytes());
                 reply.data().release();
                 advance(copy, replica, reply.data().length());
             } while (!reply.message().getEnd());
             call.finish();
- return true;
+            return true;
         }
     }
 

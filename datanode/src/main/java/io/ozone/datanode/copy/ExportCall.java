@@ -1,6 +1,5 @@
 package io.ozone.datanode.copy;
 
-import io.ozone.datanode.volume.DiskPaces;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -9,6 +8,7 @@ import io.ozone.common.rpc.Rpc;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.volume.DiskPace;
+import io.ozone.datanode.volume.DiskPaces;
 import io.ozone.server.lane.CallData;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.datanode.ExportReply;
@@ -59,7 +59,7 @@ final class ExportCall {
                     container,
                     describe(container, request, selfUuid),
                     request,
-paces.of(container.volume()),
+                    paces.of(container.volume()),
                     receiver,
                     new ChunkReader(containers, container));
         } catch (RuntimeException e) {

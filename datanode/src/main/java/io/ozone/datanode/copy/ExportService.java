@@ -1,6 +1,5 @@
 package io.ozone.datanode.copy;
 
-import io.ozone.datanode.volume.DiskPaces;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
@@ -11,7 +10,7 @@ import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.container.ContentChecksum;
 import io.ozone.datanode.container.DeletedBlocks;
-import io.ozone.datanode.volume.DiskPace;
+import io.ozone.datanode.volume.DiskPaces;
 import io.ozone.wire.datanode.ContainerStats;
 import io.ozone.wire.datanode.DatanodeCopiesGrpc;
 import io.ozone.wire.datanode.ExportReply;

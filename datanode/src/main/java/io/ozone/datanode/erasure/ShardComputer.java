@@ -137,7 +137,7 @@ public final class ShardComputer {
                     .setLength(layout.shardLength(command.getReplicaIndex()))
                     .setBcsid(1)
                     .setStripes(stripes)
-.setStart(streams.get(0).row().getStart())
+                    .setStart(streams.get(0).row().getStart())
                     .setContested(
                             streams.stream().anyMatch(stream -> stream.row().getContested()))
                     .addAllChunks(chunks)

@@ -1,28 +1,29 @@
 package io.ozone.datanode.heartbeat;
 
-import io.ozone.datanode.container.Container;
-import java.util.concurrent.ThreadPoolExecutor;
-import io.ozone.datanode.container.BlockChanges;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Rpc;
-import org.slf4j.LoggerFactory;
-import io.ozone.wire.scm.DeleteBlocksCommand;
+import io.ozone.datanode.container.BlockChanges;
+import io.ozone.datanode.container.BlockDeletion;
+import io.ozone.datanode.container.Container;
+import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.pipeline.Pipelines;
+import io.ozone.datanode.volume.Volume;
+import io.ozone.server.DaemonThreads;
+import io.ozone.wire.datanode.DeleteBlocksEntry;
+import io.ozone.wire.scm.DeleteBlocksCommand;
 import io.ozone.wire.scm.DeletedBlocksTx;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import org.slf4j.Logger;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import io.ozone.wire.datanode.DeleteBlocksEntry;
-import java.util.function.BooleanSupplier;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.LinkedHashMap;
-import io.ozone.server.DaemonThreads;
-import io.ozone.datanode.container.BlockDeletion;
-import java.util.ArrayList;
-import io.ozone.datanode.container.Containers;
-import java.util.Map;
-import io.ozone.datanode.volume.Volume;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /** Deletes blocks for Storage Container Manager. Each disk has a thread, so a slow disk holds up no other. */
 final class BlockDeleter {
     private static final Logger LOG = LoggerFactory.getLogger(BlockDeleter.class);
@@ -54,7 +55,8 @@ final class BlockDeleter {
             if (found.isEmpty()) {
                 pendingReports.blocksDeleted(transaction.getId());
             } else if (queued.add(transaction.getId())) {
-                byVolume.computeIfAbsent(found.get().volume(), volume -> new ArrayList<>()).add(transaction);
+                byVolume.computeIfAbsent(found.get().volume(), volume -> new ArrayList<>())
+                        .add(transaction);
             }
         }
         byVolume.forEach((volume, transactions) -> enqueue(volume, transactions, obeyed));

@@ -3,8 +3,6 @@ package io.ozone.datanode.heartbeat;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.HighestTerm;
 import io.ozone.common.rpc.Rpc;
-import io.ozone.datanode.container.BlockChanges;
-import io.ozone.datanode.container.BlockDeletion;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.container.Provenance;
@@ -13,25 +11,17 @@ import io.ozone.datanode.copy.ContainerCopies;
 import io.ozone.datanode.pipeline.Pipelines;
 import io.ozone.datanode.reconcile.Reconciler;
 import io.ozone.datanode.reconcile.ReplicaRemover;
-import io.ozone.datanode.volume.Volume;
 import io.ozone.server.DaemonThreads;
 import io.ozone.wire.Pipeline;
-import io.ozone.wire.datanode.DeleteBlocksEntry;
 import io.ozone.wire.scm.CloseContainerCommand;
 import io.ozone.wire.scm.DatanodeCommand;
-import io.ozone.wire.scm.DeleteBlocksCommand;
 import io.ozone.wire.scm.DeleteReplicaCommand;
-import io.ozone.wire.scm.DeletedBlocksTx;
 import io.ozone.wire.scm.HeartbeatReply;
 import io.ozone.wire.scm.TransferPipelineCommand;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -92,9 +82,9 @@ public final class Commands implements AutoCloseable {
         }
         for (DatanodeCommand command : reply.getCommandsList()) {
             if (command.hasDeleteBlocks()) {
- deleter.start(command.getDeleteBlocks(), () -> highestTerm.admits(term));
- continue;
-}
+                deleter.start(command.getDeleteBlocks(), () -> highestTerm.admits(term));
+                continue;
+            }
             if (main.getQueue().size() >= QUEUE_LIMIT) {
                 LOG.warn(
                         "{} commands are queued; {} is dropped, and Storage Container Manager sends it again",

@@ -1,22 +1,23 @@
 package io.ozone.datanode.heartbeat;
 
-import io.grpc.stub.StreamObserver;
-import io.ozone.wire.scm.ContainerReport;
 import com.google.common.util.concurrent.ListenableFuture;
-import java.util.function.Function;
-import java.util.List;
-import java.time.Duration;
-import io.ozone.wire.scm.ScmDatanodesGrpc;
-import io.ozone.common.error.ErrorCode;
-import io.ozone.wire.scm.HeartbeatReply;
-import java.util.ArrayList;
-import io.ozone.wire.scm.RegisterRequest;
-import io.ozone.wire.scm.RegisterReply;
-import io.ozone.wire.scm.Heartbeat;
-import io.ozone.common.rpc.Channels;
-import com.google.protobuf.CodedOutputStream;
 import com.google.common.util.concurrent.SettableFuture;
+import com.google.protobuf.CodedOutputStream;
 import io.grpc.Channel;
+import io.grpc.stub.StreamObserver;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.rpc.Channels;
+import io.ozone.wire.scm.ContainerReport;
+import io.ozone.wire.scm.Heartbeat;
+import io.ozone.wire.scm.HeartbeatReply;
+import io.ozone.wire.scm.RegisterReply;
+import io.ozone.wire.scm.RegisterRequest;
+import io.ozone.wire.scm.ScmDatanodesGrpc;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
 /** Sends registrations and heartbeats, in pages when their reports of containers don't fit into one message. */
 final class ReportPages {
     /** An SCM of an earlier release knows no pages, so whatever it can take is sent whole. */
@@ -27,21 +28,37 @@ final class ReportPages {
     /** @param timeout for each page */
     static ListenableFuture<RegisterReply> register(Channel scm, RegisterRequest request, Duration timeout) {
         if (request.getSerializedSize() <= PAGE_BYTES) {
-            return ScmDatanodesGrpc.newFutureStub(scm).withDeadlineAfter(timeout).register(request);
+            return ScmDatanodesGrpc.newFutureStub(scm)
+                    .withDeadlineAfter(timeout)
+                    .register(request);
         }
-        List<RegisterRequest> pages = new ArrayList<>(List.of(request.toBuilder().clearContainers().build()));
-        cut(request.getContainersList()).forEach(page -> pages.add(RegisterRequest.newBuilder().addAllContainers(page).build()));
-        return send(pages, ScmDatanodesGrpc.newStub(scm).withDeadlineAfter(timeout.multipliedBy(pages.size()))::registerInPages);
+        List<RegisterRequest> pages =
+                new ArrayList<>(List.of(request.toBuilder().clearContainers().build()));
+        cut(request.getContainersList())
+                .forEach(page -> pages.add(
+                        RegisterRequest.newBuilder().addAllContainers(page).build()));
+        return send(
+                pages,
+                ScmDatanodesGrpc.newStub(scm).withDeadlineAfter(timeout.multipliedBy(pages.size()))::registerInPages);
     }
 
     /** @param held how long SCM may hold the heartbeat open, beside the timeout for each page */
-    static ListenableFuture<HeartbeatReply> heartbeat(Channel scm, Heartbeat heartbeat, Duration held, Duration timeout) {
+    static ListenableFuture<HeartbeatReply> heartbeat(
+            Channel scm, Heartbeat heartbeat, Duration held, Duration timeout) {
         if (heartbeat.getSerializedSize() <= PAGE_BYTES) {
-            return ScmDatanodesGrpc.newFutureStub(scm).withDeadlineAfter(held.plus(timeout)).sendHeartbeat(heartbeat);
+            return ScmDatanodesGrpc.newFutureStub(scm)
+                    .withDeadlineAfter(held.plus(timeout))
+                    .sendHeartbeat(heartbeat);
         }
-        List<Heartbeat> pages = new ArrayList<>(List.of(heartbeat.toBuilder().clearContainers().build()));
-        cut(heartbeat.getContainersList()).forEach(page -> pages.add(Heartbeat.newBuilder().addAllContainers(page).build()));
-        return send(pages, ScmDatanodesGrpc.newStub(scm).withDeadlineAfter(held.plus(timeout.multipliedBy(pages.size())))::sendHeartbeatInPages);
+        List<Heartbeat> pages =
+                new ArrayList<>(List.of(heartbeat.toBuilder().clearContainers().build()));
+        cut(heartbeat.getContainersList())
+                .forEach(page ->
+                        pages.add(Heartbeat.newBuilder().addAllContainers(page).build()));
+        return send(
+                pages,
+                ScmDatanodesGrpc.newStub(scm).withDeadlineAfter(held.plus(timeout.multipliedBy(pages.size())))
+                        ::sendHeartbeatInPages);
     }
 
     private static List<List<ContainerReport>> cut(List<ContainerReport> reports) {
@@ -59,7 +76,8 @@ final class ReportPages {
         return pages;
     }
 
-    private static <Q, A> ListenableFuture<A> send(List<Q> pages, Function<StreamObserver<A>, StreamObserver<Q>> method) {
+    private static <Q, A> ListenableFuture<A> send(
+            List<Q> pages, Function<StreamObserver<A>, StreamObserver<Q>> method) {
         SettableFuture<A> reply = SettableFuture.create();
         StreamObserver<Q> call = method.apply(new StreamObserver<>() {
             @Override

@@ -1,6 +1,5 @@
 package io.ozone.datanode.heartbeat;
 
-import java.util.concurrent.ExecutionException;
 import com.google.common.util.concurrent.FutureCallback;
 import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.ListenableFuture;
@@ -14,13 +13,13 @@ import io.ozone.wire.scm.Heartbeat;
 import io.ozone.wire.scm.HeartbeatReply;
 import io.ozone.wire.scm.PipelineReport;
 import io.ozone.wire.scm.RegisterReply;
-import io.ozone.wire.scm.ScmDatanodesGrpc;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -125,7 +124,11 @@ final class ScmConnection implements Runnable {
         // Empty the queue first: the registration reports everything up to here, and later changes must be queued.
         ReportQueue.Batch batch = queue.take();
         try {
-            RegisterReply reply = ReportPages.register(channels.to(address), state.registration().toBuilder().setNumber(++calls).build(), timing.extra).get();
+            RegisterReply reply = ReportPages.register(
+                            channels.to(address),
+                            state.registration().toBuilder().setNumber(++calls).build(),
+                            timing.extra)
+                    .get();
             queue.requeue(batch.withoutContainers());
             registered = true;
             if (reply.getHeartbeatMillis() > 0) {
@@ -232,10 +235,12 @@ final class ScmConnection implements Runnable {
         ListenableFuture<HeartbeatReply> call;
         try {
             Heartbeat heartbeat = state.heartbeat(batch, withNode, withAll)
-                            .mergeFrom(pipelines)
-                            .setTerm(term)
-                            .setNumber(++calls).build();
- call = ReportPages.heartbeat(channels.to(address), heartbeat, Duration.ofMillis(intervalMillis), timing.extra);
+                    .mergeFrom(pipelines)
+                    .setTerm(term)
+                    .setNumber(++calls)
+                    .build();
+            call = ReportPages.heartbeat(
+                    channels.to(address), heartbeat, Duration.ofMillis(intervalMillis), timing.extra);
         } catch (RuntimeException e) {
             received(new Response(null, Rpc.fromStatus(e), batch, reports));
             return;

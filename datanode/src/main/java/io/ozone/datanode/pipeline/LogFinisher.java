@@ -1,9 +1,5 @@
 package io.ozone.datanode.pipeline;
 
-import org.jspecify.annotations.Nullable;
-import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
-import java.time.Duration;
 import com.google.common.base.Throwables;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
@@ -20,13 +16,16 @@ import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.FileSystemException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -34,6 +33,7 @@ import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.SizeInBytes;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -189,8 +189,8 @@ final class LogFinisher {
             throw e;
         } catch (IOException | IllegalStateException e) {
             if (isIoError(e) && !errorIsDamage.getAsBoolean()) {
- throw e;
-}
+                throw e;
+            }
             // The second is how Ratis refuses a complete entry with the wrong index.
             LOG.warn("{} is damaged after {} entries", segment.getPath(), entries.size(), e);
         }
@@ -201,7 +201,9 @@ final class LogFinisher {
     private static boolean isIoError(Exception failure) {
         Throwable cause = Throwables.getRootCause(failure);
         return cause.getClass() == IOException.class
-                && Stream.of(cause.getStackTrace()).limit(1).noneMatch(origin -> origin.getClassName().startsWith("org.apache.ratis."));
+                && Stream.of(cause.getStackTrace())
+                        .limit(1)
+                        .noneMatch(origin -> origin.getClassName().startsWith("org.apache.ratis."));
     }
 
     private static LogEntry bodyOf(LogEntryProto entry) {

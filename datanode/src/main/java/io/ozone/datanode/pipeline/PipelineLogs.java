@@ -1,7 +1,5 @@
 package io.ozone.datanode.pipeline;
 
-import java.util.List;
-import java.util.ArrayList;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
 import io.ozone.common.error.OzoneException;
@@ -13,6 +11,8 @@ import io.ozone.server.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -123,7 +123,11 @@ public final class PipelineLogs {
 
     /** Remembers a log that Raft has just created. Its name is synced first, or a power failure would fake a loss. */
     void created(String pipelineId) {
-        Path directory = places(pipelineId).filter(PipelineLogs::isLog).findFirst().map(Path::getParent).orElse(directories.get(0));
+        Path directory = places(pipelineId)
+                .filter(PipelineLogs::isLog)
+                .findFirst()
+                .map(Path::getParent)
+                .orElse(directories.get(0));
         PrivateDirectories.tighten(directory.resolve(pipelineId));
         try {
             DurableFiles.syncDirectory(directory.resolve(pipelineId));
@@ -144,30 +148,30 @@ public final class PipelineLogs {
             throws IOException {
         Set<String> missing = missing();
         for (Path log : list()) {
-                String name = log.getFileName().toString();
-                String id = name.startsWith(WAITING) ? name.substring(WAITING.length()) : name;
-                if (name.startsWith(DELETED) && isPipelineId(name.substring(DELETED.length()))) {
-                    purge(log);
-                }
-                track(name);
-                if (name.startsWith(DAMAGED) || isPipelineId(id)) {
-                    PrivateDirectories.tighten(log);
-                }
-                if (!isPipelineId(id)) {
-                    continue;
-                }
-                Optional<String> flaw = findFlaw(log);
-                if (flaw.isPresent()) {
-                    missing.remove(id);
-                    events.pipelineFailed(id, keepUnusable(id, log, flaw.get(), volumes));
-                } else if (missing.contains(id)) {
-                    // Raft would begin a new log in what is left of the directory.
-                    rename(log, DAMAGED + id + "-" + UUID.randomUUID());
-                } else if (volumes.working().isEmpty()) {
-                    end(id, log, LogFinisher.Outcome.AWAITS_DISK).ifPresent(why -> events.pipelineFailed(id, why));
-                } else {
-                    recover(id, log, stateMachines).ifPresent(why -> events.pipelineFailed(id, why));
-                }
+            String name = log.getFileName().toString();
+            String id = name.startsWith(WAITING) ? name.substring(WAITING.length()) : name;
+            if (name.startsWith(DELETED) && isPipelineId(name.substring(DELETED.length()))) {
+                purge(log);
+            }
+            track(name);
+            if (name.startsWith(DAMAGED) || isPipelineId(id)) {
+                PrivateDirectories.tighten(log);
+            }
+            if (!isPipelineId(id)) {
+                continue;
+            }
+            Optional<String> flaw = findFlaw(log);
+            if (flaw.isPresent()) {
+                missing.remove(id);
+                events.pipelineFailed(id, keepUnusable(id, log, flaw.get(), volumes));
+            } else if (missing.contains(id)) {
+                // Raft would begin a new log in what is left of the directory.
+                rename(log, DAMAGED + id + "-" + UUID.randomUUID());
+            } else if (volumes.working().isEmpty()) {
+                end(id, log, LogFinisher.Outcome.AWAITS_DISK).ifPresent(why -> events.pipelineFailed(id, why));
+            } else {
+                recover(id, log, stateMachines).ifPresent(why -> events.pipelineFailed(id, why));
+            }
         }
         if (!missing.isEmpty()) {
             reportMissing(missing, volumes, events);

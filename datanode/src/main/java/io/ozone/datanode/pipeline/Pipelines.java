@@ -1,7 +1,5 @@
 package io.ozone.datanode.pipeline;
 
-import org.apache.ratis.server.RaftServerConfigKeys;
-import java.nio.file.Path;
 import io.grpc.BindableService;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
@@ -27,6 +25,7 @@ import io.ozone.wire.datanode.DeleteBlocksEntry;
 import io.ozone.wire.datanode.WriteRequest;
 import io.ozone.wire.scm.PipelineReport;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -51,6 +50,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.ExitUtils;
 import org.slf4j.Logger;
@@ -192,8 +192,12 @@ public final class Pipelines implements AutoCloseable {
         PeerAddresses.update(server, peers);
         LOG.info("Pipeline {} of {} members is created", pipeline.getId(), peers.size());
         // Ratis takes the directory with the fewest logs. After a rollback, the earlier release reads only the first.
-        int usable = containers.clusterVersion() > ClusterVersion.OLDEST ? logs.directories().size() : 1;
-        RaftServerConfigKeys.setStorageDir(server.getProperties(), logs.directories().stream().limit(usable).map(Path::toFile).toList());
+        int usable = containers.clusterVersion() > ClusterVersion.OLDEST
+                ? logs.directories().size()
+                : 1;
+        RaftServerConfigKeys.setStorageDir(
+                server.getProperties(),
+                logs.directories().stream().limit(usable).map(Path::toFile).toList());
         request(GroupManagementRequest.newAdd(
                 clientId, server.getId(), callIds.incrementAndGet(), RaftGroup.valueOf(groupId, peers)));
         logs.created(pipeline.getId());
@@ -345,7 +349,9 @@ public final class Pipelines implements AutoCloseable {
             container.requireOpen(request.getPipelineId());
             if (request.getSegment() > 0) {
                 // After a start, the disk knows the version before SCM has told it.
-                ClusterVersion.requireActive("A growing block", ClusterVersion.GROWING_BLOCKS,
+                ClusterVersion.requireActive(
+                        "A growing block",
+                        ClusterVersion.GROWING_BLOCKS,
                         Math.max(containers.clusterVersion(), container.volume().recordedVersion()));
             }
             container.volume().requireSpace(data.length());

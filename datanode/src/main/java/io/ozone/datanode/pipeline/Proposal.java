@@ -45,7 +45,7 @@ final class Proposal implements Message {
         boolean small = data.length() <= smallLimit;
         WriteChunk.Builder chunk = WriteChunk.newBuilder()
                 .setBlock(Segments.id(request.getBlock(), request.getSegment()))
-.setSegmentStart(request.getSegmentStart())
+                .setSegmentStart(request.getSegmentStart())
                 .setOffset(request.getOffset())
                 .setChecksum(request.getChecksum())
                 .setEndOfBlock(request.getEndOfBlock());

@@ -45,7 +45,8 @@ final class RaftTuning {
         // By default Ratis closes its server when the process was suspended for a minute, and the process runs on
         // without it.
         RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.valueOf(10_000, TimeUnit.DAYS));
-        RaftServerConfigKeys.setStorageDir(properties, directories.stream().map(Path::toFile).toList());
+        RaftServerConfigKeys.setStorageDir(
+                properties, directories.stream().map(Path::toFile).toList());
         transport(properties, settings, host, port);
         elections(properties, settings);
         log(properties, settings);

@@ -1,6 +1,5 @@
 package io.ozone.datanode.reconcile;
 
-import io.ozone.datanode.volume.DiskPaces;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.Lanes;
 import io.ozone.common.time.Clock;
@@ -9,19 +8,17 @@ import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.pipeline.Detachment;
 import io.ozone.datanode.volume.ClientDelay;
 import io.ozone.datanode.volume.DiskPace;
+import io.ozone.datanode.volume.DiskPaces;
 import io.ozone.datanode.volume.Volume;
 import io.ozone.server.DaemonThreads;
 import io.ozone.wire.scm.ReconcileContainerCommand;
 import java.io.IOException;
 import java.util.Collection;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,8 +1,6 @@
 package io.ozone.datanode.reconcile;
 
-import java.util.Set;
 import io.ozone.common.block.Segments;
-import java.util.HashSet;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.lane.Lanes;
 import io.ozone.datanode.container.CommittedBlocks;
@@ -11,6 +9,8 @@ import io.ozone.datanode.container.ContentChecksum;
 import io.ozone.datanode.erasure.BlockList;
 import io.ozone.wire.scm.DeleteReplicaCommand;
 import io.ozone.wire.scm.ShardSource;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * The proof that a replica may be deleted: each of its blocks is on every survivor with the same checksums, or was
@@ -60,7 +60,8 @@ final class RemovalProof {
             // SCM may have forgotten these deletions, and then only a merge with this replica frees their blocks.
             throw ErrorCode.INVALID_STATE.failure("the replica at %s has yet to learn of its deletions", address);
         }
-        // The survivor lists a deleted segment only if it had that segment, so earlier deletions of the block count too.
+        // The survivor lists a deleted segment only if it had that segment, so earlier deletions of the block count
+        // too.
         Set<Long> deletedBlocks = new HashSet<>();
         Set<Long> grownBlocks = grownBlocks(container);
         for (CommittedBlocks own = new CommittedBlocks(container, 0); own.hasNext(); ) {
@@ -72,7 +73,8 @@ final class RemovalProof {
                 survivor.advance();
             }
             boolean listed = survivor.peek() == row.localId();
-            boolean deleted = listed ? survivor.entry().getDeleted() : deletedBlocks.contains(Segments.blockOf(row.localId()));
+            boolean deleted =
+                    listed ? survivor.entry().getDeleted() : deletedBlocks.contains(Segments.blockOf(row.localId()));
             boolean kept = (deleted && !row.block().getContested())
                     || (listed && survivor.entry().getHash() == ContentChecksum.ofBlock(row.localId(), row.block()));
             if (!kept) {

@@ -209,7 +209,9 @@ public final class Scrubber implements AutoCloseable {
 
         private void scan(Container container) {
             DiskPace own = suspects.remove(container.id()) ? suspectPace : pace;
-            own.need(schedule.neededRate(own().mapToLong(replica -> LEAST_BYTES + replica.stats().getUsedBytes()).sum()));
+            own.need(schedule.neededRate(
+                    own().mapToLong(replica -> LEAST_BYTES + replica.stats().getUsedBytes())
+                            .sum()));
             ReplicaScan scan = new ReplicaScan(container, own, disk);
             // Also an empty replica costs a search and a sync of its descriptor.
             own.await(LEAST_BYTES, volume.servesClients());

@@ -1,6 +1,5 @@
 package io.ozone.datanode.service;
 
-import io.ozone.datanode.container.SegmentRows;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -10,6 +9,7 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
+import io.ozone.datanode.container.SegmentRows;
 import io.ozone.datanode.pipeline.Pipelines;
 import io.ozone.datanode.volume.ClientDelay;
 import io.ozone.wire.Block;
@@ -138,8 +138,7 @@ public final class DataService extends DatanodeDataGrpc.DatanodeDataImplBase {
             Rpc.reply(
                     replies,
                     GetBlockReply.newBuilder()
-                            .setBlock(
-                                    new SegmentRows(container(block, request.getReplicaIndex()), block).joined())
+                            .setBlock(new SegmentRows(container(block, request.getReplicaIndex()), block).joined())
                             .build());
         } catch (OzoneException e) {
             Rpc.fail(replies, e);

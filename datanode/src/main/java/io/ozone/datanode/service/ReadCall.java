@@ -1,6 +1,5 @@
 package io.ozone.datanode.service;
 
-import io.ozone.datanode.container.SegmentRows;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.ozone.common.checksum.Checksums;
 import io.ozone.common.error.ErrorCode;
@@ -9,11 +8,11 @@ import io.ozone.common.lane.SharedBuffer;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.DataFile;
+import io.ozone.datanode.container.SegmentRows;
 import io.ozone.datanode.volume.ClientDelay;
 import io.ozone.server.lane.CallData;
 import io.ozone.wire.Checksum;
 import io.ozone.wire.ChecksumType;
-import io.ozone.wire.datanode.BlockRow;
 import io.ozone.wire.datanode.ChunkRow;
 import io.ozone.wire.datanode.ReadReply;
 import io.ozone.wire.datanode.ReadRequest;

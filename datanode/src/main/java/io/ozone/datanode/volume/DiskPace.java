@@ -64,7 +64,8 @@ public final class DiskPace {
         }
         long until = reserve(bytes, besideClients);
         boolean waits = until - clock.nanos() > 0;
-        for (long left; (left = until - clock.nanos()) > 0 && !Thread.currentThread().isInterrupted(); ) {
+        for (long left;
+                (left = until - clock.nanos()) > 0 && !Thread.currentThread().isInterrupted(); ) {
             LockSupport.parkNanos(this, left);
         }
         return waits;

@@ -1,8 +1,9 @@
 package io.ozone.datanode.volume;
 
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
 /** The paces of one kind of background work on all disks. */
 public interface DiskPaces {
     DiskPace of(Volume volume);

@@ -160,8 +160,8 @@ public final class Volume implements AutoCloseable {
             }
             Store store = Store.open(home.resolve(storageId).resolve(STORE), VolumeTables.SCHEMA, options);
             Volume volume = new Volume(root, home, storageId, guard, clock, Files.getFileStore(home), store);
-volume.recordedVersion = found.map(VersionFile::clusterVersion).orElse(0);
-return volume;
+            volume.recordedVersion = found.map(VersionFile::clusterVersion).orElse(0);
+            return volume;
         } catch (IOException e) {
             throw ErrorCode.IO_ERROR.failure("The volume %s can't be prepared: %s", root, IoReason.of(e));
         }
@@ -183,9 +183,9 @@ return volume;
     }
 
     /** The cluster version that its files had at the start. */
- public int recordedVersion() {
- return recordedVersion;
-}
+    public int recordedVersion() {
+        return recordedVersion;
+    }
 
     /** Keeps earlier releases from opening this volume. */
     void raiseVersion(int clusterVersion) {
@@ -321,8 +321,8 @@ return volume;
     }
 
     public boolean receivesCopy() {
- return expected.get() > 0;
-}
+        return expected.get() > 0;
+    }
 
     /** Notes that a client's data is read from this disk or written to it. */
     public void noticeClient() {

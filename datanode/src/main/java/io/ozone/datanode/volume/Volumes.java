@@ -1,7 +1,5 @@
 package io.ozone.datanode.volume;
 
-import java.util.function.Predicate;
-import java.util.Set;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
@@ -13,7 +11,9 @@ import io.ozone.wire.scm.VolumeReport;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -153,7 +153,8 @@ public final class Volumes implements AutoCloseable {
     public Volume choose(long bytes, Set<Volume> written) {
         List<Volume> roomy =
                 working().stream().filter(volume -> volume.hasRoom(bytes)).toList();
-        List<Volume> open = preferring(preferring(roomy, volume -> !volume.isSlow()), volume -> !written.contains(volume));
+        List<Volume> open =
+                preferring(preferring(roomy, volume -> !volume.isSlow()), volume -> !written.contains(volume));
         if (open.isEmpty()) {
             throw ErrorCode.DISK_OUT_OF_SPACE.failure(
                     "All %d volumes are nearly full: add a disk or lower hdds.datanode.volume.min.free.space",

@@ -1,7 +1,7 @@
 package io.ozone.datanode.pipeline;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ozone.common.fuzz.Fuzz;
 import java.io.IOException;
@@ -44,7 +44,8 @@ class DamagedSegmentTest {
         // A directory can be opened, and its read fails like that of a bad sector.
         Path unreadable = Files.createDirectory(directory.resolve("log_0-3"));
         assertThatThrownBy(() -> read(unreadable)).isExactlyInstanceOf(IOException.class);
-        assertThat(LogFinisher.entriesOf(LogSegmentPath.matchLogSegment(unreadable), () -> true)).isEmpty();
+        assertThat(LogFinisher.entriesOf(LogSegmentPath.matchLogSegment(unreadable), () -> true))
+                .isEmpty();
     }
 
     private static List<LogEntryProto> read(Path file) throws IOException {

@@ -1,6 +1,5 @@
 package io.ozone.datanode.pipeline;
 
-import io.ozone.datanode.volume.Volume;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -26,6 +25,7 @@ import io.ozone.datanode.volume.Inventory;
 import io.ozone.datanode.volume.KnownDisks;
 import io.ozone.datanode.volume.MountPoints;
 import io.ozone.datanode.volume.SpaceGuard;
+import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.VolumeTables;
 import io.ozone.datanode.volume.Volumes;
 import io.ozone.kv.Batch;
@@ -637,8 +637,8 @@ class PipelineLogsTest implements PipelineEvents {
         assertThatThrownBy(() -> pipelines.remove(id)).hasMessageContaining(other.toString());
 
         for (Volume volume : volumes.working()) {
- new Reclaimer(containers, pipelines, 10).run(volume);
-}
+            new Reclaimer(containers, pipelines, 10).run(volume);
+        }
 
         restartWith(other);
         pipelines.remove(id);

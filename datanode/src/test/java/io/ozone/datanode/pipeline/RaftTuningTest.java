@@ -1,11 +1,11 @@
 package io.ozone.datanode.pipeline;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.common.settings.Settings;
 import io.ozone.raft.DurableReplies;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.RaftConfigKeys;

@@ -1,9 +1,9 @@
 package io.ozone.datanode.volume;
 
-import io.ozone.datanode.scan.Scrubber;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.common.time.Clock;
+import io.ozone.datanode.scan.Scrubber;
 import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;

@@ -1,10 +1,10 @@
 package io.ozone.om.background;
 
-import java.util.concurrent.atomic.AtomicLong;
 import io.ozone.common.time.Clock;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -91,7 +91,7 @@ public final class KeyDeletion implements PeriodicTasks.Task {
         boolean isComplete;
 
         Pass(long heldFromMillis, long startMillis) {
- this.startMillis = startMillis;
+            this.startMillis = startMillis;
             this.heldFromMillis = heldFromMillis;
         }
     }
@@ -199,12 +199,11 @@ public final class KeyDeletion implements PeriodicTasks.Task {
                 Cursor<String, DeletedBlocks> deleted = rows.scan(OmTables.DELETED, null, pass.last)) {
             // From the same snapshot as the rows: a hold may have begun during this pass.
             long heldFrom = DeletionHolds.heldFromMillis(rows);
-            for (int read = 0;
-                    read < MAX_READ && batch.rows.size() < maxRows && !batch.isFull(); read++) {
- if (!deleted.next()) {
- batch.isLast = true;
- break;
-}
+            for (int read = 0; read < MAX_READ && batch.rows.size() < maxRows && !batch.isFull(); read++) {
+                if (!deleted.next()) {
+                    batch.isLast = true;
+                    break;
+                }
                 DeletedBlocks row = deleted.value();
                 batch.last = deleted.key();
                 if (row.getDeletedMillis() >= heldFrom) {

@@ -1,17 +1,19 @@
 package io.ozone.om.background;
 
-import io.ozone.om.state.Rows;
-import io.ozone.om.state.OmTables;
-import org.jspecify.annotations.Nullable;
 import io.ozone.kv.Table;
+import io.ozone.om.state.OmTables;
+import io.ozone.om.state.Rows;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /**
  * How far the lifecycle of one bucket is carried out. The stored cursor has the row of the lifecycle, and within the
  * bucket also a table and the last row that is done.
  */
 final class LifecycleCursor {
     /** In the order in which they are read. */
-    private static final List<String> TABLES = List.of(OmTables.KEYS.name(), OmTables.VERSIONS.name(), OmTables.UPLOADS.name());
+    private static final List<String> TABLES =
+            List.of(OmTables.KEYS.name(), OmTables.VERSIONS.name(), OmTables.UPLOADS.name());
 
     private final TaskRuns runs;
     private final String lifecycle;
@@ -32,7 +34,9 @@ final class LifecycleCursor {
         if (TABLES.indexOf(read.name()) < TABLES.indexOf(table)) {
             return List.of();
         }
-        List<String> rest = prefixes.stream().dropWhile(prefix -> after(read, prefix) == null).toList();
+        List<String> rest = prefixes.stream()
+                .dropWhile(prefix -> after(read, prefix) == null)
+                .toList();
         return rest.isEmpty() ? prefixes : rest;
     }
 

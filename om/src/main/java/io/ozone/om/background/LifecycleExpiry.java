@@ -1,7 +1,7 @@
 package io.ozone.om.background;
 
-import io.ozone.common.error.OzoneException;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Snapshot;
@@ -68,7 +68,7 @@ public final class LifecycleExpiry implements PeriodicTasks.Task {
 
     /** @param batchSize most keys or versions deleted by one command */
     public LifecycleExpiry(Proposals proposals, GroupTime time, int batchSize, TaskRuns runs) {
- this.runs = runs;
+        this.runs = runs;
         this.proposals = proposals;
         this.time = time;
         this.batchSize = batchSize;
@@ -81,7 +81,9 @@ public final class LifecycleExpiry implements PeriodicTasks.Task {
 
     @Override
     public void run() throws InterruptedException {
-        String first = runs.cursor().isEmpty() || !proposals.isLeader() ? nextLifecycle(null) : runs.cursor().get(0);
+        String first = runs.cursor().isEmpty() || !proposals.isLeader()
+                ? nextLifecycle(null)
+                : runs.cursor().get(0);
         if (first == null) {
             return;
         }
@@ -100,7 +102,8 @@ public final class LifecycleExpiry implements PeriodicTasks.Task {
             LifecycleCursor cursor = new LifecycleCursor(runs, row);
             try {
                 keys += expireKeys(place, cursor);
-                versions += new VersionExpiry(proposals, place.volume, place.bucket, batchSize).expire(round.now(), cursor);
+                versions +=
+                        new VersionExpiry(proposals, place.volume, place.bucket, batchSize).expire(round.now(), cursor);
                 uploads += abortUploads(place, cursor);
             } catch (OzoneException e) {
                 if (!TaskRuns.isLasting(e)) {
@@ -118,9 +121,9 @@ public final class LifecycleExpiry implements PeriodicTasks.Task {
         if (keys + versions + uploads > 0) {
             LOG.info("Lifecycles expired {} keys, {} versions and {} multipart uploads", keys, versions, uploads);
         }
- if (failure != null) {
- throw failure;
-}
+        if (failure != null) {
+            throw failure;
+        }
     }
 
     /** The row of the next lifecycle; null when there is none, or when this OM no longer leads. */
@@ -149,7 +152,7 @@ public final class LifecycleExpiry implements PeriodicTasks.Task {
                     expire(place, page);
                 }
                 expired += page.due.size();
-cursor.advance(OmTables.KEYS, page.last);
+                cursor.advance(OmTables.KEYS, page.last);
                 last = page.last;
             } while (last != null && proposals.isLeader());
         }
@@ -199,7 +202,7 @@ cursor.advance(OmTables.KEYS, page.last);
                 abort(place, row, page.lifecycleId);
             }
             aborted += page.due.size();
-cursor.advance(OmTables.UPLOADS, page.last);
+            cursor.advance(OmTables.UPLOADS, page.last);
             last = page.last;
         } while (last != null && proposals.isLeader());
         return aborted;

@@ -27,8 +27,8 @@ public final class Proposals {
     }
 
     int version() {
- return node.version();
-}
+        return node.version();
+    }
 
     /** A snapshot of the rows, which the caller must close. */
     public Snapshot rows() {

@@ -1,17 +1,17 @@
 package io.ozone.om.background;
 
-import io.ozone.common.error.OzoneException;
 import io.ozone.common.error.ErrorCode;
-import io.ozone.kv.Snapshot;
-import java.util.Optional;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.version.ClusterVersion;
-import io.ozone.om.state.OmTables;
-import io.ozone.wire.om.TaskProgress;
+import io.ozone.kv.Snapshot;
 import io.ozone.om.state.DeletionHolds;
-import io.ozone.wire.om.OmCommand;
+import io.ozone.om.state.OmTables;
 import io.ozone.server.PeriodicTasks;
-import java.util.List;
+import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.TaskProgress;
 import java.time.Duration;
+import java.util.List;
+
 /**
  * The runs of one background task, as the whole group remembers them. A timer of the process would never expire on OMs
  * that restart more often than the task's interval, and a long run would begin again after each restart.
@@ -46,7 +46,9 @@ public final class TaskRuns {
 
     /** A time far in the future comes from a clock that was wrong. */
     public boolean isDue(long nowMillis) {
-        return !running && proposals.isLeader() && !isReadOnly()
+        return !running
+                && proposals.isLeader()
+                && !isReadOnly()
                 && Math.abs(nowMillis - progress().getCompletedMillis()) >= interval.toMillis();
     }
 
@@ -104,7 +106,8 @@ public final class TaskRuns {
             return;
         }
         if (isReplicated()) {
-            proposals.propose(OmCommand.newBuilder().setRecordTask(progress.setTask(name)).build());
+            proposals.propose(
+                    OmCommand.newBuilder().setRecordTask(progress.setTask(name)).build());
         } else {
             own = progress.build();
         }

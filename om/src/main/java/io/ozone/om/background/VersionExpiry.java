@@ -1,9 +1,9 @@
 package io.ozone.om.background;
 
-import io.ozone.om.state.OmTables;
 import io.ozone.kv.Snapshot;
 import io.ozone.om.state.KeyLocks;
 import io.ozone.om.state.Lifecycles;
+import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
 import io.ozone.wire.om.BucketConfiguration;
 import io.ozone.wire.om.ExpireVersionsCommand;
@@ -39,7 +39,8 @@ final class VersionExpiry {
     long expire(long nowMillis, LifecycleCursor cursor) throws InterruptedException {
         long expired = 0;
         for (String prefix : cursor.remaining(OmTables.VERSIONS, prefixes())) {
-            VersionWalk walk = new VersionWalk(Rows.keysOf(volume, bucket) + prefix, cursor.after(OmTables.VERSIONS, prefix));
+            VersionWalk walk =
+                    new VersionWalk(Rows.keysOf(volume, bucket) + prefix, cursor.after(OmTables.VERSIONS, prefix));
             boolean more = true;
             while (more && proposals.isLeader()) {
                 Batch batch;
@@ -57,7 +58,7 @@ final class VersionExpiry {
                             LifecycleExpiry.OVERTAKEN);
                 }
                 expired += batch.due;
-cursor.advance(OmTables.VERSIONS, more ? walk.beforeKey() : null);
+                cursor.advance(OmTables.VERSIONS, more ? walk.beforeKey() : null);
             }
         }
         return expired;

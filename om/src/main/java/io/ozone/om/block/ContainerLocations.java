@@ -28,7 +28,6 @@ public final class ContainerLocations {
     /** With the widest erasure code, the answer takes about 2 KB for each container. */
     private static final int MAX_CALL_SIZE = 2_000;
 
-
     private final ScmCalls scm;
     private final Cache<Long, Pipeline> known;
     private final Map<Long, CompletableFuture<Void>> requested = new LinkedHashMap<>();

@@ -132,7 +132,7 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
                     .on(CommandCase.LIMIT_HOLDS, OmCommand::getLimitHolds, HoldCommands::limit)
                     .on(CommandCase.CONFIRM_RESTORE, ReadOnly::confirmRestore)
                     .on(CommandCase.FREE_ORPHANS, OmCommand::getFreeOrphans, FreeOrphans::apply)
-.on(CommandCase.RECORD_TASK, OmCommand::getRecordTask, RecordTask::apply)
+                    .on(CommandCase.RECORD_TASK, OmCommand::getRecordTask, RecordTask::apply)
                     .build();
 
     @Override

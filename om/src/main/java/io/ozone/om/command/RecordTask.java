@@ -2,9 +2,10 @@ package io.ozone.om.command;
 
 import io.ozone.kv.Tx;
 import io.ozone.om.state.OmTables;
-import io.ozone.wire.om.TaskProgress;
 import io.ozone.raft.Stamp;
 import io.ozone.wire.om.OmReply;
+import io.ozone.wire.om.TaskProgress;
+
 /** Stores the progress of a background task, so that the next leader continues there. */
 final class RecordTask {
     private RecordTask() {}

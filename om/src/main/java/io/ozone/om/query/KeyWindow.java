@@ -1,15 +1,16 @@
 package io.ozone.om.query;
 
-import io.ozone.wire.om.LookupRange;
-import java.util.ArrayList;
-import java.util.Arrays;
 import com.github.benmanes.caffeine.cache.Cache;
-import io.ozone.wire.om.PartRun;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.google.protobuf.ByteString;
-import java.util.List;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.KeyInfo;
+import io.ozone.wire.om.LookupRange;
+import io.ozone.wire.om.PartRun;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
 /** Cuts a key's row down to what a reader of one range needs, so that the answer does not grow with the key. */
 final class KeyWindow {
     /** With a token and the widest erasure code, a location takes about 2 KB. */
@@ -96,7 +97,10 @@ final class KeyWindow {
     }
 
     private static PartRun.Builder bare(PartRun run, int first, int end) {
-        return PartRun.newBuilder().setFirstNumber(run.getFirstNumber() + first).setCount(end - first).setLength(run.getLength());
+        return PartRun.newBuilder()
+                .setFirstNumber(run.getFirstNumber() + first)
+                .setCount(end - first)
+                .setLength(run.getLength());
     }
 
     private static ByteString slice(ByteString values, PartRun run, int first, int end) {

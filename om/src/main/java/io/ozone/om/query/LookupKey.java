@@ -29,8 +29,8 @@ final class LookupKey {
                     .ifPresent(info::setExpiration);
         }
         if (query.hasRange()) {
- KeyWindow.narrow(info, query.getRange());
-}
+            KeyWindow.narrow(info, query.getRange());
+        }
         return OmAnswer.newBuilder().setKey(info).build();
     }
 

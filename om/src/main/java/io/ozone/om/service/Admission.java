@@ -101,7 +101,7 @@ public final class Admission {
                     HOLD_DELETIONS,
                     RELEASE_HOLD,
                     LIMIT_HOLDS,
-RECORD_TASK,
+                    RECORD_TASK,
                     CONFIRM_RESTORE,
                     FREE_ORPHANS,
                     COMMAND_NOT_SET ->

@@ -1,7 +1,5 @@
 package io.ozone.om.service;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.om.block.ContainerLocations;
 import io.ozone.wire.Block;
@@ -15,8 +13,10 @@ import io.ozone.wire.om.OmAnswer;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.OpenedKey;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -94,13 +94,19 @@ public final class BlockLocator {
     CompletableFuture<OmAnswer> withLocations(DirectoryList list) {
         List<Block> blocks = list.getEntriesList().stream()
                 .flatMap(entry -> entry.getKey().getBlocksList().stream())
-.limit(MAX_LISTED_LOCATIONS)
+                .limit(MAX_LISTED_LOCATIONS)
                 .toList();
         return locations.locate(containersOf(blocks), List.of()).thenApply(pipelines -> {
             DirectoryList.Builder located = list.toBuilder().clearEntries();
             for (KeyInfo entry : list.getEntriesList()) {
                 KeyInfo.Builder file = entry.toBuilder();
-                entry.getKey().getBlocksList().forEach(block -> addLocation(file, location(block, file.getLocationsCount() < MAX_LISTED_LOCATIONS ? pipelines : Map.of())));
+                entry.getKey()
+                        .getBlocksList()
+                        .forEach(block -> addLocation(
+                                file,
+                                location(
+                                        block,
+                                        file.getLocationsCount() < MAX_LISTED_LOCATIONS ? pipelines : Map.of())));
                 located.addEntries(file.setKey(entry.getKey().toBuilder().clearBlocks()));
             }
             return OmAnswer.newBuilder().setDirectory(located).build();

@@ -1,8 +1,9 @@
 package io.ozone.om.service;
 
+import io.grpc.Context;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
-import io.grpc.Context;
+
 /**
  * Chooses the thread on which a call reads its rows. While the store fits into its cache, that is the network thread,
  * which saves a switch. In a larger store a read can wait for the disk, and would stall the thread's other connections.

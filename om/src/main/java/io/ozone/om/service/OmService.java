@@ -159,16 +159,18 @@ public final class OmService extends OzoneManagerImplBase {
      * again.
      */
     private <T> CompletableFuture<T> underLeader(Supplier<CompletableFuture<T>> call) {
-        return CompletableFuture.supplyAsync(call, callThreads).thenCompose(result -> result).exceptionallyCompose(failure -> {
-            if (Rpc.unwrap(failure) instanceof OzoneException error
-                    && (error.code() == ErrorCode.NOT_LEADER || error.code() == ErrorCode.NOT_READY)) {
-                CompletableFuture<Void> leaderChange = node.awaitLeaderChange();
-                if (!leaderChange.isDone()) {
-                    return leaderChange.thenComposeAsync(known -> call.get(), listThreads);
-                }
-            }
-            return CompletableFuture.failedFuture(failure);
-        });
+        return CompletableFuture.supplyAsync(call, callThreads)
+                .thenCompose(result -> result)
+                .exceptionallyCompose(failure -> {
+                    if (Rpc.unwrap(failure) instanceof OzoneException error
+                            && (error.code() == ErrorCode.NOT_LEADER || error.code() == ErrorCode.NOT_READY)) {
+                        CompletableFuture<Void> leaderChange = node.awaitLeaderChange();
+                        if (!leaderChange.isDone()) {
+                            return leaderChange.thenComposeAsync(known -> call.get(), listThreads);
+                        }
+                    }
+                    return CompletableFuture.failedFuture(failure);
+                });
     }
 
     private CompletableFuture<OmReply> run(OmCommand command) {

@@ -1,6 +1,5 @@
 package io.ozone.om.state;
 
-import io.ozone.wire.om.TaskProgress;
 import io.ozone.kv.Codec;
 import io.ozone.kv.Schema;
 import io.ozone.kv.Table;
@@ -18,6 +17,7 @@ import io.ozone.wire.om.NotificationTarget;
 import io.ozone.wire.om.Part;
 import io.ozone.wire.om.Prefix;
 import io.ozone.wire.om.S3Secret;
+import io.ozone.wire.om.TaskProgress;
 import io.ozone.wire.om.Upload;
 import io.ozone.wire.om.UserVolumes;
 import io.ozone.wire.om.Volume;
@@ -105,7 +105,8 @@ public final class OmTables {
             new Table<>("deletionHoldTable", Codec.TEXT, Codec.message(DeletionHold.parser()));
 
     /** Name → when a background task with a long interval has last run, or how far it is. */
-    public static final Table<String, TaskProgress> TASKS = new Table<>("taskTable", Codec.TEXT, Codec.message(TaskProgress.parser()));
+    public static final Table<String, TaskProgress> TASKS =
+            new Table<>("taskTable", Codec.TEXT, Codec.message(TaskProgress.parser()));
 
     /** Name → a number of the whole namespace; see {@link #BUCKET_COUNT} and {@link #READ_ONLY}. */
     public static final Table<String, Long> META = new Table<>("metaTable", Codec.TEXT, Codec.LONG);
@@ -150,8 +151,8 @@ public final class OmTables {
                     ENCRYPTION_KEYS,
                     PREFIXES,
                     DELETION_HOLDS,
-TASKS,
-META));
+                    TASKS,
+                    META));
 
     private OmTables() {}
 }

@@ -1,23 +1,26 @@
 package io.ozone.om.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
+
 import io.ozone.kv.Applied;
-import io.ozone.om.state.OmTables;
-import java.util.ArrayList;
-import io.ozone.kv.Tx;
-import java.nio.file.Path;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.List;
+import io.ozone.kv.ReplicatedStore;
 import io.ozone.kv.ReplicatedStoreOptions;
 import io.ozone.kv.StoreOptions;
-import io.ozone.kv.ReplicatedStore;
+import io.ozone.kv.Tx;
+import io.ozone.om.state.OmTables;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+
 class CallThreadsTest {
     @Test
     void callsLeaveTheNetworkThreadWhenTheStoreOutgrowsItsCache(@TempDir Path directory) {
-        ReplicatedStoreOptions options = ReplicatedStoreOptions.defaults().withStore(StoreOptions.defaults().withBlockCacheBytes(20_000));
+        ReplicatedStoreOptions options = ReplicatedStoreOptions.defaults()
+                .withStore(StoreOptions.defaults().withBlockCacheBytes(20_000));
         try (ReplicatedStore store = ReplicatedStore.open(directory, OmTables.SCHEMA, options)) {
             List<Runnable> pooled = new ArrayList<>();
             AtomicInteger inline = new AtomicInteger();

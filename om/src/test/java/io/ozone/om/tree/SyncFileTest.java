@@ -1,8 +1,8 @@
 package io.ozone.om.tree;
 
-import io.ozone.common.block.Segments;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ozone.common.block.Segments;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.om.Commands;
 import io.ozone.om.Replica;
@@ -74,7 +74,11 @@ class SyncFileTest {
     }
 
     private static Block grown(Block block, int laterSegments, boolean openEnded) {
-        return block.toBuilder().setLaterSegments(laterSegments).setLength(block.getLength() + laterSegments).setOpenEnded(openEnded).build();
+        return block.toBuilder()
+                .setLaterSegments(laterSegments)
+                .setLength(block.getLength() + laterSegments)
+                .setOpenEnded(openEnded)
+                .build();
     }
 
     @Test
@@ -83,7 +87,8 @@ class SyncFileTest {
         for (int i = 0; i < 100; i++) {
             om.must(Commands.sync(V, B, "file", session, grown(first, i, true)));
         }
-        assertThat(om.refused(Commands.sync(V, B, "file", session, grown(first, 50, true)))).isEqualTo(ErrorCode.INVALID_ARGUMENT);
+        assertThat(om.refused(Commands.sync(V, B, "file", session, grown(first, 50, true))))
+                .isEqualTo(ErrorCode.INVALID_ARGUMENT);
         assertThat(om.bucket(V, B).getUsedBytes()).isEqualTo(3 * 109);
         om.must(Commands.abort(V, B, "file", session));
         assertThat(file("file").getBlocksList()).containsExactly(grown(first, 99, false));

@@ -1,7 +1,7 @@
 package io.ozone.recon.api;
 
-import io.ozone.common.block.Segments;
 import io.grpc.StatusRuntimeException;
+import io.ozone.common.block.Segments;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Rpc;

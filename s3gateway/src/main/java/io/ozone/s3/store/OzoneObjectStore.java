@@ -1,6 +1,5 @@
 package io.ozone.s3.store;
 
-import io.ozone.client.ReadRange;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.ozone.client.BegunUpload;
@@ -21,6 +20,7 @@ import io.ozone.client.OzoneClient;
 import io.ozone.client.Page;
 import io.ozone.client.PartPage;
 import io.ozone.client.PutOptions;
+import io.ozone.client.ReadRange;
 import io.ozone.client.RequestOrigin;
 import io.ozone.client.S3Secret;
 import io.ozone.client.UploadInfo;

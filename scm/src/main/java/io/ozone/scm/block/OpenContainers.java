@@ -1,13 +1,12 @@
 package io.ozone.scm.block;
 
-import java.util.function.ToIntFunction;
-import io.ozone.wire.scm.PipelineRow;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.scm.state.BlockSpace;
 import io.ozone.scm.state.Sequences;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.scm.ContainerRow;
+import io.ozone.wire.scm.PipelineRow;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -15,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.ToIntFunction;
 
 /**
  * The open containers of each pipeline and owner, used in turn. The first is created by the caller that needs it;

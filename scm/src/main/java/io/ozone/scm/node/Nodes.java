@@ -431,7 +431,11 @@ public final class Nodes {
 
     public int workingDisks(String uuid) {
         Node node = nodes.get(uuid);
-        return node == null ? 0 : (int) node.report.getVolumesList().stream().filter(volume -> !volume.getFailed()).count();
+        return node == null
+                ? 0
+                : (int) node.report.getVolumesList().stream()
+                        .filter(volume -> !volume.getFailed())
+                        .count();
     }
 
     public boolean hasFailedDisk(String uuid) {

@@ -1,6 +1,5 @@
 package io.ozone.scm.service;
 
-import java.util.concurrent.CompletableFuture;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
@@ -23,6 +22,7 @@ import io.ozone.wire.scm.VersionRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -164,7 +164,8 @@ public final class DatanodeService extends ScmDatanodesGrpc.ScmDatanodesImplBase
     @Override
     public StreamObserver<Heartbeat> sendHeartbeatInPages(StreamObserver<HeartbeatReply> observer) {
         CompletableFuture<Void> cancelled = whenCancelled(observer);
-        return new PagedCall<>(Heartbeat.getDefaultInstance(), observer, (whole, replies) -> hold(whole, replies, cancelled));
+        return new PagedCall<>(
+                Heartbeat.getDefaultInstance(), observer, (whole, replies) -> hold(whole, replies, cancelled));
     }
 
     @Override

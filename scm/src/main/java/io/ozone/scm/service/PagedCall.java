@@ -1,10 +1,11 @@
 package io.ozone.scm.service;
 
+import com.google.protobuf.Message;
+import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.rpc.Rpc;
 import java.util.function.BiConsumer;
-import io.grpc.stub.StreamObserver;
-import com.google.protobuf.Message;
+
 /** Merges the pages of one long message. A call that breaks has no effect, so half a report never passes for all. */
 final class PagedCall<Q extends Message, A> implements StreamObserver<Q> {
     /** About three million replicas of one datanode. */
@@ -30,8 +31,11 @@ final class PagedCall<Q extends Message, A> implements StreamObserver<Q> {
         whole.mergeFrom(page);
         if (bytes > MAX_BYTES) {
             whole.clear();
-            Rpc.fail(replies, ErrorCode.ENTITY_TOO_LARGE.failure(
-                    "A report can have %d bytes; divide this datanode's disks among several datanodes", MAX_BYTES));
+            Rpc.fail(
+                    replies,
+                    ErrorCode.ENTITY_TOO_LARGE.failure(
+                            "A report can have %d bytes; divide this datanode's disks among several datanodes",
+                            MAX_BYTES));
         }
     }
 

@@ -1,8 +1,8 @@
 package io.ozone.om.command.key;
 
-import io.ozone.common.version.ClusterVersion;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.Tx;
 import io.ozone.om.state.KeyLocks;
 import io.ozone.om.state.Namespace;
@@ -84,7 +84,7 @@ public final class CreateKey {
                 .setSession(stamp.index())
                 .setReplication(command.getReplication())
                 .setBlockSize(command.getBlockSize())
-.setBlocksGrow(stamp.version() >= ClusterVersion.GROWING_BLOCKS)
+                .setBlocksGrow(stamp.version() >= ClusterVersion.GROWING_BLOCKS)
                 .setLeastStripedLength(command.getLeastStripedLength());
         for (Block block : command.getBlocksList()) {
             opened.addBlocks(BlockLocation.newBuilder().setBlock(block));

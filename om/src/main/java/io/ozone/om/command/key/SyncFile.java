@@ -1,7 +1,5 @@
 package io.ozone.om.command.key;
 
-import java.util.LinkedHashMap;
-import java.util.Optional;
 import io.ozone.common.block.Segments;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Tx;
@@ -16,10 +14,10 @@ import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.SyncFileCommand;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Lengthens a file's last block and adds blocks of its write session, while the session goes on. The first time, the
@@ -67,7 +65,7 @@ public final class SyncFile {
                 open.toBuilder()
                         .clearBlocks()
                         .addAllBlocks(left)
-.addAllBlocks(Tails.of(command.getBlocksList()))
+                        .addAllBlocks(Tails.of(command.getBlocksList()))
                         .setWriter(command.getSession())
                         .setModifiedMillis(stamp.timeMillis())
                         .build());

@@ -1,8 +1,9 @@
 package io.ozone.om.command.key;
 
-import java.util.List;
-import io.ozone.wire.Block;
 import io.ozone.common.block.Segments;
+import io.ozone.wire.Block;
+import java.util.List;
+
 /**
  * The tail of a block: the segments behind those that its key has. They are left by a writer that has failed, or is
  * still writing. A tail is named like a block, by the id of its first segment, and is freed like a block.
@@ -17,7 +18,9 @@ final class Tails {
         return written.stream()
                 .filter(block -> block.getOpenEnded()
                         && Segments.isValid(block.getId().getLocalId(), block.getLaterSegments() + 1))
-                .map(block -> Block.newBuilder().setId(Segments.id(block.getId(), block.getLaterSegments() + 1)).build())
+                .map(block -> Block.newBuilder()
+                        .setId(Segments.id(block.getId(), block.getLaterSegments() + 1))
+                        .build())
                 .toList();
     }
 
@@ -28,7 +31,9 @@ final class Tails {
     /** The blocks as rows store them. */
     static List<Block> without(List<Block> written) {
         return written.stream()
-                .map(block -> block.getOpenEnded() ? block.toBuilder().clearOpenEnded().build() : block)
+                .map(block -> block.getOpenEnded()
+                        ? block.toBuilder().clearOpenEnded().build()
+                        : block)
                 .toList();
     }
 }

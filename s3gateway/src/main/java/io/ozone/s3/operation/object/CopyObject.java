@@ -1,8 +1,8 @@
 package io.ozone.s3.operation.object;
 
-import io.ozone.client.ReadRange;
 import io.ozone.client.KeyInfo;
 import io.ozone.client.PutOptions;
+import io.ozone.client.ReadRange;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.access.BucketAuthorizer;

@@ -1,7 +1,7 @@
 package io.ozone.s3.operation.object;
 
-import io.ozone.client.ReadRange;
 import io.ozone.client.KeyInfo;
+import io.ozone.client.ReadRange;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.s3.access.CopySourceName;
@@ -101,7 +101,8 @@ public final class CopySource {
     }
 
     /** Names the source in errors, which would otherwise seem to be about the target. */
-    private static KeyInfo lookup(Exchange exchange, ObjectStore store, String bucket, String key, String versionId, ReadRange range) {
+    private static KeyInfo lookup(
+            Exchange exchange, ObjectStore store, String bucket, String key, String versionId, ReadRange range) {
         try {
             checkOwner(exchange, store, bucket);
             return store.lookup(bucket, key, versionId, range);

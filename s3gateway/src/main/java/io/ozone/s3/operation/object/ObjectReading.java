@@ -1,8 +1,8 @@
 package io.ozone.s3.operation.object;
 
-import io.ozone.client.ReadRange;
 import io.ozone.client.KeyInfo;
 import io.ozone.client.KeyPart;
+import io.ozone.client.ReadRange;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.s3.access.AccessRequest;
 import io.ozone.s3.access.BucketAuthorizer;
@@ -67,8 +67,7 @@ final class ObjectReading {
             return;
         }
         int number = PartNumber.parse(exchange.target());
-        boolean found =
-                key.parts().isEmpty() ? number == 1 : key.part(number).isPresent();
+        boolean found = key.parts().isEmpty() ? number == 1 : key.part(number).isPresent();
         if (!found) {
             throw ErrorCode.INVALID_PART.failure(
                     "The object %s has no part %d; it has %d parts",
@@ -128,7 +127,8 @@ final class ObjectReading {
         }
         KeyPart part = key.part(number).orElse(null);
         if (part != null) {
-            exchange.setHeader("x-amz-mp-parts-count", Integer.toString(key.parts().size()));
+            exchange.setHeader(
+                    "x-amz-mp-parts-count", Integer.toString(key.parts().size()));
             ObjectHeaders.setChecksum(exchange, key, part);
             return new ByteRange(part.offset(), part.length());
         }

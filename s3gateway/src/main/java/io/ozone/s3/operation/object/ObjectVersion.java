@@ -43,7 +43,9 @@ public final class ObjectVersion {
     /** The same with the locations of the requested bytes. */
     static KeyInfo lookup(Exchange exchange, Identity caller) {
         RequestTarget target = exchange.target();
-        return authorized(exchange, caller.store().lookup(target.bucket(), target.key(), named(target), ObjectReading.wanted(exchange)));
+        return authorized(
+                exchange,
+                caller.store().lookup(target.bucket(), target.key(), named(target), ObjectReading.wanted(exchange)));
     }
 
     private static KeyInfo authorized(Exchange exchange, KeyInfo found) {

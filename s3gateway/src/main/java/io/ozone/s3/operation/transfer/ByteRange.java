@@ -1,8 +1,8 @@
 package io.ozone.s3.operation.transfer;
 
 import io.ozone.client.ReadRange;
-import java.util.Optional;
 import io.ozone.s3.error.S3Error;
+import java.util.Optional;
 
 /** A range of an object's bytes. @param length above 0, unless the object or its part is empty */
 public record ByteRange(long offset, long length) {
@@ -18,7 +18,9 @@ public record ByteRange(long offset, long length) {
      * @throws io.ozone.s3.error.S3Exception InvalidRange when no byte of the object lies in it
      */
     public static ByteRange parse(String header, long objectLength) {
-        return ends(header).map(ends -> within(ends.first(), ends.last(), header, objectLength)).orElse(null);
+        return ends(header)
+                .map(ends -> within(ends.first(), ends.last(), header, objectLength))
+                .orElse(null);
     }
 
     /** Covers what {@link #parse} returns for an object of any length. */

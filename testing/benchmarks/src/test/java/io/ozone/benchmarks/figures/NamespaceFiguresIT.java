@@ -1,46 +1,48 @@
 package io.ozone.benchmarks.figures;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.io.TempDir;
-import io.ozone.kv.Tx;
-import io.ozone.kv.Applied;
-import java.nio.file.Path;
-import io.ozone.wire.Block;
-import io.ozone.harness.cluster.StoredKeys;
-import org.junit.jupiter.api.Tag;
+
 import com.google.protobuf.ByteString;
-import io.ozone.kv.ReplicatedStore;
-import java.util.LinkedHashMap;
-import io.ozone.client.PutOptions;
-import java.util.concurrent.ThreadLocalRandom;
-import org.junit.jupiter.api.Timeout;
-import io.ozone.common.erasure.Schemes;
-import io.ozone.om.state.OmTables;
-import io.ozone.wire.om.BucketLayout;
-import io.ozone.client.OzoneBucket;
-import org.junit.jupiter.api.parallel.ResourceLock;
-import java.util.HexFormat;
-import java.util.List;
-import io.ozone.harness.process.Shell;
-import io.ozone.harness.cluster.ProcessCluster;
-import io.ozone.client.OzoneClient;
-import io.ozone.harness.process.JavaCommand;
-import io.ozone.harness.cluster.Shape;
-import org.junit.jupiter.api.Test;
-import java.time.Duration;
-import java.nio.ByteBuffer;
 import io.ozone.client.BucketOptions;
-import io.ozone.wire.BlockId;
-import java.util.Random;
+import io.ozone.client.OzoneBucket;
+import io.ozone.client.OzoneClient;
+import io.ozone.client.PutOptions;
 import io.ozone.client.VolumeOptions;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import io.ozone.wire.om.Key;
-import io.ozone.om.state.Rows;
+import io.ozone.common.erasure.Schemes;
 import io.ozone.harness.cluster.Daemon;
+import io.ozone.harness.cluster.ProcessCluster;
 import io.ozone.harness.cluster.Role;
-import java.util.function.ObjIntConsumer;
+import io.ozone.harness.cluster.Shape;
+import io.ozone.harness.cluster.StoredKeys;
+import io.ozone.harness.process.JavaCommand;
+import io.ozone.harness.process.Shell;
+import io.ozone.kv.Applied;
+import io.ozone.kv.ReplicatedStore;
+import io.ozone.kv.Tx;
+import io.ozone.om.state.OmTables;
+import io.ozone.om.state.Rows;
+import io.ozone.wire.Block;
+import io.ozone.wire.BlockId;
+import io.ozone.wire.om.BucketLayout;
+import io.ozone.wire.om.Key;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.DoubleSummaryStatistics;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ObjIntConsumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+
 /**
  * One OM with {@code -Dfigures.keys=100000000} keys, and one with a tenth of them. They take turns, so that a change of
  * the machine's speed hits both. The keys are written into the stores directly, and have no data.
@@ -97,7 +99,8 @@ final class NamespaceFiguresIT {
             Random random = new Random(1);
             change(NEW_KEYS, (tx, number) -> tx.put(OmTables.KEYS, row("new", number), key(block, random)));
             change(keys, (tx, number) -> tx.put(OmTables.KEYS, row("old", number), key(block, random)));
-            long bytes = Long.parseLong(Shell.run("sh", "-c", "du -sb \"$0\" | cut -f1", om.host().data().toString()));
+            long bytes = Long.parseLong(Shell.run(
+                    "sh", "-c", "du -sb \"$0\" | cut -f1", om.host().data().toString()));
             Figures.note("%,d keys take %d bytes of disk each", keys, bytes / keys);
         }
 
@@ -108,11 +111,24 @@ final class NamespaceFiguresIT {
                     for (int end = Math.min(count, number + PAGE); number < end; number++) {
                         change.accept(tx, number);
                     }
-                    store.commit(tx, new Applied(store.applied().term(), store.applied().index() + 1));
+                    store.commit(
+                            tx,
+                            new Applied(store.applied().term(), store.applied().index() + 1));
                 }
             }
             // A cgroup would not count the pages that this process has brought into the cache.
-            Shell.run("find", om.host().data().toString(), "-name", "*.sst", "-exec", "dd", "if={}", "iflag=nocache", "count=0", "status=none", ";");
+            Shell.run(
+                    "find",
+                    om.host().data().toString(),
+                    "-name",
+                    "*.sst",
+                    "-exec",
+                    "dd",
+                    "if={}",
+                    "iflag=nocache",
+                    "count=0",
+                    "status=none",
+                    ";");
         }
 
         void measure() throws InterruptedException {
@@ -123,7 +139,9 @@ final class NamespaceFiguresIT {
             try (OzoneClient client = cluster.client()) {
                 OzoneBucket bucket = client.bucket("vol1", "old");
                 record("lookups/s", rate(any -> bucket.lookup(anyName(keys))));
-                record("creates/s", rate(any -> bucket.put(anyName(keys) + "." + any, ByteString.EMPTY, PutOptions.DEFAULT)));
+                record(
+                        "creates/s",
+                        rate(any -> bucket.put(anyName(keys) + "." + any, ByteString.EMPTY, PutOptions.DEFAULT)));
                 record("listings/s", rate(any -> list(bucket, keys)));
             }
             record("MB resident", om.residentBytes() >> 20);
@@ -148,7 +166,9 @@ final class NamespaceFiguresIT {
                 for (int round = 0; round < ROUNDS; round++) {
                     double fresh = rate(any -> list(client.bucket("vol1", "new"), NEW_KEYS));
                     double aged = rate(any -> list(client.bucket("vol1", "old"), keys));
-                    Figures.note("after deleting 90 %%: %.0f listings/s, in a new bucket %.0f; %.2f times the cost", aged, fresh, fresh / aged);
+                    Figures.note(
+                            "after deleting 90 %%: %.0f listings/s, in a new bucket %.0f; %.2f times the cost",
+                            aged, fresh, fresh / aged);
                 }
             }
         }
@@ -162,7 +182,8 @@ final class NamespaceFiguresIT {
     @Test
     void tenTimesTheKeys() throws InterruptedException {
         List<String> jvm = JavaCommand.production(directory);
-        try (Namespace small = new Namespace(KEYS / 10, jvm); Namespace large = new Namespace(KEYS, jvm)) {
+        try (Namespace small = new Namespace(KEYS / 10, jvm);
+                Namespace large = new Namespace(KEYS, jvm)) {
             small.fill();
             large.fill();
             for (int round = 0; round < ROUNDS; round++) {
@@ -171,7 +192,9 @@ final class NamespaceFiguresIT {
             }
             small.figures.forEach((name, few) -> {
                 double many = large.figures.get(name).getAverage();
-                Figures.note("%s: %.1f, with ten times the keys %.1f; ratio %.2f", name, few.getAverage(), many, many / few.getAverage());
+                Figures.note(
+                        "%s: %.1f, with ten times the keys %.1f; ratio %.2f",
+                        name, few.getAverage(), many, many / few.getAverage());
             });
             large.measureAfterDeletions();
         }
@@ -220,8 +243,12 @@ final class NamespaceFiguresIT {
                 .setLength(length)
                 .setReplication(Schemes.THREE_COPIES)
                 .setOwner("root")
-                .setEtag(HexFormat.of().toHexDigits(random.nextLong()) + HexFormat.of().toHexDigits(random.nextLong()))
-                .addBlocks(Block.newBuilder().setId(block.toBuilder().setLocalId(block.getLocalId() + id)).setLength(length).setBcsid(id >> 8))
+                .setEtag(HexFormat.of().toHexDigits(random.nextLong())
+                        + HexFormat.of().toHexDigits(random.nextLong()))
+                .addBlocks(Block.newBuilder()
+                        .setId(block.toBuilder().setLocalId(block.getLocalId() + id))
+                        .setLength(length)
+                        .setBcsid(id >> 8))
                 .build();
     }
 }

@@ -1,44 +1,46 @@
 package io.ozone.benchmarks.figures;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import io.ozone.wire.Block;
-import org.junit.jupiter.api.Tag;
-import java.util.Comparator;
-import io.ozone.client.PutOptions;
-import java.util.concurrent.ThreadLocalRandom;
-import io.ozone.harness.Content;
-import org.junit.jupiter.api.Timeout;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import io.ozone.client.OzoneBucket;
-import org.junit.jupiter.api.parallel.ResourceLock;
-import java.util.Arrays;
-import java.util.List;
-import io.ozone.wire.scm.ContainerInfo;
-import org.awaitility.Awaitility;
-import java.util.concurrent.ExecutorService;
-import io.ozone.harness.cluster.ProcessCluster;
-import io.ozone.client.OzoneClient;
-import io.ozone.wire.BlockLocation;
-import io.ozone.harness.process.JavaCommand;
-import io.ozone.harness.cluster.Shape;
-import java.util.stream.IntStream;
-import io.ozone.common.block.Segments;
-import org.junit.jupiter.api.Test;
-import java.time.Duration;
-import java.nio.ByteBuffer;
+
 import io.ozone.client.BucketOptions;
-import java.util.concurrent.Semaphore;
-import io.ozone.client.VolumeOptions;
-import java.io.InputStream;
-import java.util.concurrent.TimeUnit;
 import io.ozone.client.KeyInfo;
-import io.ozone.harness.cluster.Groups;
+import io.ozone.client.OzoneBucket;
+import io.ozone.client.OzoneClient;
+import io.ozone.client.PutOptions;
+import io.ozone.client.VolumeOptions;
+import io.ozone.common.block.Segments;
+import io.ozone.harness.Content;
 import io.ozone.harness.cluster.BlockSpace;
 import io.ozone.harness.cluster.Daemon;
+import io.ozone.harness.cluster.Groups;
+import io.ozone.harness.cluster.ProcessCluster;
 import io.ozone.harness.cluster.Role;
+import io.ozone.harness.cluster.Shape;
+import io.ozone.harness.process.JavaCommand;
+import io.ozone.wire.Block;
+import io.ozone.wire.BlockLocation;
+import io.ozone.wire.scm.ContainerInfo;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+
 /**
  * Blocks and containers of their default sizes. It writes an object of {@code -Dfigures.gigabytes=10} beside 128 other
  * uploads, and then replaces a datanode beside clients. It needs about 60 GB of disk.
@@ -77,7 +79,8 @@ final class RealSizeFiguresIT {
             replace(cluster, space, bucket);
             try (InputStream in = bucket.get("large")) {
                 for (int i = 0; i < MEGABYTES; i++) {
-                    assertThat(Arrays.mismatch(in.readNBytes(megabyte.length), numbered(i))).isEqualTo(-1);
+                    assertThat(Arrays.mismatch(in.readNBytes(megabyte.length), numbered(i)))
+                            .isEqualTo(-1);
                 }
             }
         }
@@ -116,9 +119,16 @@ final class RealSizeFiguresIT {
     }
 
     private static void checkBlocks(OzoneBucket bucket) {
-        List<Block> blocks = bucket.lookup("large").locations().stream().map(BlockLocation::getBlock).toList();
-        long containers = blocks.stream().map(block -> block.getId().getContainerId()).distinct().count();
-        long full = blocks.stream().filter(block -> block.getLength() == BLOCK_BYTES).count();
+        List<Block> blocks = bucket.lookup("large").locations().stream()
+                .map(BlockLocation::getBlock)
+                .toList();
+        long containers = blocks.stream()
+                .map(block -> block.getId().getContainerId())
+                .distinct()
+                .count();
+        long full = blocks.stream()
+                .filter(block -> block.getLength() == BLOCK_BYTES)
+                .count();
         Figures.note(
                 "%d MB beside %d uploads: %d segments in %d blocks, %d of them full, in %d containers",
                 MEGABYTES, OTHERS, blocks.stream().flatMap(Segments::of).count(), blocks.size(), full, containers);
@@ -127,7 +137,9 @@ final class RealSizeFiguresIT {
     }
 
     private void replace(ProcessCluster cluster, BlockSpace space, OzoneBucket bucket) throws InterruptedException {
-        Daemon lost = cluster.all(Role.DATANODE).stream().max(Comparator.comparing(datanode -> space.datanode(datanode).getContainers())).orElseThrow();
+        Daemon lost = cluster.all(Role.DATANODE).stream()
+                .max(Comparator.comparing(datanode -> space.datanode(datanode).getContainers()))
+                .orElseThrow();
         String uuid = space.datanode(lost).getDatanode().getUuid();
         KeyInfo large = bucket.lookup("large");
         try (Load clients = Load.of(2, number -> {
@@ -144,18 +156,27 @@ final class RealSizeFiguresIT {
             Awaitility.await("three copies of each container")
                     .atMost(Duration.ofHours(2))
                     .pollInterval(Duration.ofSeconds(2))
-                    .until(() -> space.containers().stream().allMatch(container -> container.getReplicasCount() == 0 || copiesBeside(container, uuid) >= 3));
+                    .until(() -> space.containers().stream()
+                            .allMatch(container ->
+                                    container.getReplicasCount() == 0 || copiesBeside(container, uuid) >= 3));
             Figures.note(
                     "a datanode is replaced in %s beside %d writes and reads: %d MB copied, the largest container has %d MB",
                     Figures.seconds(Duration.ofNanos(System.nanoTime() - start)),
                     clients.count(),
                     space.repairs().getCopiedBytes() >> 20,
-                    space.containers().stream().flatMap(container -> container.getReplicasList().stream()).mapToLong(replica -> replica.getReport().getUsedBytes()).max().orElseThrow() >> 20);
+                    space.containers().stream()
+                                    .flatMap(container -> container.getReplicasList().stream())
+                                    .mapToLong(replica -> replica.getReport().getUsedBytes())
+                                    .max()
+                                    .orElseThrow()
+                            >> 20);
             assertThat(clients.failures()).isEmpty();
         }
     }
 
     private static long copiesBeside(ContainerInfo container, String uuid) {
-        return container.getReplicasList().stream().filter(replica -> !replica.getDatanode().getUuid().equals(uuid)).count();
+        return container.getReplicasList().stream()
+                .filter(replica -> !replica.getDatanode().getUuid().equals(uuid))
+                .count();
     }
 }

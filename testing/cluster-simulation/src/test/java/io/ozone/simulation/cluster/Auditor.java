@@ -188,7 +188,8 @@ final class Auditor {
         blocks.removeIf(block ->
                 census.copies(block).stream().allMatch(copy -> copy.replica().looksUnfinished()));
         ledger.keys().forEach(key -> blocks.removeAll(key.value.blocks));
-        blocks.removeIf(block -> cluster.contested.contains(new BlockName(block.container(), Segments.blockOf(block.local()))));
+        blocks.removeIf(
+                block -> cluster.contested.contains(new BlockName(block.container(), Segments.blockOf(block.local()))));
 
         List<String> leaks = new ArrayList<>();
         blocks.forEach(block -> leaks.add(block + " on " + census.copies(block)));

@@ -1,7 +1,7 @@
 package io.ozone.simulation.cluster;
 
-import io.ozone.common.block.Segments;
 import io.ozone.client.KeyInfo;
+import io.ozone.common.block.Segments;
 import io.ozone.simulation.runtime.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -213,8 +213,8 @@ final class Ledger {
                 .toList();
         for (BlockName block : value.blocks) {
             if (Segments.isLater(block.local())) {
- journal.count("later segments");
-}
+                journal.count("later segments");
+            }
             Value other = owners.put(block.local(), value);
             if (other != null && other != value) {
                 journal.violation("the local id of block %s belongs to %s and to %s", block, other, value);

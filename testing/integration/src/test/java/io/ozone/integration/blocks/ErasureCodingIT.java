@@ -1,10 +1,10 @@
 package io.ozone.integration.blocks;
 
-import io.ozone.client.ClientSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ozone.client.BucketOptions;
+import io.ozone.client.ClientSettings;
 import io.ozone.client.DataChecksum;
 import io.ozone.client.KeyInfo;
 import io.ozone.client.OzoneBucket;
@@ -151,10 +151,13 @@ final class ErasureCodingIT {
     @Order(0)
     void aBlockGrowsByWholeStripesWhenMemoryIsShort() throws IOException {
         int length = 5 * STRIPE + 77;
-        try (OzoneClient tight = OzoneClient.connect(cluster.clientSettings().with(ClientSettings.WRITE_MEMORY, "300KB"))) {
+        try (OzoneClient tight =
+                OzoneClient.connect(cluster.clientSettings().with(ClientSettings.WRITE_MEMORY, "300KB"))) {
             tight.bucket("v1", "b1").write("grown", PutOptions.DEFAULT, out -> out.write(Content.of(length, length)));
         }
-        assertThat(bucket.lookup("grown").locations()).singleElement().matches(location -> location.getBlock().getLaterSegments() == 5);
+        assertThat(bucket.lookup("grown").locations())
+                .singleElement()
+                .matches(location -> location.getBlock().getLaterSegments() == 5);
         // The later tests read it, also with lost and computed shards.
         lengths.put("grown", length);
     }
