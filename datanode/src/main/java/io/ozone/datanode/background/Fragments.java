@@ -66,9 +66,8 @@ final class Fragments {
         if (from == to) {
             return found;
         }
-        RowKey before = from == 0 ? null : RowKey.of(container, from - 1);
-        try (Cursor<RowKey, Extent> rows = store.scan(VolumeTables.FRAGMENTS, RowKey.of(container), before)) {
-            while (rows.next() && rows.key().part(1) < to) {
+        try (Cursor<RowKey, Extent> rows = store.scanRange(VolumeTables.FRAGMENTS, RowKey.of(container, from), RowKey.of(container, to))) {
+ while (rows.next()) {
                 found.add(rows.value());
             }
         }

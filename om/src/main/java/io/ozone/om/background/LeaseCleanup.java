@@ -30,20 +30,22 @@ public final class LeaseCleanup implements PeriodicTasks.Task {
 
     @Override
     public void run() throws InterruptedException {
+        long done = 0;
         while (proposals.isLeader()) {
-            EndBlockLeasesCommand old = oldest();
+            EndBlockLeasesCommand old = oldest(done);
             if (old.getLeasesCount() == 0) {
                 return;
             }
             proposals.propose(OmCommand.newBuilder().setEndBlockLeases(old).build());
+ done = old.getLeases(old.getLeasesCount() - 1);
         }
     }
 
-    private EndBlockLeasesCommand oldest() {
+    private EndBlockLeasesCommand oldest(long after) {
         long before = millis.getAsLong() - lifetime.toMillis();
         EndBlockLeasesCommand.Builder batch = EndBlockLeasesCommand.newBuilder();
         try (Snapshot rows = proposals.rows();
-                Cursor<Long, BlockLease> leases = rows.scan(OmTables.BLOCK_LEASES, null, null)) {
+                Cursor<Long, BlockLease> leases = rows.scan(OmTables.BLOCK_LEASES, null, after)) {
             while (batch.getLeasesCount() < BATCH && leases.next()) {
                 if (leases.value().getCreatedMillis() < before) {
                     batch.addLeases(leases.key());

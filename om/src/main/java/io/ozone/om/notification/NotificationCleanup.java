@@ -61,8 +61,9 @@ public final class NotificationCleanup implements PeriodicTasks.Task {
     /** Deletes the queued events in batches. The last command, which has no rows, deletes the target's own row. */
     private void drop(String target) throws InterruptedException {
         boolean more = true;
+ String done = null;
         while (more && proposals.isLeader()) {
-            List<String> waiting = waiting(target);
+            List<String> waiting = waiting(target, done);
             proposals.propose(OmCommand.newBuilder()
                     .setSettleNotifications(SettleNotificationsCommand.newBuilder()
                             .setTarget(target)
@@ -70,14 +71,15 @@ public final class NotificationCleanup implements PeriodicTasks.Task {
                             .setRemoved(true))
                     .build());
             more = !waiting.isEmpty();
+ done = more ? waiting.get(waiting.size() - 1) : done;
         }
     }
 
-    private List<String> waiting(String target) {
+    private List<String> waiting(String target, String after) {
         List<String> waiting = new ArrayList<>();
         try (Snapshot rows = proposals.rows();
                 Cursor<String, Notification> events =
-                        rows.scan(OmTables.NOTIFICATIONS, Rows.notificationsOf(target), null)) {
+                        rows.scan(OmTables.NOTIFICATIONS, Rows.notificationsOf(target), after)) {
             while (waiting.size() < BATCH && events.next()) {
                 waiting.add(events.key());
             }

@@ -26,8 +26,8 @@ final class ListBuckets {
         String after = query.getStartAfter().isEmpty() ? null : Rows.bucket(volume, query.getStartAfter());
         try (Cursor<String, Bucket> rows =
                 reader.scan(OmTables.BUCKETS, Rows.bucket(volume, query.getPrefix()), after)) {
-            while (rows.next()) {
-                if (list.getBucketsCount() == limit) {
+            for (int bytes = 0; rows.next(); bytes += rows.value().getSerializedSize()) {
+                if (list.getBucketsCount() == limit || bytes >= Pages.MAX_BYTES) {
                     list.setTruncated(true);
                     break;
                 }

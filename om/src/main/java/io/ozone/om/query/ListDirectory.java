@@ -17,8 +17,8 @@ import io.ozone.wire.om.OmAnswer;
 
 /** One page of what is in a directory, in the order of the names. For a file, the file itself. */
 final class ListDirectory {
-    /** Most blocks of a page with locations, unless its first file has more. They take some 300 bytes each. */
-    private static final int MAX_BLOCKS = 10_000;
+    /** Most blocks of a page with locations, unless its first file has more. They take up to 2 KB each. */
+    private static final int MAX_BLOCKS = 5_000;
 
     private final Pages pages;
 
@@ -43,14 +43,16 @@ final class ListDirectory {
                 Rows.bucket(query.getVolume(), query.getBucket()), found.key().getDirectoryId());
         String after = query.getStartAfter().isEmpty() ? null : rows + query.getStartAfter();
         int blocks = 0;
+int bytes = 0;
         try (Cursor<String, Key> entries = stored.scan(OmTables.KEYS, rows, after)) {
             while (entries.next()) {
                 blocks += query.getLocations() ? entries.value().getBlocksCount() : 0;
-                if (list.getEntriesCount() == limit || blocks > MAX_BLOCKS && list.getEntriesCount() > 0) {
+                if (list.getEntriesCount() == limit || bytes >= Pages.MAX_BYTES || blocks > MAX_BLOCKS && list.getEntriesCount() > 0) {
                     list.setTruncated(true);
                     break;
                 }
                 list.addEntries(entry(entries.key().substring(rows.length()), entries.value(), query));
+bytes += list.getEntries(list.getEntriesCount() - 1).getSerializedSize();
             }
         }
         return OmAnswer.newBuilder().setDirectory(list).build();

@@ -1,5 +1,6 @@
 package io.ozone.om.query;
 
+import java.util.Optional;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
 import io.ozone.om.state.OmTables;
@@ -28,8 +29,8 @@ final class ListVolumes {
         VolumeList.Builder list = VolumeList.newBuilder();
         String after = query.getStartAfter().isEmpty() ? null : Rows.volume(query.getStartAfter());
         try (Cursor<String, Volume> rows = reader.scan(OmTables.VOLUMES, Rows.volume(query.getPrefix()), after)) {
-            while (rows.next()) {
-                if (list.getVolumesCount() == limit) {
+            for (int bytes = 0; rows.next(); bytes += rows.value().getSerializedSize()) {
+ if (list.getVolumesCount() == limit || bytes >= Pages.MAX_BYTES) {
                     return list.setTruncated(true).build();
                 }
                 list.addVolumes(rows.value());
@@ -42,14 +43,17 @@ final class ListVolumes {
         VolumeList.Builder list = VolumeList.newBuilder();
         UserVolumes owned =
                 reader.get(OmTables.USERS, Rows.user(query.getUser())).orElse(UserVolumes.getDefaultInstance());
+int bytes = 0;
         for (String name : owned.getVolumesList()) {
             if (!name.startsWith(query.getPrefix()) || name.compareTo(query.getStartAfter()) <= 0) {
                 continue;
             }
-            if (list.getVolumesCount() == limit) {
+            if (list.getVolumesCount() == limit || bytes >= Pages.MAX_BYTES) {
                 return list.setTruncated(true).build();
             }
-            reader.get(OmTables.VOLUMES, Rows.volume(name)).ifPresent(list::addVolumes);
+            Optional<Volume> volume = reader.get(OmTables.VOLUMES, Rows.volume(name));
+volume.ifPresent(list::addVolumes);
+bytes += volume.map(Volume::getSerializedSize).orElse(0);
         }
         return list.build();
     }

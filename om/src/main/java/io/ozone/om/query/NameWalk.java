@@ -9,8 +9,6 @@ import io.ozone.om.state.Rows;
  * it has entries, however many rows there are.
  */
 abstract class NameWalk<V> {
-    /** Ends a page early, so that the answer fits a message. */
-    private static final int MAX_PAGE_BYTES = 4 << 20;
 
     private final String bucket;
     private final String prefix;
@@ -77,7 +75,7 @@ abstract class NameWalk<V> {
     }
 
     private boolean isFull() {
-        return count == limit || bytes >= MAX_PAGE_BYTES;
+        return count == limit || bytes >= Pages.MAX_BYTES;
     }
 
     /** The common prefix of the name; null when it is not grouped. */

@@ -5,6 +5,9 @@ import io.ozone.om.state.Refusal;
 
 /** The page size of lists. */
 record Pages(int maxSize) {
+    /** A page ends after so many bytes, because rows with metadata or ACLs can be long. */
+    static final int MAX_BYTES = 4 << 20;
+
     /** @param requested by the client; 0 = the maximum */
     int size(int requested) {
         if (requested < 0) {

@@ -25,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class BlockLocator {
     /** A listing names no datanodes for further blocks of a file. They only help to place tasks, and would not fit. */
-    private static final int MAX_LISTED_LOCATIONS = 10_000;
+    private static final int MAX_LISTED_LOCATIONS = 5_000;
 
     private final ContainerLocations locations;
 

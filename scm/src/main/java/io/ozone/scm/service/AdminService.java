@@ -1,5 +1,6 @@
 package io.ozone.scm.service;
 
+import io.ozone.common.rpc.Channels;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.ScmEndpoints;
@@ -217,6 +218,7 @@ public final class AdminService extends ScmAdminGrpc.ScmAdminImplBase {
             int limit = request.getLimit() <= 0 ? MAX_CONTAINERS : Math.min(request.getLimit(), MAX_CONTAINERS);
             ContainerState state = request.getState();
             ListContainersReply.Builder reply = ListContainersReply.newBuilder();
+            long bytes = 0;
             ContainerRows rows = space.containers();
             for (ContainerRow row = rows.higher(request.getStartAfter()).orElse(null);
                     row != null;
@@ -224,11 +226,13 @@ public final class AdminService extends ScmAdminGrpc.ScmAdminImplBase {
                 if (state != ContainerState.CONTAINER_STATE_UNSPECIFIED && row.getState() != state) {
                     continue;
                 }
-                if (reply.getContainersCount() == limit) {
+                if (reply.getContainersCount() == limit || bytes > Channels.MAX_MESSAGE_BYTES / 2) {
                     reply.setTruncated(true);
                     break;
                 }
-                reply.addContainers(describe(row));
+ContainerInfo info = describe(row);
+bytes += info.getSerializedSize();
+reply.addContainers(info);
             }
             return reply.build();
         });
