@@ -59,7 +59,9 @@ final class KeyBlocks {
         return Math.max(0, capacity(writer.segment()) - writer.length() - chunk);
     }
 
-    /** Bytes that the stripe lacks after a chunk of this length; 0 = a segment can end there and its block still grow. */
+    /**
+     * Bytes that the stripe lacks after a chunk of this length; 0 = a segment can end there and its block still grow.
+     */
     int restOfStripeAfter(int chunk) {
         SegmentWriter writer = current(chunk).writer;
         return Math.floorMod(-(writer.length() + chunk), writer.segment().stripeBytes());

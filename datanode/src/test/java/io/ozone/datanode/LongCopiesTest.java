@@ -17,6 +17,7 @@ import io.ozone.wire.datanode.ExportedBlock;
 import io.ozone.wire.datanode.ExportedReplica;
 import io.ozone.wire.scm.DatanodeCommand;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +49,7 @@ class LongCopiesTest {
 
     @BeforeEach
     void start() throws IOException {
-        source = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
+        source = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .addService(new DatanodeCopiesGrpc.DatanodeCopiesImplBase() {
                     @Override
                     public void export(ExportRequest request, StreamObserver<ExportReply> replies) {

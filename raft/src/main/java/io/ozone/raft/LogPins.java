@@ -6,6 +6,7 @@ import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
@@ -61,7 +62,7 @@ final class LogPins {
     void beforePurge(RaftLog log) {
         long next = log.getNextIndex();
         long kept = keptEntries;
-        for (Pin pin : pins.values()) {
+        for (Pin pin : List.copyOf(pins.values())) {
             FollowerInfo follower = pin.follower();
             long lag = next - Math.max(pin.snapshotIndex(), follower.getMatchIndex());
             if (follower.getLastRpcResponseTime().elapsedTimeMs() > SILENCE_MILLIS) {

@@ -30,7 +30,9 @@ final class OfferedFiles {
     /** Fingerprints whose file could not be used. The next transfer brings that file. */
     private final Set<String> refused = new HashSet<>();
 
-    /** By fingerprint. Reading files takes time that Ratis counts against the transfer, so each is read at most once. */
+    /**
+     * By fingerprint. Reading files takes time that Ratis counts against the transfer, so each is read at most once.
+     */
     private final Map<String, ByteString> digests = new HashMap<>();
 
     /** @param installed the files of this member's latest checkpoint */

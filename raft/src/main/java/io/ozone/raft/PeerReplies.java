@@ -123,6 +123,7 @@ final class PeerReplies extends DurableReplies {
                 new LeaderContact(
                         request.getServerRequest().getRequestorId(), request.getLeaderTerm(), System.nanoTime()),
                 (last, next) -> last != null && last.term() > next.term() ? last : next);
+        snapshots.dropIfOvertaken(division);
         return super.append(request).thenCompose(this::delayRefusal);
     }
 

@@ -12,17 +12,24 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChu
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.statemachine.SnapshotInfo;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Lets a member receive one snapshot at a time. Ratis would keep the files of each broken transfer, take the chunks of
  * one transfer for those of another, and replace a snapshot while it is being installed.
  */
 final class SnapshotTransfers {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotTransfers.class);
+
     private final OfferedFiles offered = new OfferedFiles();
     private String current = "";
+    /** The log's end when a leader last asked or sent; -1 = no files of a transfer are left. */
+    private volatile long logEnd = -1;
 
     /** The fingerprints of the {@link TableFiles} that the next snapshot need not bring. */
     synchronized Set<String> offer(RaftServer.Division member) throws IOException {
+        logEnd = member.getRaftLog().getNextIndex();
         SnapshotInfo installed = member.getStateMachine().getLatestSnapshot();
         return offered.collect(
                 receiving(member),
@@ -38,6 +45,7 @@ final class SnapshotTransfers {
             return member.getRaftServer().installSnapshot(request);
         }
         SnapshotChunkProto chunk = request.getSnapshotChunk();
+        logEnd = member.getRaftLog().getNextIndex();
         admit(chunk, member);
         if (chunk.getFileChunksCount() == 0 || chunk.getFileChunks(0).getOffset() != TableFiles.REFERENCE) {
             // References come first, so the other offered files are not needed.
@@ -55,6 +63,29 @@ final class SnapshotTransfers {
                 .installSnapshot(request.toBuilder()
                         .setSnapshotChunk(chunk.toBuilder().clearFileChunks())
                         .build());
+    }
+
+    /** Deletes what transfers have left, when the member follows the log again. It can be as large as the store. */
+    void dropIfOvertaken(RaftServer.Division member) {
+        if (isOvertaken(member)) {
+            synchronized (this) {
+                try {
+                    if (isOvertaken(member)) {
+                        current = "";
+                        logEnd = -1;
+                        for (Path left : StoreFiles.children(receiving(member))) {
+                            StoreFiles.delete(left);
+                        }
+                    }
+                } catch (IOException e) {
+                    LOG.warn("The files of a broken snapshot stay until the next start", e);
+                }
+            }
+        }
+    }
+
+    private boolean isOvertaken(RaftServer.Division member) {
+        return logEnd >= 0 && member.getRaftLog().getNextIndex() > logEnd;
     }
 
     private static Path receiving(RaftServer.Division member) {

@@ -16,11 +16,12 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
 import org.apache.ratis.util.MD5FileUtil;
 
 /**
- * What leader and follower say about RocksDB's table files, so that a snapshot brings only the missing ones. Table files
- * never change. A follower has some from a broken transfer, or from a snapshot that it installed before.
+ * What leader and follower say about RocksDB's table files, so that a snapshot brings only the missing ones. Table
+ * files never change. A follower has some from a broken transfer, or from a snapshot that it installed before.
  *
  * <p>The leader asks for their fingerprints in a request for the read index, which an earlier release answers without
- * any. For each match it sends a <i>reference</i>: a chunk with the fingerprint and the file's digest, without the file.
+ * any. For each match it sends a <i>reference</i>: a chunk with the fingerprint and the file's digest, without the
+ * file.
  */
 final class TableFiles {
     /** The offset of a chunk that is a reference. */

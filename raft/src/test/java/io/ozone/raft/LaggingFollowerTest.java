@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import org.apache.ratis.proto.RaftProtos.FileChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
@@ -107,6 +108,16 @@ class LaggingFollowerTest {
         });
         assertThat(received).filteredOn(SnapshotChunkProto::getDone).hasSizeGreaterThan(1);
         assertThat(sentTables()).isNotEmpty().doesNotHaveDuplicates();
+    }
+
+    @Test
+    void offeredFilesAreDroppedWhenTheMemberFollowsTheLog() {
+        catchUp(() -> {});
+        assertThat(SnapshotRequests.ask(group.leader().division(), RaftPeerId.valueOf(follower)))
+                .isNotEmpty();
+        group.ask("add n 1");
+        Path offered = root.resolve(follower).resolve("db.receiving").resolve(OfferedFiles.DIRECTORY);
+        await().atMost(TestGroup.TIMEOUT).until(() -> Files.notExists(offered));
     }
 
     @Test

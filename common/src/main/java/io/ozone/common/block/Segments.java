@@ -37,7 +37,7 @@ public final class Segments {
         return number == 0 ? !isLater(blockId) : number > 0 && number < MAX && canGrow(blockId);
     }
 
-    /** @param number from 0 */
+    /** The local id of a segment. Numbers begin at 0. */
     public static long id(long blockId, int number) {
         if (!isValid(blockId, number)) {
             throw ErrorCode.INVALID_ARGUMENT.failure("Block %d can't have a segment %d", blockId, number);

@@ -66,8 +66,9 @@ final class Fragments {
         if (from == to) {
             return found;
         }
-        try (Cursor<RowKey, Extent> rows = store.scanRange(VolumeTables.FRAGMENTS, RowKey.of(container, from), RowKey.of(container, to))) {
- while (rows.next()) {
+        try (Cursor<RowKey, Extent> rows =
+                store.scanRange(VolumeTables.FRAGMENTS, RowKey.of(container, from), RowKey.of(container, to))) {
+            while (rows.next()) {
                 found.add(rows.value());
             }
         }

@@ -18,7 +18,7 @@ public final class SegmentRows {
     private final Container container;
     private final Block block;
 
-    /** @param start offset in the block, or in the shard */
+    /** A segment with its offset in the block, or in the shard. */
     public record Segment(int number, long start, BlockRow row) {
         public long end() {
             return start + row.getLength();
@@ -110,7 +110,9 @@ public final class SegmentRows {
         return row;
     }
 
-    /** A member that was dead while the cluster was finalized can apply entries with its old release, without starts. */
+    /**
+     * A member that was dead while the cluster was finalized can apply entries with its old release, without starts.
+     */
     private Segment segment(int number, BlockRow row) {
         long start = row.getStart() > 0
                 ? row.getStart()

@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * time; the urgent ones go first. A broken stream goes on where it ended, at the same source or the next one.
  *
  * <p>A copy protects data only when it is complete. So while the bandwidth limits an older copy, the younger ones give
- * way. A copy that has come far waits for sources that restart, instead of discarding what it has.
+ * way. A copy that has come far waits for sources that restart, unless an urgent copy needs its thread.
  */
 public final class ContainerCopies implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ContainerCopies.class);
@@ -54,10 +54,10 @@ public final class ContainerCopies implements AutoCloseable {
     /** Times that every source is tried without any progress. */
     private static final int ROUNDS = 2;
 
-    /** A copy of so many bytes is kept for {@link #PATIENCE} while its sources can't be reached. */
+    /** A copy of so many bytes is kept for {@link #LONGEST_OUTAGE} while its sources can't be reached. */
     private static final long WORTH_KEEPING_BYTES = 16 << 20;
 
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration LONGEST_OUTAGE = Duration.ofMinutes(5);
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
     /** A copy that gives way takes one piece after this time, so that its connections stay in use. */
@@ -214,8 +214,9 @@ public final class ContainerCopies implements AutoCloseable {
                     progressNanos = System.nanoTime();
                 } else if (round >= ROUNDS) {
                     if (!attempts.sourceMayReturn
+                            || (threads.getQueue().peek() instanceof Copy next && next.command.getUrgent())
                             || replica.storedBytes() < WORTH_KEEPING_BYTES
-                            || System.nanoTime() - progressNanos > PATIENCE.toNanos()) {
+                            || System.nanoTime() - progressNanos > LONGEST_OUTAGE.toNanos()) {
                         break;
                     }
                     LockSupport.parkNanos(RETRY_PAUSE.toNanos());
@@ -261,7 +262,7 @@ public final class ContainerCopies implements AutoCloseable {
                         .run();
                 return true;
             } catch (OzoneException e) {
-                if (!isPassing(e) || replica.storedBytes() < WORTH_KEEPING_BYTES) {
+                if (!Reconstruction.mayReturn(e) || replica.storedBytes() < WORTH_KEEPING_BYTES) {
                     throw e;
                 }
                 sourceMayReturn = true;
@@ -284,7 +285,7 @@ public final class ContainerCopies implements AutoCloseable {
                 if (e.code() == ErrorCode.CONTAINER_UNHEALTHY) {
                     failure.setDamagedSource(source.getUuid());
                 }
-                sourceMayReturn |= isPassing(e);
+                sourceMayReturn |= Reconstruction.mayReturn(e);
                 return false;
             }
             replica.finish();
@@ -299,12 +300,6 @@ public final class ContainerCopies implements AutoCloseable {
             }
             last = source;
             return replica.nextLocalId() == before;
-        }
-
-        private static boolean isPassing(OzoneException e) {
-            return e.code() == ErrorCode.UNREACHABLE
-                    || e.code() == ErrorCode.TIMEOUT
-                    || e.code() == ErrorCode.NOT_READY;
         }
     }
 

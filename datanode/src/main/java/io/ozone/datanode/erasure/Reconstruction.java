@@ -1,5 +1,6 @@
 package io.ozone.datanode.erasure;
 
+import io.ozone.common.block.Segments;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.IdleTimeout;
@@ -156,8 +157,9 @@ public final class Reconstruction {
                 .collect(Collectors.joining());
         int needed = command.getCode().getData();
         if (result.failures().entrySet().stream().anyMatch(failure -> mayPass(failure.getKey(), failure.getValue()))) {
-            throw ErrorCode.NOT_READY.failure(
-                    "fewer than %d shards of block %d can be read now%s", needed, localId, reasons);
+            boolean mayReturn = result.failures().values().stream().anyMatch(Reconstruction::mayReturn);
+            throw (mayReturn ? ErrorCode.NOT_READY : ErrorCode.IO_ERROR)
+                    .failure("fewer than %d shards of block %d can be read now%s", needed, localId, reasons);
         }
         boolean deletedMeanwhile = having.stream()
                 .map(list -> result.failures().get(list.source()))
@@ -170,7 +172,7 @@ public final class Reconstruction {
             LOG.error(
                     "Block {}/{} is lost: fewer than {} of its shards can be read{}",
                     command.getContainerId(),
-                    localId,
+                    Segments.blockOf(localId),
                     needed,
                     reasons);
             replica.addLost(localId);
@@ -181,6 +183,14 @@ public final class Reconstruction {
                     command.getContainerId(),
                     reasons);
         }
+    }
+
+    /** Whether a source is unreachable, silent or starting, so that the same command may succeed soon. */
+    public static boolean mayReturn(OzoneException failure) {
+        return switch (failure.code()) {
+            case UNREACHABLE, TIMEOUT, NOT_READY -> true;
+            default -> false;
+        };
     }
 
     /** Whether the source may give its shard at a later attempt. */

@@ -131,7 +131,7 @@ final class BlockDeleter {
                 .setPrevious(transaction.getPrevious())
                 .build();
         try {
-            pipelines.delete(container.pipelineId(), entry).whenComplete((index, failure) -> {
+            var unused = pipelines.delete(container.pipelineId(), entry).whenComplete((index, failure) -> {
                 proposed.remove(transaction.getId());
                 if (failure != null) {
                     LOG.info(

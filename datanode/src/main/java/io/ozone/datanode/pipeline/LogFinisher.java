@@ -16,10 +16,14 @@ import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -33,7 +37,6 @@ import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.SizeInBytes;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,8 +76,8 @@ final class LogFinisher {
     private final Volumes volumes;
 
     // The following fields outlast a failed attempt.
-    /** When a file of the log has first failed to be read; null = never. */
-    private @Nullable Long unreadableNanos;
+    /** When a file of the log has begun to fail its reads. */
+    private final Map<Path, Long> unreadableNanos = new HashMap<>();
     /** Containers whose sync has failed, until their chunks are written again. */
     private final Set<Container> suspects = new HashSet<>();
     /** Containers for which an entry that Raft had not applied says to close. */
@@ -150,7 +153,7 @@ final class LogFinisher {
             if (closed.matches() && Long.parseLong(closed.group(1)) <= reached) {
                 continue;
             }
-            for (LogEntryProto entry : entriesOf(segment, this::hasErrorLasted)) {
+            for (LogEntryProto entry : entriesOf(segment)) {
                 if (entry.getIndex() <= reached) {
                     continue;
                 }
@@ -163,11 +166,12 @@ final class LogFinisher {
         return reached;
     }
 
-    private boolean hasErrorLasted() {
-        if (unreadableNanos == null) {
-            unreadableNanos = System.nanoTime();
-        }
-        return System.nanoTime() - unreadableNanos > LASTING_ERROR.toNanos();
+    private List<LogEntryProto> entriesOf(LogSegmentPath segment) throws IOException {
+        long since = Objects.requireNonNullElse(unreadableNanos.remove(segment.getPath()), System.nanoTime());
+        return entriesOf(segment, () -> {
+            unreadableNanos.put(segment.getPath(), since);
+            return System.nanoTime() - since > LASTING_ERROR.toNanos();
+        });
     }
 
     /**

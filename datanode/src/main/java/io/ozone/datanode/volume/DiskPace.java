@@ -47,7 +47,9 @@ public final class DiskPace {
         this.share = Math.max(FIRST_SHARE, leastShare);
     }
 
-    /** Sets the bytes per second that work with a deadline gets in any case, also above the limit and beside clients. */
+    /**
+     * Sets the bytes per second that work with a deadline gets in any case, also above the limit and beside clients.
+     */
     public synchronized void need(double rate) {
         neededRate = rate;
     }

@@ -11,6 +11,7 @@ import io.ozone.wire.scm.ContainerReport;
 import io.ozone.wire.scm.RegisterReply;
 import io.ozone.wire.scm.RegisterRequest;
 import io.ozone.wire.scm.ScmDatanodesGrpc;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.UUID;
@@ -29,7 +30,7 @@ class ReportPagesTest {
                     .build());
         }
         RegisterRequest.Builder received = RegisterRequest.newBuilder();
-        Server scm = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
+        Server scm = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .maxInboundMessageSize(Channels.MAX_MESSAGE_BYTES)
                 .addService(new ScmDatanodesGrpc.ScmDatanodesImplBase() {
                     @Override

@@ -37,7 +37,7 @@ public final class LeaseCleanup implements PeriodicTasks.Task {
                 return;
             }
             proposals.propose(OmCommand.newBuilder().setEndBlockLeases(old).build());
- done = old.getLeases(old.getLeasesCount() - 1);
+            done = old.getLeases(old.getLeasesCount() - 1);
         }
     }
 

@@ -61,7 +61,7 @@ public final class NotificationCleanup implements PeriodicTasks.Task {
     /** Deletes the queued events in batches. The last command, which has no rows, deletes the target's own row. */
     private void drop(String target) throws InterruptedException {
         boolean more = true;
- String done = null;
+        String done = null;
         while (more && proposals.isLeader()) {
             List<String> waiting = waiting(target, done);
             proposals.propose(OmCommand.newBuilder()
@@ -71,7 +71,7 @@ public final class NotificationCleanup implements PeriodicTasks.Task {
                             .setRemoved(true))
                     .build());
             more = !waiting.isEmpty();
- done = more ? waiting.get(waiting.size() - 1) : done;
+            done = more ? waiting.get(waiting.size() - 1) : done;
         }
     }
 

@@ -43,16 +43,18 @@ final class ListDirectory {
                 Rows.bucket(query.getVolume(), query.getBucket()), found.key().getDirectoryId());
         String after = query.getStartAfter().isEmpty() ? null : rows + query.getStartAfter();
         int blocks = 0;
-int bytes = 0;
+        int bytes = 0;
         try (Cursor<String, Key> entries = stored.scan(OmTables.KEYS, rows, after)) {
             while (entries.next()) {
                 blocks += query.getLocations() ? entries.value().getBlocksCount() : 0;
-                if (list.getEntriesCount() == limit || bytes >= Pages.MAX_BYTES || blocks > MAX_BLOCKS && list.getEntriesCount() > 0) {
+                if (list.getEntriesCount() == limit
+                        || bytes >= Pages.MAX_BYTES
+                        || blocks > MAX_BLOCKS && list.getEntriesCount() > 0) {
                     list.setTruncated(true);
                     break;
                 }
                 list.addEntries(entry(entries.key().substring(rows.length()), entries.value(), query));
-bytes += list.getEntries(list.getEntriesCount() - 1).getSerializedSize();
+                bytes += list.getEntries(list.getEntriesCount() - 1).getSerializedSize();
             }
         }
         return OmAnswer.newBuilder().setDirectory(list).build();

@@ -1,6 +1,5 @@
 package io.ozone.om.query;
 
-import java.util.Optional;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
 import io.ozone.om.state.OmTables;
@@ -10,6 +9,7 @@ import io.ozone.wire.om.OmAnswer;
 import io.ozone.wire.om.UserVolumes;
 import io.ozone.wire.om.Volume;
 import io.ozone.wire.om.VolumeList;
+import java.util.Optional;
 
 /** All volumes or those of one user, sorted by name. */
 final class ListVolumes {
@@ -30,7 +30,7 @@ final class ListVolumes {
         String after = query.getStartAfter().isEmpty() ? null : Rows.volume(query.getStartAfter());
         try (Cursor<String, Volume> rows = reader.scan(OmTables.VOLUMES, Rows.volume(query.getPrefix()), after)) {
             for (int bytes = 0; rows.next(); bytes += rows.value().getSerializedSize()) {
- if (list.getVolumesCount() == limit || bytes >= Pages.MAX_BYTES) {
+                if (list.getVolumesCount() == limit || bytes >= Pages.MAX_BYTES) {
                     return list.setTruncated(true).build();
                 }
                 list.addVolumes(rows.value());
@@ -43,7 +43,7 @@ final class ListVolumes {
         VolumeList.Builder list = VolumeList.newBuilder();
         UserVolumes owned =
                 reader.get(OmTables.USERS, Rows.user(query.getUser())).orElse(UserVolumes.getDefaultInstance());
-int bytes = 0;
+        int bytes = 0;
         for (String name : owned.getVolumesList()) {
             if (!name.startsWith(query.getPrefix()) || name.compareTo(query.getStartAfter()) <= 0) {
                 continue;
@@ -52,8 +52,8 @@ int bytes = 0;
                 return list.setTruncated(true).build();
             }
             Optional<Volume> volume = reader.get(OmTables.VOLUMES, Rows.volume(name));
-volume.ifPresent(list::addVolumes);
-bytes += volume.map(Volume::getSerializedSize).orElse(0);
+            volume.ifPresent(list::addVolumes);
+            bytes += volume.map(Volume::getSerializedSize).orElse(0);
         }
         return list.build();
     }

@@ -170,7 +170,7 @@ public final class KeyAdmission {
             if (!Segments.isValid(block.getId().getLocalId(), block.getLaterSegments())) {
                 throw new Refusal(
                         ErrorCode.INVALID_ARGUMENT,
-                        "There is no block %d with %d later segments (key %s)"
+                        "There is no block %s with %s later segments (key %s)"
                                 .formatted(block.getId().getLocalId(), block.getLaterSegments(), key));
             }
             if (block.getLength() < 0 || block.getLength() > MAX_BLOCK_BYTES) {

@@ -39,7 +39,8 @@ import java.util.function.Supplier;
  *
  * <p>A command passes admission, the Raft log and {@code apply}; then its reply is sent. A query waits for the read
  * barrier, reads rows and answers. Neither blocks a thread: each step runs on the thread that completed the previous
- * one. Queries that need a snapshot, such as lists, and calls that waited for a leader run on a thread pool.
+ * one. Queries that need a snapshot, such as lists, and calls that waited for a leader run on a thread pool. In a
+ * large store, all calls begin on one ({@link CallThreads}).
  */
 public final class OmService extends OzoneManagerImplBase {
     private final CommandLog<OmCommand, OmReply> node;

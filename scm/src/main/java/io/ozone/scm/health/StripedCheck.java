@@ -2,6 +2,7 @@ package io.ozone.scm.health;
 
 import static io.ozone.scm.health.Replica.indexes;
 
+import io.ozone.common.block.Segments;
 import io.ozone.scm.topology.Placement;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.Datanode;
@@ -84,6 +85,7 @@ final class StripedCheck {
                 lacking.stream().filter(index -> !closing.contains(index)).toList();
         List<Long> lostBlocks = sources.stream()
                 .flatMap(replica -> replica.report().getLostBlocksList().stream())
+                .map(Segments::blockOf)
                 .distinct()
                 .sorted()
                 .toList();

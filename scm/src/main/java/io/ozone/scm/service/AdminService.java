@@ -1,8 +1,8 @@
 package io.ozone.scm.service;
 
-import io.ozone.common.rpc.Channels;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.rpc.Channels;
 import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.scm.background.BlockDeletion;
@@ -230,9 +230,9 @@ public final class AdminService extends ScmAdminGrpc.ScmAdminImplBase {
                     reply.setTruncated(true);
                     break;
                 }
-ContainerInfo info = describe(row);
-bytes += info.getSerializedSize();
-reply.addContainers(info);
+                ContainerInfo info = describe(row);
+                bytes += info.getSerializedSize();
+                reply.addContainers(info);
             }
             return reply.build();
         });

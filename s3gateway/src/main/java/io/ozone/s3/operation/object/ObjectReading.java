@@ -50,7 +50,9 @@ final class ObjectReading {
                 .withHeaders(name, EncryptionHeaders.REQUESTED);
     }
 
-    /** All bytes that the answer can have, whatever the object is. An If-Range that fails makes that the whole object. */
+    /**
+     * All bytes that the answer can have, whatever the object is. An If-Range that fails makes that the whole object.
+     */
     static ReadRange wanted(Exchange exchange) {
         if (exchange.target().has(PART_NUMBER)) {
             return ReadRange.part(PartNumber.parse(exchange.target()));

@@ -47,8 +47,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * One OM with {@code -Dfigures.keys=100000000} keys, and one with a tenth of them. They take turns, so that a change of
  * the machine's speed hits both. The keys are written into the stores directly, and have no data.
  *
- * <p>Each OM has the defaults of a machine with 4 GB. With {@code -Dfigures.cgroup=DIRECTORY} it runs in that cgroup,
- * whose memory limit then also bounds the page cache.
+ * <p>Each OM has the defaults of a machine with 4 GB. With {@code -Dfigures.cgroup=DIRECTORY} the larger OM runs in
+ * that cgroup, whose memory limit then also bounds the page cache.
  */
 @Tag("soak")
 @ResourceLock(ProcessCluster.MACHINE)
@@ -56,8 +56,9 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 final class NamespaceFiguresIT {
     private static final int KEYS = Integer.getInteger("figures.keys", 100_000_000);
     private static final String CGROUP = System.getProperty("figures.cgroup", "");
-    private static final Duration PHASE = Duration.ofSeconds(Integer.getInteger("figures.seconds", 20));
+    private static final Duration PHASE = Duration.ofSeconds(Integer.getInteger("figures.seconds", 10));
     private static final int ROUNDS = Integer.getInteger("figures.rounds", 3);
+    private static final Duration WARM_UP = Duration.ofSeconds(Integer.getInteger("figures.warmup", 120));
     private static final int CLIENTS = 16;
     private static final int PAGE = 1_000;
     private static final int NEW_KEYS = 100_000;
@@ -77,7 +78,7 @@ final class NamespaceFiguresIT {
                     .shape(new Shape(1, 1, 1, 0))
                     .jvm(jvm)
                     .with("ozone.om.db.cache.size", "256MB")
-                    .circumstances(host -> CGROUP.isEmpty() || !host.startsWith("om")
+                    .circumstances(host -> CGROUP.isEmpty() || keys < KEYS || !host.startsWith("om")
                             ? List.of()
                             : List.of("sh", "-c", "echo $$ > \"$0/cgroup.procs\" && exec \"$@\"", CGROUP))
                     .start();
@@ -131,21 +132,47 @@ final class NamespaceFiguresIT {
                     ";");
         }
 
-        void measure() throws InterruptedException {
+        void restart() {
+            om.stop();
             long start = System.nanoTime();
+            start();
+            record("seconds to restart", (System.nanoTime() - start) / 1e9);
+        }
+
+        void start() {
             om.start();
             om.awaitUp();
-            record("seconds to start", (System.nanoTime() - start) / 1e9);
+            try (OzoneClient client = cluster.client()) {
+                client.bucket("vol1", "new").lookup("real");
+            }
+        }
+
+        /** Until the compiler has finished, it would hide the cost of the store. */
+        void warmUp() throws InterruptedException {
             try (OzoneClient client = cluster.client()) {
                 OzoneBucket bucket = client.bucket("vol1", "old");
-                record("lookups/s", rate(any -> bucket.lookup(anyName(keys))));
-                record(
-                        "creates/s",
-                        rate(any -> bucket.put(anyName(keys) + "." + any, ByteString.EMPTY, PutOptions.DEFAULT)));
-                record("listings/s", rate(any -> list(bucket, keys)));
+                rate(WARM_UP, number -> {
+                    bucket.lookup(anyName(keys));
+                    create(bucket, number);
+                    if (number % 50 == 0) {
+                        list(bucket, keys);
+                    }
+                });
             }
-            record("MB resident", om.residentBytes() >> 20);
-            om.stop();
+        }
+
+        void measure() throws InterruptedException {
+            try (OzoneClient client = cluster.client()) {
+                OzoneBucket bucket = client.bucket("vol1", "old");
+                record("lookups/s", rate(PHASE, any -> bucket.lookup(anyName(keys))));
+                record("creates/s", rate(PHASE, number -> create(bucket, number)));
+                record("listings/s", rate(PHASE, any -> list(bucket, keys)));
+            }
+            record("MB resident", (double) (om.residentBytes() >> 20));
+        }
+
+        private void create(OzoneBucket bucket, long number) {
+            bucket.put(anyName(keys) + "." + number, ByteString.EMPTY, PutOptions.DEFAULT);
         }
 
         void record(String name, double value) {
@@ -155,17 +182,17 @@ final class NamespaceFiguresIT {
 
         /** Deletes the first half of the keys as one range, and four of five in the second half. */
         void measureAfterDeletions() throws InterruptedException {
+            om.stop();
             change(keys, (tx, number) -> {
                 if (number < keys / 2 || number % 5 > 0) {
                     tx.delete(OmTables.KEYS, row("old", number));
                 }
             });
-            om.start();
-            om.awaitUp();
+            start();
             try (OzoneClient client = cluster.client()) {
-                for (int round = 0; round < ROUNDS; round++) {
-                    double fresh = rate(any -> list(client.bucket("vol1", "new"), NEW_KEYS));
-                    double aged = rate(any -> list(client.bucket("vol1", "old"), keys));
+                for (int round = 0; round < 3 * ROUNDS; round++) {
+                    double fresh = rate(PHASE, any -> list(client.bucket("vol1", "new"), NEW_KEYS));
+                    double aged = rate(PHASE, any -> list(client.bucket("vol1", "old"), keys));
                     Figures.note(
                             "after deleting 90 %%: %.0f listings/s, in a new bucket %.0f; %.2f times the cost",
                             aged, fresh, fresh / aged);
@@ -186,9 +213,17 @@ final class NamespaceFiguresIT {
                 Namespace large = new Namespace(KEYS, jvm)) {
             small.fill();
             large.fill();
+            for (Namespace namespace : List.of(small, large)) {
+                namespace.start();
+                namespace.warmUp();
+            }
             for (int round = 0; round < ROUNDS; round++) {
                 small.measure();
                 large.measure();
+            }
+            for (int round = 0; round < ROUNDS; round++) {
+                small.restart();
+                large.restart();
             }
             small.figures.forEach((name, few) -> {
                 double many = large.figures.get(name).getAverage();
@@ -200,12 +235,10 @@ final class NamespaceFiguresIT {
         }
     }
 
-    /** The first phase warms the compiler and the caches up. */
-    private static double rate(Load.Work work) throws InterruptedException {
+    private static double rate(Duration time, Load.Work work) throws InterruptedException {
         try (Load load = Load.of(CLIENTS, work)) {
-            Figures.pass(PHASE);
             long start = System.nanoTime();
-            Figures.pass(PHASE);
+            Figures.pass(time);
             assertThat(load.failures()).isEmpty();
             return load.rate(start, System.nanoTime());
         }
