@@ -108,8 +108,8 @@ final class KeyLookup {
         if (found.getKey().getDeleteMarker()) {
             throw new DeleteMarkerException(
                     query.getVersionId().isEmpty() ? ErrorCode.KEY_NOT_FOUND : ErrorCode.IS_DELETE_MARKER,
-                    "Version %s of key %s in %s/%s is a delete marker"
-                            .formatted(found.getVersionId(), query.getKey(), query.getVolume(), query.getBucket()),
+                    "Version " + found.getVersionId() + " of key " + query.getKey() + " in " + query.getVolume() + "/"
+                            + query.getBucket() + " is a delete marker",
                     found.getVersionId(),
                     found.getKey().getModifiedMillis());
         }
