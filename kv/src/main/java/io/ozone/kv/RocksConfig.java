@@ -26,6 +26,8 @@ final class RocksConfig {
     /** By size. A cache lives as long as the process. */
     private static final Map<Long, Cache> CACHES = new ConcurrentHashMap<>();
 
+    private static final int AUTOMATIC_SHARDS = -1;
+    private static final double HIGH_PRIORITY_SHARE = 0.8;
     private static final long LOG_FILE_BYTES = 10L << 20;
 
     /** A newer RocksDB has a newer default, which a daemon that is rolled back could not read. */
@@ -53,6 +55,11 @@ final class RocksConfig {
                 .incBackgroundThreadsIfNeeded(options.disks(), Priority.LOW);
     }
 
+    /** RocksJava's default share is 0, with which random reads of rows evict the filters and indexes. */
+    private static Cache newCache(long bytes) {
+        return new LRUCache(bytes, AUTOMATIC_SHARDS, false, HIGH_PRIORITY_SHARE);
+    }
+
     private void configureDatabase(StoreOptions options, boolean concurrentWriters) {
         database.setCreateIfMissing(true)
                 .setCreateMissingColumnFamilies(true)
@@ -74,7 +81,7 @@ final class RocksConfig {
         BloomFilter filter = new BloomFilter(10, false);
         natives.add(filter);
         BlockBasedTableConfig tables = new BlockBasedTableConfig()
-                .setBlockCache(CACHES.computeIfAbsent(options.blockCacheBytes(), LRUCache::new))
+                .setBlockCache(CACHES.computeIfAbsent(options.blockCacheBytes(), RocksConfig::newCache))
                 .setFormatVersion(TABLE_FORMAT)
                 .setBlockSize(16L << 10)
                 .setFilterPolicy(filter)

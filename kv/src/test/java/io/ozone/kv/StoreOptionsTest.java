@@ -1,5 +1,7 @@
 package io.ozone.kv;
 
+import java.util.stream.IntStream;
+import org.rocksdb.RocksDBException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -34,5 +36,33 @@ class StoreOptionsTest {
         } finally {
             rocks.close();
         }
+    }
+
+    @Test
+    void aScanOfMoreRowsThanTheCacheHoldsDoesNotEvictTheFilters(@TempDir Path directory) throws RocksDBException {
+        StoreOptions options = StoreOptions.defaults().withBlockCacheBytes(1 << 20);
+        Rocks rocks = RocksOpening.open(directory, TestTables.SCHEMA.tables(), options, true);
+        try {
+            Batch batch = new Batch(rocks);
+            IntStream.range(0, 30_000).forEach(row -> batch.put(TestTables.NAMES, "row" + row, "x".repeat(200)));
+            rocks.write(batch);
+            rocks.compact(rocks.family(TestTables.NAMES), null, null);
+            try (Snapshot rows = new StoreSnapshot(rocks, rocks.pin(), Applied.NONE)) {
+                filterReadsOfLookups(rocks, rows);
+                assertThat(TestTables.keys(rows, null, null)).hasSize(30_000);
+
+                assertThat(filterReadsOfLookups(rocks, rows)).isZero();
+            }
+        } finally {
+            rocks.close();
+        }
+    }
+
+    private static long filterReadsOfLookups(Rocks rocks, Snapshot rows) {
+        long before = rocks.counters().getFilterBlockReadCount();
+        for (int row = 0; row < 30_000; row += 100) {
+            assertThat(rows.get(TestTables.NAMES, "row" + row + "absent")).isEmpty();
+        }
+        return rocks.counters().getFilterBlockReadCount() - before;
     }
 }
