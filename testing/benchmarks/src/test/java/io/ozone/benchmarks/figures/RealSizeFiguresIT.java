@@ -26,7 +26,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -43,7 +45,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Blocks and containers of their default sizes. It writes an object of {@code -Dfigures.gigabytes=10} beside 128 other
- * uploads, and then replaces a datanode beside clients. It needs about 60 GB of disk.
+ * uploads, and then replaces a datanode beside clients, with default settings. It needs about 60 GB of disk.
  */
 @Tag("soak")
 @ResourceLock(ProcessCluster.MACHINE)
@@ -60,13 +62,14 @@ final class RealSizeFiguresIT {
 
     @Test
     void aLargeObjectHasFullBlocksAndOutlivesItsDatanode(@TempDir Path directory) throws Exception {
+        // By default the data would be spread over six containers, and would fill none.
+        Map<String, String> oneOpenContainer = new HashMap<>(
+                Map.of("ozone.scm.ratis.pipeline.limit", "1", "ozone.scm.pipeline.owner.container.count", "1"));
         try (ProcessCluster cluster = ProcessCluster.in(directory)
                         .shape(new Shape(1, 1, 4, 0))
                         .jvm(JavaCommand.production(directory))
                         .defaultTiming()
-                        // With one open container, the data fills it.
-                        .with("ozone.scm.ratis.pipeline.limit", "1")
-                        .with("ozone.scm.pipeline.owner.container.count", "1")
+                        .withOwn(host -> host.role() == Role.SCM ? oneOpenContainer : Map.of())
                         .start();
                 Groups groups = new Groups(cluster);
                 BlockSpace space = new BlockSpace(groups);
@@ -76,6 +79,15 @@ final class RealSizeFiguresIT {
             OzoneBucket bucket = client.bucket("vol1", "bucket1");
             write(bucket);
             checkBlocks(bucket);
+
+            oneOpenContainer.clear();
+            cluster.rewriteSiteFiles();
+            cluster.all(Role.SCM).forEach(Daemon::stop);
+            cluster.heal();
+            Awaitility.await("the reports of all replicas")
+                    .atMost(Duration.ofMinutes(5))
+                    .ignoreExceptions()
+                    .until(() -> hasThreeCopiesBeside(space, ""));
             replace(cluster, space, bucket);
             try (InputStream in = bucket.get("large")) {
                 for (int i = 0; i < MEGABYTES; i++) {
@@ -156,9 +168,7 @@ final class RealSizeFiguresIT {
             Awaitility.await("three copies of each container")
                     .atMost(Duration.ofHours(2))
                     .pollInterval(Duration.ofSeconds(2))
-                    .until(() -> space.containers().stream()
-                            .allMatch(container ->
-                                    container.getReplicasCount() == 0 || copiesBeside(container, uuid) >= 3));
+                    .until(() -> hasThreeCopiesBeside(space, uuid));
             Figures.note(
                     "a datanode is replaced in %s beside %d writes and reads: %d MB copied, the largest container has %d MB",
                     Figures.seconds(Duration.ofNanos(System.nanoTime() - start)),
@@ -172,6 +182,13 @@ final class RealSizeFiguresIT {
                             >> 20);
             assertThat(clients.failures()).isEmpty();
         }
+    }
+
+    private static boolean hasThreeCopiesBeside(BlockSpace space, String uuid) {
+        List<ContainerInfo> written = space.containers().stream()
+                .filter(container -> container.getReplicasCount() > 0)
+                .toList();
+        return !written.isEmpty() && written.stream().allMatch(container -> copiesBeside(container, uuid) >= 3);
     }
 
     private static long copiesBeside(ContainerInfo container, String uuid) {

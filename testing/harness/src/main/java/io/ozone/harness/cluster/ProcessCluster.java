@@ -230,6 +230,11 @@ public final class ProcessCluster implements AutoCloseable {
         site.writeClient(directory);
     }
 
+    /** Asks {@link Builder#withOwn} again. A daemon reads its file at its next start. */
+    public void rewriteSiteFiles() {
+        site.write();
+    }
+
     /** The S3 endpoints of all gateways. */
     public List<URI> s3Endpoints() {
         return all(Role.GATEWAY).stream()
