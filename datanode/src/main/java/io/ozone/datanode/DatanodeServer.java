@@ -128,7 +128,7 @@ public final class DatanodeServer implements AutoCloseable {
         channels = security.newChannels();
         lanes = new Lanes(channels);
         OwnHost.warning(host, scmAddresses).ifPresent(LOG::warn);
-        exports = new ExportService(identity.uuid(), copyPaces());
+        exports = new ExportService(identity.uuid(), DiskPaces.forCopies(settings, clientDelay, clock));
         listeners = new Listeners(
                 settings,
                 host,
@@ -226,7 +226,7 @@ public final class DatanodeServer implements AutoCloseable {
             copies = new ContainerCopies(
                     containers,
                     lanes,
-                    copyPaces(),
+                    DiskPaces.forCopies(settings, clientDelay, clock),
                     Math.max(
                             settings.get(DatanodeSettings.REPLICATION_STREAMS),
                             settings.isSet(DatanodeSettings.REPLICATION_STREAMS) ? 1 : roots.size()),
@@ -239,7 +239,7 @@ public final class DatanodeServer implements AutoCloseable {
                     lanes,
                     detachment,
                     settings.get(DatanodeSettings.SCRUB_SUSPECT_BANDWIDTH),
-                    copyPaces(),
+                    DiskPaces.forCopies(settings, clientDelay, clock),
                     clientDelay,
                     clock);
             commands = new Commands(
@@ -268,17 +268,6 @@ public final class DatanodeServer implements AutoCloseable {
             closeComponents(true);
             throw e;
         }
-    }
-
-    /** An operator's limit is for the whole datanode, because it usually protects the network. */
-    private DiskPaces copyPaces() {
-        return settings.isSet(DatanodeSettings.REPLICATION_BANDWIDTH)
-                ? DiskPaces.shared(copyPace())
-                : DiskPaces.forEachDisk(this::copyPace);
-    }
-
-    private DiskPace copyPace() {
-        return new DiskPace(settings.get(DatanodeSettings.REPLICATION_BANDWIDTH), clientDelay, clock);
     }
 
     private Scrubber scrubber() {
@@ -326,7 +315,9 @@ public final class DatanodeServer implements AutoCloseable {
         tasks.add(
                 "duplicates",
                 settings.get(DatanodeSettings.DELETING_INTERVAL),
-                new DuplicateCleanup(containers, copyPace()));
+                new DuplicateCleanup(
+                        containers,
+                        new DiskPace(settings.get(DatanodeSettings.REPLICATION_BANDWIDTH), clientDelay, clock)));
 
         if (settings.get(DatanodeSettings.DISK_BALANCER)) {
             DiskBalancer balancer = new DiskBalancer(

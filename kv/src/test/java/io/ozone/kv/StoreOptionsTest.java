@@ -1,16 +1,16 @@
 package io.ozone.kv;
 
-import java.util.stream.IntStream;
-import org.rocksdb.RocksDBException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.rocksdb.Env;
 import org.rocksdb.Priority;
+import org.rocksdb.RocksDBException;
 
 class StoreOptionsTest {
     @ParameterizedTest

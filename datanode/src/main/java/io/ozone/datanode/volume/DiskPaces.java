@@ -1,5 +1,8 @@
 package io.ozone.datanode.volume;
 
+import io.ozone.common.settings.Settings;
+import io.ozone.common.time.Clock;
+import io.ozone.datanode.DatanodeSettings;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -8,8 +11,14 @@ import java.util.function.Supplier;
 public interface DiskPaces {
     DiskPace of(Volume volume);
 
-    static DiskPaces shared(DiskPace pace) {
-        return volume -> pace;
+    /** An operator's limit is for the whole datanode, because it usually protects the network. */
+    static DiskPaces forCopies(Settings settings, ClientDelay delay, Clock clock) {
+        long limit = settings.get(DatanodeSettings.REPLICATION_BANDWIDTH);
+        if (!settings.isSet(DatanodeSettings.REPLICATION_BANDWIDTH)) {
+            return forEachDisk(() -> new DiskPace(limit, delay, clock));
+        }
+        DiskPace shared = new DiskPace(limit, delay, clock);
+        return volume -> shared;
     }
 
     static DiskPaces forEachDisk(Supplier<DiskPace> create) {

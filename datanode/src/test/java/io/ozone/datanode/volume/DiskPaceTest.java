@@ -2,12 +2,18 @@ package io.ozone.datanode.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
 import io.ozone.datanode.scan.Scrubber;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Background work beside clients whose calls it delays, in virtual time. */
 class DiskPaceTest {
@@ -102,5 +108,27 @@ class DiskPaceTest {
             delay.wrote(clock.nanos - began);
         }
         return bytes / (time.toNanos() / 1e9) / LIMIT;
+    }
+
+    @Test
+    void copiesGetTheDefaultBandwidthOnEachDiskAndAnOperatorsLimitOnce(@TempDir Path directory) {
+        String uuid = "5c1a5a0e-93a7-4ac2-9c5e-111111111111";
+        List<Path> disks = Stream.of("a", "b", "c").map(directory::resolve).toList();
+        try (Volumes volumes = Volumes.open(disks, "CID-" + uuid, uuid, new SpaceGuard(0, 0, 0, 0), clock, random)) {
+            assertThat(megabytesCopiedInASecond(volumes, Map.of())).isEqualTo(300);
+            assertThat(megabytesCopiedInASecond(volumes, Map.of("ozone.datanode.replication.bandwidth", "50MB")))
+                    .isEqualTo(50);
+        }
+    }
+
+    private int megabytesCopiedInASecond(Volumes volumes, Map<String, String> settings) {
+        DiskPaces paces = DiskPaces.forCopies(Settings.of(settings), delay, clock);
+        int megabytes = 0;
+        for (Volume volume : volumes.working()) {
+            while (paces.of(volume).reserve(MESSAGE, false) < TimeUnit.SECONDS.toNanos(1)) {
+                megabytes++;
+            }
+        }
+        return megabytes;
     }
 }
