@@ -39,6 +39,7 @@ import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.Part;
 import io.ozone.wire.om.PurgeKeysCommand;
+import io.ozone.wire.om.RecordTaskCommand;
 import io.ozone.wire.om.Retention;
 import io.ozone.wire.om.RetentionMode;
 import io.ozone.wire.om.RevokeS3SecretCommand;
@@ -47,6 +48,7 @@ import io.ozone.wire.om.SealedSecret;
 import io.ozone.wire.om.SetBucketPropertyCommand;
 import io.ozone.wire.om.SetS3SecretCommand;
 import io.ozone.wire.om.SetVolumePropertyCommand;
+import io.ozone.wire.om.TaskProgress;
 import io.ozone.wire.om.VersionName;
 import io.ozone.wire.om.Versioning;
 import java.util.ArrayList;
@@ -215,6 +217,12 @@ public final class RandomCommands {
     }
 
     private OmCommand leaseCommand(Reader rows) {
+        if (!rows.contains(OmTables.TASKS, "task")) {
+            return OmCommand.newBuilder()
+                    .setRecordTask(RecordTaskCommand.newBuilder()
+                            .setProgress(TaskProgress.newBuilder().setTask("task")))
+                    .build();
+        }
         try (Cursor<Long, BlockLease> leases = rows.scan(OmTables.BLOCK_LEASES, null, null)) {
             return leases.next()
                     ? Commands.endLease(leases.key())

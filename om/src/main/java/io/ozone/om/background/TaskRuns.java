@@ -8,6 +8,7 @@ import io.ozone.om.state.DeletionHolds;
 import io.ozone.om.state.OmTables;
 import io.ozone.server.PeriodicTasks;
 import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.RecordTaskCommand;
 import io.ozone.wire.om.TaskProgress;
 import java.time.Duration;
 import java.util.List;
@@ -106,8 +107,9 @@ public final class TaskRuns {
             return;
         }
         if (isReplicated()) {
-            proposals.propose(
-                    OmCommand.newBuilder().setRecordTask(progress.setTask(name)).build());
+            proposals.propose(OmCommand.newBuilder()
+                    .setRecordTask(RecordTaskCommand.newBuilder().setProgress(progress.setTask(name)))
+                    .build());
         } else {
             own = progress.build();
         }
