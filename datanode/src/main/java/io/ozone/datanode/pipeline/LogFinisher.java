@@ -45,8 +45,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The replicas are complete only if every entry that this member may have acknowledged was applied. An entry or
  * chunk that is damaged or absent is never taken for one that was not acknowledged. A read that could not take place,
- * such as without a free file handle, fails the attempt, and the next attempt continues. So does an I/O error, until it
- * has lasted for minutes.
+ * such as without a free file handle, fails the attempt, and the next attempt continues. So does an I/O error in the
+ * log, until it has lasted for minutes.
  */
 final class LogFinisher {
     private static final Logger LOG = LoggerFactory.getLogger(LogFinisher.class);
@@ -237,16 +237,15 @@ final class LogFinisher {
                 state.skipUnderRaft(entry);
                 return true;
             }
-            if (chunk.getData().isEmpty()
-                    && data.findWhole(container.get(), chunk).isEmpty()) {
+        }
+        try {
+            if (body.hasWriteChunk() && lacksBytes(body.getWriteChunk())) {
                 LOG.warn(
                         "Pipeline {} ends at entry {}, whose bytes are not on this disk",
                         state.pipelineId(),
                         entry.getIndex());
                 return false;
             }
-        }
-        try {
             state.applyUnderRaft(
                     body,
                     AppliedIndex.newBuilder()
@@ -260,16 +259,22 @@ final class LogFinisher {
         return true;
     }
 
+    private boolean lacksBytes(WriteChunk chunk) throws IOException {
+        return chunk.getData().isEmpty()
+                && data.findWholeOrFail(containers.get(chunk.getBlock().getContainerId()), chunk)
+                        .isEmpty();
+    }
+
     /**
-     * Takes a replica offline whose file refuses a chunk, so that the pipeline can end and the replica is replaced. It
-     * is not marked as damaged: the error may pass, and the log may have the only copy of the chunk.
+     * Takes a replica offline whose file fails a chunk, so that the pipeline can end and the replica is replaced. It is
+     * not marked as damaged: the error may pass, and this member may have the only copy of the chunk.
      */
     private void postpone(Container container, IOException failure) throws IOException {
         if (!DataFile.showsDamage(failure) || container.volume().isFull()) {
             throw failure;
         }
         LOG.error(
-                "{} can't be written. The replica is offline, and the next start applies its log again",
+                "{} can't be read or written. The replica is offline, and the next start applies its log again",
                 container.data(),
                 failure);
         container.markAwaitingLog();

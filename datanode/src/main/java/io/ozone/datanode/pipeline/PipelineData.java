@@ -9,6 +9,7 @@ import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.DataFile;
 import io.ozone.wire.datanode.LogEntry;
 import io.ozone.wire.datanode.WriteChunk;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -194,6 +195,16 @@ final class PipelineData implements StateMachine.DataApi {
      * @throws OzoneException when the read could not take place, which says nothing about the bytes
      */
     Optional<ByteBuffer> findWhole(Container container, WriteChunk chunk) {
+        try {
+            return findWholeOrFail(container, chunk);
+        } catch (IOException e) {
+            LOG.warn("{} can't be read", container.data(), e);
+            return Optional.empty();
+        }
+    }
+
+    /** As {@link #findWhole}, but it throws an error of the disk, which may pass. */
+    Optional<ByteBuffer> findWholeOrFail(Container container, WriteChunk chunk) throws IOException {
         if (chunk.getExtent().getLength() == 0) {
             return Optional.of(ByteBuffer.allocate(0));
         }
@@ -202,6 +213,9 @@ final class PipelineData implements StateMachine.DataApi {
         } catch (OzoneException e) {
             if (!DataFile.showsDamage(e)) {
                 throw e;
+            }
+            if (e.getCause() instanceof IOException error && !(error instanceof EOFException)) {
+                throw error;
             }
             LOG.debug("Container {} lacks bytes of its log", container.id(), e);
             return Optional.empty();
@@ -222,7 +236,7 @@ final class PipelineData implements StateMachine.DataApi {
             return bytes;
         } catch (IOException e) {
             throw DataFile.showsDamage(e)
-                    ? ErrorCode.CHECKSUM_MISMATCH.failure("%s", e.getMessage())
+                    ? new OzoneException(ErrorCode.CHECKSUM_MISMATCH, String.valueOf(e.getMessage()), e)
                     : new OzoneException(ErrorCode.IO_ERROR, container.data() + " can't be read now: " + e, e);
         }
     }

@@ -5,10 +5,12 @@ import io.ozone.common.error.IoReason;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.raftlog.RaftLogFiles;
 import io.ozone.common.storage.PrivateDirectories;
+import io.ozone.datanode.container.DataFile;
 import io.ozone.datanode.volume.Inventory;
 import io.ozone.datanode.volume.Volumes;
 import io.ozone.server.DurableFiles;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -105,16 +107,32 @@ public final class PipelineLogs {
                 .anyMatch(log -> isLog(log) && findFlaw(log).isEmpty());
     }
 
-    /** Why the log's snapshot file can't be read. Only that file tells which entries the replicas must not get. */
+    /** Why a file of the log can't be read. Only the snapshot file tells which entries the replicas must not get. */
     private Optional<String> findFlaw(Path log) {
         return flaws.computeIfAbsent(log, any -> {
             try {
                 AppliedFile.read(AppliedFile.pathIn(log));
-                return Optional.empty();
+                return findBadSector(log);
             } catch (OzoneException e) {
                 return Optional.of(e.getMessage());
             }
         });
+    }
+
+    /** Other failures, such as a lack of file handles, are left to stop the start. */
+    private static Optional<String> findBadSector(Path log) {
+        Path current = log;
+        try {
+            for (Path file : RaftLogFiles.of(log)) {
+                current = file;
+                Files.copy(file, OutputStream.nullOutputStream());
+            }
+            return Optional.empty();
+        } catch (IOException e) {
+            return DataFile.showsDamage(e)
+                    ? Optional.of(current + " can't be read: " + IoReason.of(e))
+                    : Optional.empty();
+        }
     }
 
     private static boolean isLog(Path log) {
@@ -191,7 +209,7 @@ public final class PipelineLogs {
         return all;
     }
 
-    /** The log counts as missing until its snapshot file can be read, or an operator gives it up. */
+    /** The log counts as missing until its files can be read, or an operator gives it up. */
     private String keepUnusable(String id, Path log, String flaw, Volumes volumes) throws IOException {
         if (!lacks(id)) {
             return flaw + "; the log is kept in " + rename(log, DAMAGED + id);

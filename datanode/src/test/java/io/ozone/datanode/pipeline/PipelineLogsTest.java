@@ -46,6 +46,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -241,6 +242,49 @@ class PipelineLogsTest implements PipelineEvents {
 
         pipelines.remove(id);
 
+        assertFinishedWithAllBlocks();
+    }
+
+    @Test
+    void anErrorOfTheDiskInAnUnappliedChunkCostsNoBlock() throws Exception {
+        kill();
+        Files.move(log(), log().resolveSibling("waiting-" + id));
+        load("a");
+        Path away = Files.move(dataFile, directory.resolve("data file"));
+        createFailingFile(dataFile);
+        // The handle for reads stays on the failing file, while syncs open the real one.
+        assertThatThrownBy(() -> container().data().read(0, 1)).isExactlyInstanceOf(IOException.class);
+        Files.move(away, dataFile, StandardCopyOption.REPLACE_EXISTING);
+
+        startRaft();
+
+        assertThat(logNames()).containsExactly("waiting-" + id);
+        kill();
+        start("a");
+        assertFinishedWithAllBlocks();
+    }
+
+    /** A named pipe can be opened, and fails each access at a position with the exception of a disk's error. */
+    private static void createFailingFile(Path file) throws Exception {
+        assertThat(new ProcessBuilder("mkfifo", file.toString()).start().waitFor())
+                .isZero();
+    }
+
+    @Test
+    void anErrorOfTheDiskInALogDoesNotStopTheStart() throws IOException {
+        kill();
+        Path segment = segment();
+        Path away = Files.move(segment, directory.resolve("segment"));
+        // A directory can be opened, and its read fails like that of a bad sector.
+        Files.createDirectory(segment);
+
+        start("a");
+
+        assertThat(container().isOffline()).isTrue();
+        kill();
+        Path waiting = log().resolveSibling("waiting-" + id);
+        Files.move(away, waiting.resolve(log().relativize(segment)), StandardCopyOption.REPLACE_EXISTING);
+        start("a");
         assertFinishedWithAllBlocks();
     }
 
@@ -648,11 +692,9 @@ class PipelineLogsTest implements PipelineEvents {
 
     @Test
     void aReplicaThatCannotBeWrittenWaitsWithItsLogAndHoldsUpNoOther() throws Exception {
-        // A named pipe can be opened, and fails each write at a position with the exception of a disk's error.
         Path broken =
                 Files.createDirectory(dataFile.getParent().resolveSibling("2")).resolve("2.data");
-        assertThat(new ProcessBuilder("mkfifo", broken.toString()).start().waitFor())
-                .isZero();
+        createFailingFile(broken);
         BlockId block = block(SMALL).toBuilder().setContainerId(2).build();
         assertThatThrownBy(() -> write(block, SMALL)).isNotNull();
 
