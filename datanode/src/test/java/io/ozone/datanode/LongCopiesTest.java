@@ -46,6 +46,7 @@ class LongCopiesTest {
     private final AtomicInteger failures = new AtomicInteger();
 
     private Server source;
+    private boolean urgent;
 
     @BeforeEach
     void start() throws IOException {
@@ -92,6 +93,7 @@ class LongCopiesTest {
         DatanodeCommand.Builder command = DatanodeCommand.newBuilder();
         command.getCopyContainerBuilder()
                 .setContainerId(container)
+                .setUrgent(urgent)
                 .setUsedBytes(BLOCKS << 20)
                 .addSourcesBuilder()
                 .setHost("127.0.0.1")
@@ -115,6 +117,19 @@ class LongCopiesTest {
                             .orElseThrow()
                             .getKeyCount())
                     .isEqualTo(BLOCKS);
+        }
+    }
+
+    @Test
+    void anUrgentCopyIsNotDiscardedForOneThatWaitsForTheSameSource() {
+        failures.set(5);
+        urgent = true;
+        try (Datanodes nodes = new Datanodes(directory, 1, Map.of("hdds.datanode.replication.streams.limit", "1"))) {
+            copy(nodes, 1);
+            copy(nodes, 2);
+            Datanodes.await().until(() -> has(nodes, 2));
+
+            assertThat(firstBlocks).containsExactly(0L, 24L, 24L, 24L, 24L, 24L, 0L);
         }
     }
 

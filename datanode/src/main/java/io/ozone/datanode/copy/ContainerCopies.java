@@ -28,6 +28,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -92,6 +93,10 @@ public final class ContainerCopies implements AutoCloseable {
         volatile @Nullable DiskPace limitedBy;
 
         volatile long limitedNanos;
+        /** When its last piece has passed the pace. */
+        long passedNanos = System.nanoTime();
+
+        final AtomicBoolean gotThread = new AtomicBoolean();
         final CountDownLatch ended = new CountDownLatch(1);
 
         Copy(CopyContainerCommand command) {
@@ -214,9 +219,9 @@ public final class ContainerCopies implements AutoCloseable {
                     progressNanos = System.nanoTime();
                 } else if (round >= ROUNDS) {
                     if (!attempts.sourceMayReturn
-                            || (threads.getQueue().peek() instanceof Copy next && next.command.getUrgent())
                             || replica.storedBytes() < WORTH_KEEPING_BYTES
-                            || System.nanoTime() - progressNanos > LONGEST_OUTAGE.toNanos()) {
+                            || System.nanoTime() - progressNanos > LONGEST_OUTAGE.toNanos()
+                            || givesThreadAway(copy.command)) {
                         break;
                     }
                     LockSupport.parkNanos(RETRY_PAUSE.toNanos());
@@ -226,6 +231,19 @@ public final class ContainerCopies implements AutoCloseable {
             failure.setReason(e.getMessage());
         }
         return failure.build();
+    }
+
+    /** An urgent copy takes the thread of one copy whose sources are away, unless it would wait for the same ones. */
+    private boolean givesThreadAway(CopyContainerCommand stalled) {
+        for (Runnable queued : threads.getQueue()) {
+            if (queued instanceof Copy next
+                    && next.command.getUrgent()
+                    && !(stalled.getUrgent() && stalled.getSourcesList().containsAll(next.command.getSourcesList()))
+                    && next.gotThread.compareAndSet(false, true)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The attempts of one copy, each of which continues the one before. */
@@ -335,12 +353,18 @@ public final class ContainerCopies implements AutoCloseable {
 
     private void advance(Copy copy, IncomingReplica replica, long bytes) {
         copy.step = 0;
+        long fetchNanos = System.nanoTime() - copy.passedNanos;
         DiskPace pace = paces.of(replica.volume());
         if (bytes > 0 && copy.command.getUsedBytes() > LEAST_BYTES) {
             giveWay(copy, pace);
         }
-        if (pace.await(bytes, !copy.command.getUrgent() && replica.volume().servesClients())) {
-            copy.limitedNanos = System.nanoTime();
+        long before = System.nanoTime();
+        boolean waited =
+                pace.await(bytes, !copy.command.getUrgent() && replica.volume().servesClients());
+        copy.passedNanos = System.nanoTime();
+        // A copy with a slow source could not use the bandwidth of the others.
+        if (waited && copy.passedNanos - before > fetchNanos) {
+            copy.limitedNanos = copy.passedNanos;
             copy.limitedBy = pace;
         }
         copy.step = steps.incrementAndGet();

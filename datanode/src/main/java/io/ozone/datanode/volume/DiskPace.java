@@ -30,6 +30,9 @@ public final class DiskPace {
     private final ClientDelay delay;
     private final Clock clock;
     private long freeNanos;
+    /** When the share beside clients is free again. Urgent work does not wait for that. */
+    private long shareFreeNanos;
+
     private final double leastShare;
     private double share;
     private double neededRate;
@@ -42,6 +45,7 @@ public final class DiskPace {
         this.delay = delay;
         this.clock = clock;
         this.freeNanos = clock.nanos();
+        this.shareFreeNanos = freeNanos;
         this.leastShare =
                 Math.max(LEAST_SHARE, Math.min(MOST_HARMLESS_SHARE, HARMLESS_BYTES / Math.max(1, bytesPerSecond)));
         this.share = Math.max(FIRST_SHARE, leastShare);
@@ -76,20 +80,24 @@ public final class DiskPace {
     /** @return when the bytes may pass */
     synchronized long reserve(long bytes, boolean besideClients) {
         long now = clock.nanos();
-        if (now - freeNanos > PAUSE_NANOS) {
+        if (now - Math.max(freeNanos, shareFreeNanos) > PAUSE_NANOS) {
             share = Math.max(FIRST_SHARE, leastShare);
             measured = delay.last().number();
         }
         long start = Math.max(freeNanos, now);
-        double rate = bytesPerSecond;
+        freeNanos = start + nanosFor(bytes, 1);
         if (besideClients) {
             adapt();
-            rate *= share;
+            start = Math.max(start, shareFreeNanos);
             start += delay.restNanos(start - now);
+            shareFreeNanos = start + nanosFor(bytes, share);
         }
-        rate = Math.max(rate, neededRate);
-        freeNanos = start + (long) (bytes * (double) TimeUnit.SECONDS.toNanos(1) / rate);
         return start;
+    }
+
+    private long nanosFor(long bytes, double shareOfLimit) {
+        return (long)
+                (bytes * (double) TimeUnit.SECONDS.toNanos(1) / Math.max(bytesPerSecond * shareOfLimit, neededRate));
     }
 
     private void adapt() {

@@ -68,6 +68,14 @@ class DiskPaceTest {
     }
 
     @Test
+    void urgentWorkDoesNotWaitForWorkThatGivesWayToClients() {
+        pace.reserve(LIMIT, true);
+
+        assertThat(pace.reserve(MESSAGE, false)).isEqualTo(TimeUnit.SECONDS.toNanos(1));
+        assertThat(pace.reserve(MESSAGE, true)).isGreaterThanOrEqualTo(TimeUnit.SECONDS.toNanos(10));
+    }
+
+    @Test
     void workWithoutClientsGetsItsWholeLimitAtOnce() {
         long first = pace.reserve(MESSAGE, false);
         assertThat(pace.reserve(MESSAGE, false) - first)
