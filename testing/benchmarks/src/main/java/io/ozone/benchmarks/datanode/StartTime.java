@@ -16,6 +16,7 @@ import io.ozone.wire.datanode.AppliedIndex;
 import io.ozone.wire.datanode.Extent;
 import io.ozone.wire.datanode.WriteChunk;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -58,6 +59,10 @@ public final class StartTime {
         DatanodeServer server = DatanodeServer.start(settings);
         System.out.printf(
                 "%s containers on %d disks: %.2f s%n", args[2], disks.size(), (System.nanoTime() - start) / 1e9);
+        System.gc();
+        System.out.printf(
+                "heap: %,d bytes%n",
+                ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
         server.close();
     }
 
