@@ -330,15 +330,29 @@ class MergeAndRemovalTest {
 
     private void grow(int node, int... segments) {
         for (int segment : segments) {
-            Pipeline pipeline = pipelines.get(node);
-            WriteRequest.Builder chunk =
-                    Datanodes.chunk(pipeline, container, 1, 0, Datanodes.data(LENGTH, segment), true).toBuilder();
-            nodes.stream(
-                    pipeline,
-                    List.of(chunk.setSegment(segment)
-                            .setSegmentStart((long) segment * LENGTH)
-                            .build()));
+            writeSegment(node, segment, (long) segment * LENGTH);
         }
+    }
+
+    private void writeSegment(int node, int segment, long start) {
+        Pipeline pipeline = pipelines.get(node);
+        WriteRequest.Builder chunk =
+                Datanodes.chunk(pipeline, container, 1, 0, Datanodes.data(LENGTH, segment), true).toBuilder();
+        nodes.stream(
+                pipeline,
+                List.of(chunk.setSegment(segment).setSegmentStart(start).build()));
+    }
+
+    @Test
+    void aSegmentCannotGiveCommittedBytesASecondValue() {
+        grow(0, 0, 6);
+        for (long start : new long[] {1, LENGTH - 1, 5L * LENGTH + 1, Long.MAX_VALUE}) {
+            assertThatThrownBy(() -> writeSegment(0, 3, start)).hasMessageContaining("overlap");
+        }
+        assertReadsSegments(0, 0, 1);
+
+        writeSegment(1, 1, 1);
+        assertThatThrownBy(() -> grow(1, 0)).hasMessageContaining("overlap");
     }
 
     private void assertReadsSegments(int node, int first, int end) {

@@ -120,6 +120,14 @@ public final class BlockChanges {
                     container.id(), block.getLocalId(), length, chunk.getOffset());
         }
         long added = chunk.getExtent().getLength();
+        if (chunk.getEndOfBlock()
+                && !SegmentRows.fits(container, block.getLocalId(), chunk.getSegmentStart(), length + added)) {
+            long blockId = Segments.blockOf(block.getLocalId());
+            contest(container, blockId, batch);
+            throw ErrorCode.BLOCK_ALREADY_COMMITTED.failure(
+                    "A segment at %d would overlap committed bytes of block %d/%d: write another block",
+                    chunk.getSegmentStart(), container.id(), blockId);
+        }
         stats.setUsedBytes(stats.getUsedBytes() + added);
         if (!chunk.getEndOfBlock()) {
             open.add(batch, block.getLocalId(), row);

@@ -122,6 +122,26 @@ public final class SegmentRows {
         return new Segment(number, start, row);
     }
 
+    /**
+     * Whether a new segment lies after the committed segments with lower numbers, and before the others. Otherwise a
+     * writer could give a byte of its committed key a second value. Segments may be committed in any order.
+     */
+    static boolean fits(Container container, long localId, long start, long length) {
+        long blockId = Segments.blockOf(localId);
+        Optional<BlockRow> before = IntStream.iterate(
+                        Segments.numberOf(localId) - 1, number -> number >= 0, number -> number - 1)
+                .mapToObj(number -> container.row(Segments.id(blockId, number)))
+                .flatMap(Optional::stream)
+                .findFirst();
+        Optional<BlockRow> after = laterIds(container, localId).stream()
+                .flatMap(id -> container.row(id).stream())
+                .filter(row -> row.getStart() > 0)
+                .findFirst();
+        // Sums could overflow.
+        return before.filter(row -> start - row.getStart() < row.getLength()).isEmpty()
+                && after.filter(row -> row.getStart() - start < length).isEmpty();
+    }
+
     /** The ids of the segments after this one that the replica has begun, committed or marked as lost. */
     static Set<Long> laterIds(Container container, long localId) {
         long blockId = Segments.blockOf(localId);
