@@ -19,6 +19,7 @@ import io.ozone.wire.datanode.ExportRequest;
 import io.ozone.wire.scm.CopyContainerCommand;
 import io.ozone.wire.scm.CopyFailure;
 import io.ozone.wire.scm.CopyProgress;
+import io.ozone.wire.scm.ShardSource;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -238,12 +239,18 @@ public final class ContainerCopies implements AutoCloseable {
         for (Runnable queued : threads.getQueue()) {
             if (queued instanceof Copy next
                     && next.command.getUrgent()
-                    && !(stalled.getUrgent() && stalled.getSourcesList().containsAll(next.command.getSourcesList()))
+                    && !(stalled.getUrgent() && senders(stalled).containsAll(senders(next.command)))
                     && next.gotThread.compareAndSet(false, true)) {
                 return true;
             }
         }
         return false;
+    }
+
+    private static List<Datanode> senders(CopyContainerCommand command) {
+        return command.getSourcesCount() > 0
+                ? command.getSourcesList()
+                : command.getShardsList().stream().map(ShardSource::getDatanode).toList();
     }
 
     /** The attempts of one copy, each of which continues the one before. */
