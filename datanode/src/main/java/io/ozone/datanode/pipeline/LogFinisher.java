@@ -261,7 +261,7 @@ final class LogFinisher {
 
     private boolean lacksBytes(WriteChunk chunk) throws IOException {
         return chunk.getData().isEmpty()
-                && data.findWholeOrFail(containers.get(chunk.getBlock().getContainerId()), chunk)
+                && data.findWhole(containers.get(chunk.getBlock().getContainerId()), chunk)
                         .isEmpty();
     }
 
@@ -325,15 +325,15 @@ final class LogFinisher {
     }
 
     private void rewrite(Container container, WriteChunk chunk) throws IOException {
-        Optional<ByteBuffer> bytes = chunk.getData().isEmpty()
-                ? data.findWhole(container, chunk)
-                : Optional.of(chunk.getData().asReadOnlyByteBuffer());
-        if (bytes.isEmpty()) {
-            container.damage("a sync of its file failed, and the chunk at "
-                    + chunk.getExtent().getPosition() + " is lost");
-            return;
-        }
         try {
+            Optional<ByteBuffer> bytes = chunk.getData().isEmpty()
+                    ? data.findWhole(container, chunk)
+                    : Optional.of(chunk.getData().asReadOnlyByteBuffer());
+            if (bytes.isEmpty()) {
+                container.damage("a sync of its file failed, and the chunk at "
+                        + chunk.getExtent().getPosition() + " is lost");
+                return;
+            }
             container.write(chunk.getExtent().getPosition(), bytes.get());
         } catch (IOException e) {
             damage(container, "a sync of its file failed, and it can't be written again", e);

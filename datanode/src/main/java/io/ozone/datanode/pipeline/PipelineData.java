@@ -193,18 +193,9 @@ final class PipelineData implements StateMachine.DataApi {
      * The chunk's bytes in the container file; empty when they are missing or do not match the checksum.
      *
      * @throws OzoneException when the read could not take place, which says nothing about the bytes
+     * @throws IOException for an error of the disk, which may pass
      */
-    Optional<ByteBuffer> findWhole(Container container, WriteChunk chunk) {
-        try {
-            return findWholeOrFail(container, chunk);
-        } catch (IOException e) {
-            LOG.warn("{} can't be read", container.data(), e);
-            return Optional.empty();
-        }
-    }
-
-    /** As {@link #findWhole}, but it throws an error of the disk, which may pass. */
-    Optional<ByteBuffer> findWholeOrFail(Container container, WriteChunk chunk) throws IOException {
+    Optional<ByteBuffer> findWhole(Container container, WriteChunk chunk) throws IOException {
         if (chunk.getExtent().getLength() == 0) {
             return Optional.of(ByteBuffer.allocate(0));
         }

@@ -122,8 +122,8 @@ public final class PipelineLogs {
     /** Other failures, such as a lack of file handles, are left to stop the start. */
     private static Optional<String> findBadSector(Path log) {
         Path current = log;
-        try {
-            for (Path file : RaftLogFiles.of(log)) {
+        try (Stream<Path> files = Files.list(log.resolve("current"))) {
+            for (Path file : files.toList()) {
                 current = file;
                 Files.copy(file, OutputStream.nullOutputStream());
             }

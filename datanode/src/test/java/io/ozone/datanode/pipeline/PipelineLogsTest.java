@@ -248,7 +248,6 @@ class PipelineLogsTest implements PipelineEvents {
     @Test
     void anErrorOfTheDiskInAnUnappliedChunkCostsNoBlock() throws Exception {
         kill();
-        Files.move(log(), log().resolveSibling("waiting-" + id));
         load("a");
         Path away = Files.move(dataFile, directory.resolve("data file"));
         createFailingFile(dataFile);
@@ -257,6 +256,8 @@ class PipelineLogsTest implements PipelineEvents {
         Files.move(away, dataFile, StandardCopyOption.REPLACE_EXISTING);
 
         startRaft();
+        await().until(() -> !failed.isEmpty() || container().isDamaged());
+        pipelines.remove(id);
 
         assertThat(logNames()).containsExactly("waiting-" + id);
         kill();
