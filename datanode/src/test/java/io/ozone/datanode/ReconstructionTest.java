@@ -452,4 +452,18 @@ class ReconstructionTest {
         assertThat(report().orElseThrow().getLostBlocksList()).containsExactly(9L);
         assertThat(report().orElseThrow().getKeyCount()).isEqualTo(LENGTHS.size());
     }
+
+    @Test
+    void aSegmentWhoseShardsNameDifferentStartsIsNotComputed() {
+        write(shards(9, 50_000, false).stream()
+                .map(shard -> shard.toBuilder()
+                        .setSegment(1)
+                        .setSegmentStart(shard.getReplicaIndex())
+                        .build())
+                .toList());
+        fillAndClose();
+
+        assertThat(compute()).isEmpty();
+        assertThat(report().orElseThrow().getKeyCount()).isEqualTo(LENGTHS.size());
+    }
 }

@@ -71,17 +71,30 @@ public final class BlockChanges {
                     VolumeTables.lastChunkOf(container.id()),
                     AppliedIndex.newBuilder().setIndex(index).build());
         }
+        long storedAt;
         try {
             container.requireOpen(pipelineId);
-            return add(container, chunk, pipelineId, index, batch, stats);
+            storedAt = add(container, chunk, pipelineId, index, batch, stats);
         } catch (OzoneException e) {
-            if (hasBytes) {
-                free(container, chunk.getExtent(), pipelineId, index, batch, stats);
+            // After an error of the store the entry is applied again, and the other members have accepted the chunk.
+            if (isRefusal(e)) {
+                if (hasBytes) {
+                    free(container, chunk.getExtent(), pipelineId, index, batch, stats);
+                }
+                container.commit(batch, stats.build());
             }
             throw e;
-        } finally {
-            container.commit(batch, stats.build());
         }
+        container.commit(batch, stats.build());
+        return storedAt;
+    }
+
+    /** Whether a failure of {@link #addChunk} is about the chunk, so that all members of the pipeline have it. */
+    public static boolean isRefusal(OzoneException failure) {
+        return switch (failure.code()) {
+            case CONTAINER_NOT_OPEN, INVALID_STATE, BLOCK_ALREADY_COMMITTED -> true;
+            default -> false;
+        };
     }
 
     private static long add(
@@ -345,7 +358,7 @@ public final class BlockChanges {
     /**
      * Adds a block that another replica has. Its data is on stable storage.
      *
-     * @return false when the block is deleted, or the replica has it or takes no blocks
+     * @return false when the block is deleted or overlaps a segment, or the replica has it or takes no blocks
      */
     public static boolean restore(Container container, long localId, BlockRow block) {
         synchronized (container) {
@@ -355,7 +368,8 @@ public final class BlockChanges {
                     || container.isDeleted()
                     || container.isLeaving()
                     || (DeletedBlocks.contains(container, localId) && !block.getContested())
-                    || container.volume().store().get(VolumeTables.BLOCKS, key).isPresent()) {
+                    || container.volume().store().get(VolumeTables.BLOCKS, key).isPresent()
+                    || !SegmentRows.fits(container, localId, block.getStart(), block.getLength())) {
                 return false;
             }
             ContainerStats.Builder next = stats.toBuilder();

@@ -127,6 +127,10 @@ public final class SegmentRows {
      * writer could give a byte of its committed key a second value. Segments may be committed in any order.
      */
     static boolean fits(Container container, long localId, long start, long length) {
+        if (Segments.isLater(localId) && start == 0) {
+            // An earlier release has stored it, and it begins wherever its predecessor ends.
+            return true;
+        }
         long blockId = Segments.blockOf(localId);
         Optional<BlockRow> before = IntStream.iterate(
                         Segments.numberOf(localId) - 1, number -> number >= 0, number -> number - 1)

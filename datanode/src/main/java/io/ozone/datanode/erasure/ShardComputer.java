@@ -142,7 +142,12 @@ public final class ShardComputer {
                             streams.stream().anyMatch(stream -> stream.row().getContested()))
                     .addAllChunks(chunks)
                     .build();
-            if (!ShardStream.isAsWritten(row, command.getReplicaIndex())) {
+            long starts = streams.stream()
+                    .mapToLong(stream -> stream.row().getStart())
+                    .filter(start -> start > 0)
+                    .distinct()
+                    .count();
+            if (starts > 1 || !ShardStream.isAsWritten(row, command.getReplicaIndex())) {
                 LOG.error(
                         "The computed shard of block {}/{} is not the one that was written",
                         command.getContainerId(),

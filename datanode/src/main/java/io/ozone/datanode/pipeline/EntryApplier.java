@@ -148,14 +148,10 @@ final class EntryApplier {
             long index = BlockChanges.addChunk(container, chunk, pipelineId, at.getIndex(), applied);
             return index == at.getIndex() ? Message.EMPTY : Replies.index(index);
         } catch (OzoneException e) {
-            switch (e.code()) {
-                case CONTAINER_NOT_OPEN:
-                case INVALID_STATE:
-                case BLOCK_ALREADY_COMMITTED:
-                    return Replies.error(e);
-                default:
-                    throw e;
+            if (!BlockChanges.isRefusal(e)) {
+                throw e;
             }
+            return Replies.error(e);
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.ozone.common.block.Segments;
 import io.ozone.common.checksum.Checksums;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -13,7 +14,10 @@ import io.ozone.datanode.volume.SpaceGuard;
 import io.ozone.datanode.volume.VolumeTables;
 import io.ozone.datanode.volume.Volumes;
 import io.ozone.kv.Batch;
+import io.ozone.kv.Codec;
 import io.ozone.kv.Cursor;
+import io.ozone.kv.Store;
+import io.ozone.kv.Table;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.ChecksumType;
 import io.ozone.wire.ContainerState;
@@ -372,5 +376,36 @@ class BlockChangesTest {
         assertThat(container.state()).isEqualTo(ContainerState.CONTAINER_CLOSED);
         assertThat(row(1).getLength()).isEqualTo(3);
         assertThat(container.stats().getDeletedBytes()).isZero();
+    }
+
+    @Test
+    void aChunkThatMeetsAnErrorOfTheStoreKeepsItsBytesAndStaysUnapplied() {
+        Store store = container.volume().store();
+        Batch damage = store.batch();
+        damage.put(
+                new Table<>(VolumeTables.BLOCKS.name(), VolumeTables.BLOCKS.keys(), Codec.TEXT),
+                RowKey.of(1, 1),
+                "no row");
+        store.write(damage);
+        WriteChunk chunk = chunk(1, 0, "one", true);
+
+        assertThatThrownBy(() -> add(chunk)).satisfies(e -> is(e, ErrorCode.CORRUPT));
+
+        assertThat(toReclaim()).isEmpty();
+        assertThat(store.get(VolumeTables.APPLIED, PIPELINE)).isEmpty();
+    }
+
+    @Test
+    void aMergeAddsNoSegmentThatOverlapsCommittedBytes() {
+        add(chunk(1, 0, "one", true));
+        container.change(ReplicaEvent.CLOSE);
+        BlockRow.Builder second = row(1).toBuilder();
+
+        assertThat(BlockChanges.restore(
+                        container, Segments.id(1, 1), second.setStart(2).build()))
+                .isFalse();
+        assertThat(BlockChanges.restore(
+                        container, Segments.id(1, 1), second.setStart(3).build()))
+                .isTrue();
     }
 }
