@@ -15,6 +15,7 @@ import io.ozone.wire.datanode.ContainerStats;
 import io.ozone.wire.datanode.Extent;
 import io.ozone.wire.datanode.ReclaimRow;
 import io.ozone.wire.datanode.WriteChunk;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -288,6 +289,7 @@ public final class BlockChanges {
             ContainerStats.Builder stats) {
         // Other members may have committed a segment that this replica drops by itself, so the later segments stay.
         Set<Long> distinct = remember ? withLaterSegments(container, localIds) : new LinkedHashSet<>(localIds);
+        List<Long> uncommitted = new ArrayList<>();
         for (long localId : distinct) {
             RowKey key = RowKey.of(container.id(), localId);
             Optional<BlockRow> block = container.volume().store().get(VolumeTables.BLOCKS, key);
@@ -303,12 +305,21 @@ public final class BlockChanges {
                 ContentChecksum.remove(stats, localId, block.get());
                 free(container, block.get().getChunksList(), pipelineId, index, batch, stats);
             } else if (container.openBlocks().contains(localId)) {
-                List<ChunkRow> chunks = List.copyOf(container.openBlocks().remove(batch, localId));
-                free(container, chunks, pipelineId, index, batch, stats);
+                uncommitted.add(localId);
             }
             if (remember) {
                 DeletedBlocks.add(batch, container.id(), localId);
             }
+        }
+        // Memory changes after the last read, because a read that fails discards the batch.
+        for (long localId : uncommitted) {
+            free(
+                    container,
+                    List.copyOf(container.openBlocks().remove(batch, localId)),
+                    pipelineId,
+                    index,
+                    batch,
+                    stats);
         }
         forgetLost(stats, distinct);
     }

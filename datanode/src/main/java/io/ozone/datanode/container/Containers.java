@@ -296,10 +296,10 @@ public final class Containers {
                 Files.createFile(data);
             }
             ensureStatistics(volume, id);
+            Container created = open(descriptor, volume, directory);
             // The descriptor comes last: a directory without one is an unfinished container.
             descriptor.write(Descriptor.pathIn(directory, id));
             LOG.info("Container {} of pipeline {} is created in {}", id, pipelineId, directory);
-            Container created = open(descriptor, volume, directory);
             containers.put(id, created);
             return created;
         } catch (IOException e) {

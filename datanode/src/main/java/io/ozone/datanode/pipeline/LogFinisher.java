@@ -1,6 +1,8 @@
 package io.ozone.datanode.pipeline;
 
 import com.google.common.base.Throwables;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.container.DataFile;
@@ -253,8 +255,19 @@ final class LogFinisher {
                             .setIndex(entry.getIndex())
                             .build());
         } catch (IOException e) {
-            postpone(containers.get(body.getWriteChunk().getBlock().getContainerId()), e);
-            state.skipUnderRaft(entry);
+            Container container = containers.get(body.getWriteChunk().getBlock().getContainerId());
+            if (!DataFile.showsDamage(e) || container.volume().isFull()) {
+                throw e;
+            }
+            postpone(container, entry, e);
+        } catch (OzoneException e) {
+            if (e.code() != ErrorCode.CORRUPT || !(body.hasWriteChunk() || body.hasDeleteBlocks())) {
+                throw e;
+            }
+            long id = body.hasWriteChunk()
+                    ? body.getWriteChunk().getBlock().getContainerId()
+                    : body.getDeleteBlocks().getContainerId();
+            postpone(containers.get(id), entry, e);
         }
         return true;
     }
@@ -266,19 +279,20 @@ final class LogFinisher {
     }
 
     /**
-     * Takes a replica offline whose file fails a chunk, so that the pipeline can end and the replica is replaced. It is
+     * Takes a replica offline that fails an entry, so that the pipeline can end and the replica is replaced. It is
      * not marked as damaged: the error may pass, and this member may have the only copy of the chunk.
      */
-    private void postpone(Container container, IOException failure) throws IOException {
-        if (!DataFile.showsDamage(failure) || container.volume().isFull()) {
-            throw failure;
+    private void postpone(Container container, LogEntryProto entry, Exception failure) {
+        // A closed replica can only miss a deletion, which SCM repeats.
+        if (container.isOpen()) {
+            LOG.error(
+                    "Container {} can't be read or written. It is offline, and the next start applies its log again",
+                    container.id(),
+                    failure);
+            container.markAwaitingLog();
+            containers.changed(container.id());
         }
-        LOG.error(
-                "{} can't be read or written. The replica is offline, and the next start applies its log again",
-                container.data(),
-                failure);
-        container.markAwaitingLog();
-        containers.changed(container.id());
+        state.skipUnderRaft(entry);
     }
 
     /**

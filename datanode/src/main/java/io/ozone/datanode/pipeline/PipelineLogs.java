@@ -45,6 +45,7 @@ public final class PipelineLogs {
     private static final String WAITING = "waiting-";
     private static final String DAMAGED = "damaged-";
     private static final String DELETED = "deleted-";
+    private static final Pattern OWN_FILE = Pattern.compile("log_(inprogress_|\\d+-)\\d+|raft-meta(\\.conf)?");
     private static final Pattern SET_ASIDE =
             Pattern.compile("(" + WAITING + "|" + DAMAGED + "|" + DELETED + ")([0-9a-f-]{36})");
 
@@ -123,7 +124,9 @@ public final class PipelineLogs {
     private static Optional<String> findBadSector(Path log) {
         Path current = log;
         try (Stream<Path> files = Files.list(log.resolve("current"))) {
-            for (Path file : files.toList()) {
+            for (Path file : files.filter(found ->
+                            OWN_FILE.matcher(found.getFileName().toString()).matches())
+                    .toList()) {
                 current = file;
                 Files.copy(file, OutputStream.nullOutputStream());
             }

@@ -227,7 +227,9 @@ public final class Scrubber implements AutoCloseable {
                 failedMillis.remove(container.id());
             } catch (IOException | RuntimeException e) {
                 failedMillis.put(container.id(), clock.millis());
-                if (!closed && isCurrent(container)) {
+                if (e instanceof OzoneException known && known.code() == ErrorCode.CORRUPT) {
+                    condemn(container, e.getMessage());
+                } else if (!closed && isCurrent(container)) {
                     LOG.warn("Container {} can't be scanned now; it is tried again later", container.id(), e);
                 }
             }

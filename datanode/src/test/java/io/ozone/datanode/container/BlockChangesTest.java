@@ -1,5 +1,6 @@
 package io.ozone.datanode.container;
 
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,15 +10,15 @@ import io.ozone.common.checksum.Checksums;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
+import io.ozone.datanode.scan.Scrubber;
+import io.ozone.datanode.volume.ClientDelay;
 import io.ozone.datanode.volume.RowKey;
 import io.ozone.datanode.volume.SpaceGuard;
 import io.ozone.datanode.volume.VolumeTables;
 import io.ozone.datanode.volume.Volumes;
 import io.ozone.kv.Batch;
-import io.ozone.kv.Codec;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Store;
-import io.ozone.kv.Table;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.ChecksumType;
 import io.ozone.wire.ContainerState;
@@ -27,10 +28,12 @@ import io.ozone.wire.datanode.Extent;
 import io.ozone.wire.datanode.ReclaimRow;
 import io.ozone.wire.datanode.WriteChunk;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -381,12 +384,7 @@ class BlockChangesTest {
     @Test
     void aChunkThatMeetsAnErrorOfTheStoreKeepsItsBytesAndStaysUnapplied() {
         Store store = container.volume().store();
-        Batch damage = store.batch();
-        damage.put(
-                new Table<>(VolumeTables.BLOCKS.name(), VolumeTables.BLOCKS.keys(), Codec.TEXT),
-                RowKey.of(1, 1),
-                "no row");
-        store.write(damage);
+        DamagedRows.put(container.volume(), VolumeTables.BLOCKS, 1, 1);
         WriteChunk chunk = chunk(1, 0, "one", true);
 
         assertThatThrownBy(() -> add(chunk)).satisfies(e -> is(e, ErrorCode.CORRUPT));
@@ -407,5 +405,43 @@ class BlockChangesTest {
         assertThat(BlockChanges.restore(
                         container, Segments.id(1, 1), second.setStart(3).build()))
                 .isTrue();
+    }
+
+    @Test
+    void aDeletionThatMeetsAnErrorOfTheStoreFreesEverythingWhenItIsRepeated() {
+        add(chunk(1, 0, "one", false));
+        DamagedRows.put(container.volume(), VolumeTables.BLOCKS, 1, 2);
+        assertThatThrownBy(() -> BlockChanges.delete(container, BlockDeletion.of(List.of(1L, 2L)), PIPELINE, 2, null))
+                .satisfies(e -> is(e, ErrorCode.CORRUPT));
+
+        BlockChanges.delete(container, BlockDeletion.of(List.of(1L)), PIPELINE, 2, null);
+
+        assertThat(toReclaim()).hasSize(1);
+    }
+
+    @Test
+    void aCreationThatMeetsAnErrorOfTheStoreLeavesNoReplica() {
+        DamagedRows.put(container.volume(), VolumeTables.OPEN_CHUNKS, 2, 1, 0);
+
+        assertThatThrownBy(() -> containers.getOrCreate(2, PIPELINE, 0)).satisfies(e -> is(e, ErrorCode.CORRUPT));
+
+        assertThat(Descriptor.pathIn(Containers.directory(container.volume(), 2), 2))
+                .doesNotExist();
+    }
+
+    @Test
+    void aScanReportsAReplicaWithADamagedRow() throws IOException {
+        add(chunk(1, 0, "one", true));
+        container.write(0, ByteString.copyFromUtf8("one").asReadOnlyByteBuffer());
+        container.change(ReplicaEvent.CLOSE);
+        DamagedRows.put(container.volume(), VolumeTables.BLOCKS, 1, 2);
+        Duration day = Duration.ofDays(1);
+        Scrubber.Schedule schedule = new Scrubber.Schedule(Duration.ofMillis(10), day, day, 0, 0, false);
+
+        try (Scrubber scrubber =
+                Scrubber.start(containers, volumes.working(), schedule, new ClientDelay(Clock.SYSTEM), Clock.SYSTEM)) {
+            Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> scrubber.damaged() == 1);
+        }
+        assertThat(container.isDamaged()).isTrue();
     }
 }

@@ -19,6 +19,7 @@ import io.ozone.datanode.container.BlockChanges;
 import io.ozone.datanode.container.BlockDeletion;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
+import io.ozone.datanode.container.DamagedRows;
 import io.ozone.datanode.container.Provenance;
 import io.ozone.datanode.container.ReplicaEvent;
 import io.ozone.datanode.volume.Inventory;
@@ -741,5 +742,19 @@ class PipelineLogsTest implements PipelineEvents {
             start("a");
             assertFinishedWithAllBlocks();
         }
+    }
+
+    @Test
+    void aReplicaWithADamagedRowWaitsWithItsLogAndHoldsUpNoOther() throws IOException {
+        DamagedRows.put(container().volume(), VolumeTables.BLOCKS, 2, SMALL);
+        assertThatThrownBy(
+                        () -> write(block(SMALL).toBuilder().setContainerId(2).build(), SMALL))
+                .isNotNull();
+
+        pipelines.remove(id);
+
+        assertThat(container().state()).isEqualTo(ContainerState.CONTAINER_QUASI_CLOSED);
+        assertThat(containers.get(2).isOffline()).isTrue();
+        assertThat(logNames()).containsExactly("waiting-" + id);
     }
 }
