@@ -159,6 +159,8 @@ final class NamespaceFiguresIT {
                     }
                 });
             }
+            measure();
+            figures.clear();
         }
 
         void measure() throws InterruptedException {
