@@ -136,8 +136,15 @@ final class LogFinisher {
         Provenance ended = new Provenance("", !complete, last.getTerm(), Math.max(0, last.getIndex()));
         for (Container container : containers.ofPipeline(state.pipelineId())) {
             boolean skipped = state.snapshot().isDropped(container.id());
-            if (container.change(ReplicaEvent.QUASI_CLOSE, skipped ? Provenance.WITHOUT_LOG : ended)) {
-                containers.changed(container.id());
+            try {
+                if (container.change(ReplicaEvent.QUASI_CLOSE, skipped ? Provenance.WITHOUT_LOG : ended)) {
+                    containers.changed(container.id());
+                }
+            } catch (OzoneException e) {
+                if (e.code() != ErrorCode.CORRUPT) {
+                    throw e;
+                }
+                postpone(container, e);
             }
         }
     }
@@ -259,7 +266,8 @@ final class LogFinisher {
             if (!DataFile.showsDamage(e) || container.volume().isFull()) {
                 throw e;
             }
-            postpone(container, entry, e);
+            postpone(container, e);
+            state.skipUnderRaft(entry);
         } catch (OzoneException e) {
             if (e.code() != ErrorCode.CORRUPT || !(body.hasWriteChunk() || body.hasDeleteBlocks())) {
                 throw e;
@@ -267,7 +275,8 @@ final class LogFinisher {
             long id = body.hasWriteChunk()
                     ? body.getWriteChunk().getBlock().getContainerId()
                     : body.getDeleteBlocks().getContainerId();
-            postpone(containers.get(id), entry, e);
+            postpone(containers.get(id), e);
+            state.skipUnderRaft(entry);
         }
         return true;
     }
@@ -282,7 +291,7 @@ final class LogFinisher {
      * Takes a replica offline that fails an entry, so that the pipeline can end and the replica is replaced. It is
      * not marked as damaged: the error may pass, and this member may have the only copy of the chunk.
      */
-    private void postpone(Container container, LogEntryProto entry, Exception failure) {
+    private void postpone(Container container, Exception failure) {
         // A closed replica can only miss a deletion, which SCM repeats.
         if (container.isOpen()) {
             LOG.error(
@@ -292,7 +301,6 @@ final class LogFinisher {
             container.markAwaitingLog();
             containers.changed(container.id());
         }
-        state.skipUnderRaft(entry);
     }
 
     /**

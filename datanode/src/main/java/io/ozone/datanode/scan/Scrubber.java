@@ -237,8 +237,13 @@ public final class Scrubber implements AutoCloseable {
         }
 
         private void updateChecksum(Container container) {
-            if (container.updateChecksum()) {
-                containers.changed(container.id());
+            try {
+                if (container.updateChecksum()) {
+                    containers.changed(container.id());
+                }
+            } catch (OzoneException e) {
+                // A store that is damaged elsewhere may refuse the write, which says nothing about this replica.
+                LOG.warn("The checksum of container {} can't be updated now", container.id(), e);
             }
         }
 

@@ -757,4 +757,18 @@ class PipelineLogsTest implements PipelineEvents {
         assertThat(containers.get(2).isOffline()).isTrue();
         assertThat(logNames()).containsExactly("waiting-" + id);
     }
+
+    @Test
+    void aDamagedRowOfAnUncommittedBlockStopsNeitherTheRemovalNorTheStart() throws IOException {
+        write(block(7), 0, SMALL, false);
+        DamagedRows.put(container().volume(), VolumeTables.BLOCKS, 1, 7);
+        container().volume().store().flush();
+
+        pipelines.remove(id);
+        kill();
+        start("a");
+
+        assertThat(container().isOffline()).isTrue();
+        assertThat(logNames()).containsExactly("waiting-" + id);
+    }
 }
