@@ -7,7 +7,7 @@
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Ozone</name>
-  <description>A distributed object store for billions of objects.</description>
+  <description>A distributed object store.</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>
