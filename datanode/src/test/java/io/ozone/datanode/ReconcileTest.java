@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.ozone.common.time.Clock;
+import io.ozone.datanode.container.DamagedRows;
 import io.ozone.datanode.volume.RowKey;
 import io.ozone.datanode.volume.SpaceGuard;
 import io.ozone.datanode.volume.Volume;
@@ -15,6 +16,7 @@ import io.ozone.wire.ContainerState;
 import io.ozone.wire.Pipeline;
 import io.ozone.wire.datanode.BlockRow;
 import io.ozone.wire.datanode.ContainerStats;
+import io.ozone.wire.datanode.DeletedBlockRow;
 import io.ozone.wire.scm.CloseContainerCommand;
 import io.ozone.wire.scm.ContainerReport;
 import io.ozone.wire.scm.DatanodeCommand;
@@ -33,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.BiConsumer;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,15 +67,19 @@ class ReconcileTest {
                         Datanodes.chunk(pipeline, CONTAINER, 20, 0, first, false),
                         Datanodes.chunk(pipeline, CONTAINER, 20, first.size(), second, true)));
         blocks.add(Datanodes.block(CONTAINER, 20, first.size() + second.size(), index));
-        DatanodeCommand close = DatanodeCommand.newBuilder()
-                .setCloseContainer(CloseContainerCommand.newBuilder()
-                        .setContainerId(CONTAINER)
-                        .setPipelineId(pipeline.getId()))
-                .build();
+        DatanodeCommand close = close(pipeline);
         Datanodes.await().until(() -> {
             nodes.servers.forEach(server -> nodes.scm.send(server.uuid(), close));
             return isClosed(nodes, 0) && isClosed(nodes, 1);
         });
+    }
+
+    private static DatanodeCommand close(Pipeline pipeline) {
+        return DatanodeCommand.newBuilder()
+                .setCloseContainer(CloseContainerCommand.newBuilder()
+                        .setContainerId(CONTAINER)
+                        .setPipelineId(pipeline.getId()))
+                .build();
     }
 
     private static ByteString data(int block) {
@@ -314,6 +321,49 @@ class ReconcileTest {
             nodes.restart(0);
             Datanodes.await().until(() -> report(nodes, 0).getDataChecksum() == checksum);
             assertThat(Files.readString(descriptor)).as("no new scan").isEqualTo(before);
+        }
+    }
+
+    @Test
+    void aPeerThatFailsAtALaterPageOfItsListDoesNotStopTheMergeWithTheOthers() {
+        try (Datanodes nodes = new Datanodes(directory, 3, Map.of("hdds.container.scrub.enabled", "false"))) {
+            for (int node = 0; node < 3; node++) {
+                Pipeline alone = nodes.pipeline(node);
+                nodes.write(alone, CONTAINER, node == 2 ? 20_000 : 1, Datanodes.data(100, 1));
+                nodes.scm.send(nodes.server(node).uuid(), close(alone));
+                ContainerLifeTest.awaitState(nodes, node, CONTAINER, ContainerState.CONTAINER_CLOSED);
+            }
+            nodes.server(0).close();
+            nodes.server(1).close();
+            // The first datanode has deleted the blocks of the first page, and so need not fetch them.
+            changeRows(
+                    nodes,
+                    0,
+                    (volume, batch) -> LongStream.range(2, 11_000)
+                            .forEach(id -> batch.put(
+                                    VolumeTables.DELETED,
+                                    RowKey.of(CONTAINER, id),
+                                    DeletedBlockRow.getDefaultInstance())));
+            changeRows(nodes, 1, (volume, batch) -> {
+                LongStream.range(2, 11_000)
+                        .forEach(id -> batch.put(
+                                VolumeTables.BLOCKS, RowKey.of(CONTAINER, id), BlockRow.getDefaultInstance()));
+                DamagedRows.put(volume, VolumeTables.BLOCKS, CONTAINER, 11_000);
+            });
+            nodes.restart(0);
+            nodes.restart(1);
+            DatanodeCommand merge = DatanodeCommand.newBuilder()
+                    .setReconcileContainer(ReconcileContainerCommand.newBuilder()
+                            .setContainerId(CONTAINER)
+                            .setMergeOnly(true)
+                            .addPeers(nodes.server(1).self())
+                            .addPeers(nodes.server(2).self()))
+                    .build();
+
+            Datanodes.await().until(() -> {
+                nodes.scm.send(nodes.server(0).uuid(), merge);
+                return report(nodes, 0).getKeyCount() == 2;
+            });
         }
     }
 }

@@ -1,7 +1,9 @@
 package io.ozone.kv;
 
 import io.ozone.common.error.ErrorCode;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Writes that {@link Store#write} applies atomically. Not thread-safe; needs no close.
@@ -24,6 +26,7 @@ public final class Batch {
     private byte[] buffer = new byte[INITIAL_BYTES];
     private int length = HEADER_BYTES;
     private int size;
+    private final List<Runnable> afterWrite = new ArrayList<>();
 
     Batch(Rocks rocks) {
         this.rocks = rocks;
@@ -63,6 +66,15 @@ public final class Batch {
     void delete(Family family, byte[] key) {
         head(DELETE, family);
         appendBytes(key);
+    }
+
+    /** For memory that mirrors rows. The action runs only if {@link Store#write} succeeds. */
+    public void afterWrite(Runnable action) {
+        afterWrite.add(action);
+    }
+
+    void written() {
+        afterWrite.forEach(Runnable::run);
     }
 
     /** Number of writes so far. */

@@ -23,6 +23,12 @@ final class RocksErrors {
         return failure(ErrorCode.IO_ERROR, "error while " + doing + " in " + directory, e);
     }
 
+    /** RocksDB has one status for all failed system calls, and names the call only in the message. */
+    static boolean isFailedRead(OzoneException failure) {
+        return failure.getCause() instanceof RocksDBException cause
+                && String.valueOf(cause.getMessage()).contains("While pread");
+    }
+
     /** Translates errors while opening; also detects a store that is open elsewhere, and missing files. */
     static OzoneException ofOpen(Path directory, RocksDBException e) {
         String message = String.valueOf(e.getMessage());

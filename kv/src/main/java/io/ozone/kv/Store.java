@@ -1,5 +1,7 @@
 package io.ozone.kv;
 
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +24,7 @@ public final class Store implements Reader, AutoCloseable {
     /**
      * Opens a store, or creates it when the directory is empty.
      *
-     * @throws io.ozone.common.error.OzoneException CONFIGURATION when another process or store has the directory
+     * @throws OzoneException CONFIGURATION when another process or store has the directory
      *     open; CORRUPT when files are damaged or missing
      */
     public static Store open(Path directory, Schema schema, StoreOptions options) {
@@ -83,6 +85,20 @@ public final class Store implements Reader, AutoCloseable {
         } catch (RocksDBException e) {
             throw RocksErrors.of(rocks.directory(), "writing", e);
         }
+        batch.written();
+    }
+
+    /**
+     * Fails as a write would. RocksDB refuses all writes after one of its own flushes or compactions has failed: until
+     * the disk has space again, or after other errors until the store is opened again.
+     */
+    public void requireWritable() {
+        write(batch());
+    }
+
+    /** Whether an error says that stored bytes are wrong or unreadable, and not that a file could not be opened. */
+    public static boolean showsDamage(OzoneException failure) {
+        return failure.code() == ErrorCode.CORRUPT || RocksErrors.isFailedRead(failure);
     }
 
     @Override

@@ -22,6 +22,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
 
 class StoreTest {
@@ -295,5 +299,19 @@ class StoreTest {
             }
         }
         return copy;
+    }
+
+    /** The messages are those of RocksDB's env/io_posix.cc and env/fs_posix.cc. */
+    @ParameterizedTest
+    @CsvSource({
+        "While pread offset 0 len 35: 000009.sst: Input/output error, true",
+        "While open a file for random read: 000009.sst: Too many open files, false"
+    })
+    void aFailedReadShowsDamageAndAFailedOpenDoesNot(String message, boolean damage) {
+        Status status = new Status(Status.Code.IOError, Status.SubCode.None, message);
+
+        OzoneException failure = RocksErrors.of(directory, "reading", new RocksDBException(message, status));
+
+        assertThat(Store.showsDamage(failure)).isEqualTo(damage);
     }
 }

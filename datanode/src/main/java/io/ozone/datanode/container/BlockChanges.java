@@ -15,7 +15,7 @@ import io.ozone.wire.datanode.ContainerStats;
 import io.ozone.wire.datanode.Extent;
 import io.ozone.wire.datanode.ReclaimRow;
 import io.ozone.wire.datanode.WriteChunk;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -289,7 +289,6 @@ public final class BlockChanges {
             ContainerStats.Builder stats) {
         // Other members may have committed a segment that this replica drops by itself, so the later segments stay.
         Set<Long> distinct = remember ? withLaterSegments(container, localIds) : new LinkedHashSet<>(localIds);
-        List<Long> uncommitted = new ArrayList<>();
         for (long localId : distinct) {
             RowKey key = RowKey.of(container.id(), localId);
             Optional<BlockRow> block = container.volume().store().get(VolumeTables.BLOCKS, key);
@@ -304,22 +303,12 @@ public final class BlockChanges {
                 batch.delete(VolumeTables.BLOCKS, key);
                 ContentChecksum.remove(stats, localId, block.get());
                 free(container, block.get().getChunksList(), pipelineId, index, batch, stats);
-            } else if (container.openBlocks().contains(localId)) {
-                uncommitted.add(localId);
+            } else {
+                free(container, container.openBlocks().remove(batch, localId), pipelineId, index, batch, stats);
             }
             if (remember) {
                 DeletedBlocks.add(batch, container.id(), localId);
             }
-        }
-        // Memory changes after the last read, because a read that fails discards the batch.
-        for (long localId : uncommitted) {
-            free(
-                    container,
-                    List.copyOf(container.openBlocks().remove(batch, localId)),
-                    pipelineId,
-                    index,
-                    batch,
-                    stats);
         }
         forgetLost(stats, distinct);
     }
@@ -402,7 +391,7 @@ public final class BlockChanges {
 
     private static void free(
             Container container,
-            List<ChunkRow> chunks,
+            Collection<ChunkRow> chunks,
             String pipelineId,
             long index,
             Batch batch,

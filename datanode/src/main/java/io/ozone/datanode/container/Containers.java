@@ -295,8 +295,11 @@ public final class Containers {
             if (!Files.exists(data)) {
                 Files.createFile(data);
             }
-            ensureStatistics(volume, id);
-            Container created = open(descriptor, volume, directory);
+            // New containers have adjacent rows, so the next one would meet the same error.
+            Container created = volume.requireStore(() -> {
+                ensureStatistics(volume, id);
+                return open(descriptor, volume, directory);
+            });
             // The descriptor comes last: a directory without one is an unfinished container.
             descriptor.write(Descriptor.pathIn(directory, id));
             LOG.info("Container {} of pipeline {} is created in {}", id, pipelineId, directory);
@@ -327,7 +330,7 @@ public final class Containers {
      * chunk would create the container again, with only a part of its data.
      */
     public void registerMissing(long id, String pipelineId) {
-        Volume volume = volumes.working().get(0);
+        Volume volume = volumes.any();
         Path directory = directory(volume, id);
         LOG.error(
                 "Container {} of pipeline {} is missing on this datanode; it is reported as unhealthy", id, pipelineId);
@@ -440,7 +443,7 @@ public final class Containers {
                 }
                 deleteFiles(directory);
             }
-        } catch (IOException | NumberFormatException e) {
+        } catch (IOException | NumberFormatException | OzoneException e) {
             LOG.warn("The containers in {} can't be removed", leftovers, e);
         }
     }

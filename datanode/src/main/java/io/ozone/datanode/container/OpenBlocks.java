@@ -16,6 +16,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
 /**
  * The uncommitted blocks of a container. Their chunks are kept in memory, and each also as a row of its own, so that
  * writing a block costs time linear in its chunks. Only one thread at a time may change it.
+ *
+ * <p>Memory changes only when the batch is written. Otherwise an entry that is applied again after an error of the store
+ * would find its own chunk, and take it for a client's retry.
  */
 final class OpenBlocks {
     private final long containerId;
@@ -55,17 +58,19 @@ final class OpenBlocks {
 
     void add(Batch batch, long localId, ChunkRow chunk) {
         batch.put(VolumeTables.OPEN_CHUNKS, RowKey.of(containerId, localId, chunk.getOffset()), chunk);
-        blocks.computeIfAbsent(localId, key -> new TreeMap<>()).put(chunk.getOffset(), chunk);
+        batch.afterWrite(
+                () -> blocks.computeIfAbsent(localId, key -> new TreeMap<>()).put(chunk.getOffset(), chunk));
     }
 
     /** Removes a block and returns its chunks in order. */
     Collection<ChunkRow> remove(Batch batch, long localId) {
-        TreeMap<Long, ChunkRow> chunks = blocks.remove(localId);
+        TreeMap<Long, ChunkRow> chunks = blocks.get(localId);
         if (chunks == null) {
             return List.of();
         }
         chunks.keySet()
                 .forEach(offset -> batch.delete(VolumeTables.OPEN_CHUNKS, RowKey.of(containerId, localId, offset)));
+        batch.afterWrite(() -> blocks.remove(localId));
         return chunks.values();
     }
 

@@ -11,6 +11,7 @@ import io.ozone.datanode.container.ReplicaEvent;
 import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.VolumeTables;
 import io.ozone.datanode.volume.Volumes;
+import io.ozone.kv.Store;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.ErrorDetail;
 import io.ozone.wire.datanode.AppliedIndex;
@@ -27,9 +28,13 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Applies the entries of a pipeline's log to the containers of this datanode. */
 final class EntryApplier {
+    private static final Logger LOG = LoggerFactory.getLogger(EntryApplier.class);
+
     private final String pipelineId;
     private final Containers containers;
     private final PipelineEvents events;
@@ -58,9 +63,15 @@ final class EntryApplier {
     /** Reads from each volume which entries its rows contain. */
     void open(Volumes volumes) {
         for (Volume volume : volumes.working()) {
-            volume.store()
-                    .get(VolumeTables.APPLIED, pipelineId)
-                    .ifPresent(applied -> recordedAtStart.put(volume, applied));
+            try {
+                volume.requireStore(() -> volume.store().get(VolumeTables.APPLIED, pipelineId))
+                        .ifPresent(applied -> recordedAtStart.put(volume, applied));
+            } catch (OzoneException e) {
+                // No entry is applied to the replicas of a failed volume.
+                if (!volume.isFailed()) {
+                    throw e;
+                }
+            }
         }
     }
 
@@ -186,20 +197,32 @@ final class EntryApplier {
      * For a chunk whose replica is not open: keeps the log, unless the rows prove that the replica does not need it.
      */
     void skip(Container container, WriteChunk chunk, long index) {
-        if (!chunk.getEndOfBlock() || container.isAway() || container.isOffline()) {
+        if (!chunk.getEndOfBlock() || container.isAway()) {
             // Only the last chunk makes a block. The log waits for a replica that is away in any case.
             return;
         }
         Provenance from = container.provenance();
         boolean afterClose =
                 container.state() == ContainerState.CONTAINER_CLOSED && from.logIndex() > 0 && index > from.logIndex();
-        // Earlier releases did not remember deleted blocks.
-        boolean appliedBefore = !from.incomplete() && isInRows(container, chunk, index);
-        if (!afterClose
-                && !closed.contains(container.id())
-                && !appliedBefore
-                && !container.hasOrDeleted(chunk.getBlock().getLocalId())) {
+        if (!afterClose && !closed.contains(container.id()) && !provesBlock(container, chunk, index)) {
             snapshot.skipped(container.id());
+        }
+    }
+
+    private boolean provesBlock(Container container, WriteChunk chunk, long index) {
+        if (container.isOffline()) {
+            return false;
+        }
+        try {
+            // Earlier releases did not remember deleted blocks.
+            boolean appliedBefore = !container.provenance().incomplete() && isInRows(container, chunk, index);
+            return appliedBefore || container.hasOrDeleted(chunk.getBlock().getLocalId());
+        } catch (OzoneException e) {
+            if (!Store.showsDamage(e)) {
+                throw e;
+            }
+            LOG.warn("The rows of container {} can't be read, so its log is kept", container.id(), e);
+            return false;
         }
     }
 

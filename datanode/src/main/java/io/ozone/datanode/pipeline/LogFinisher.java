@@ -1,7 +1,6 @@
 package io.ozone.datanode.pipeline;
 
 import com.google.common.base.Throwables;
-import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
@@ -9,6 +8,7 @@ import io.ozone.datanode.container.DataFile;
 import io.ozone.datanode.container.Provenance;
 import io.ozone.datanode.container.ReplicaEvent;
 import io.ozone.datanode.volume.Volumes;
+import io.ozone.kv.Store;
 import io.ozone.wire.datanode.AppliedIndex;
 import io.ozone.wire.datanode.LogEntry;
 import io.ozone.wire.datanode.WriteChunk;
@@ -96,6 +96,24 @@ final class LogFinisher {
 
     /** @param acknowledged last entry that this member may have acknowledged; {@link Long#MAX_VALUE} = not known */
     Outcome finish(RaftStorage storage, long acknowledged) throws IOException {
+        while (true) {
+            int working = volumes.working().size();
+            try {
+                return attempt(storage, acknowledged);
+            } catch (OzoneException e) {
+                // One disk's store must hold up neither the replicas on other disks nor the start of the datanode.
+                volumes.failUnwritable();
+                if (volumes.working().isEmpty()) {
+                    return Outcome.AWAITS_DISK;
+                }
+                if (volumes.working().size() == working) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private Outcome attempt(RaftStorage storage, long acknowledged) throws IOException {
         PipelineSnapshot snapshot = state.snapshot();
         long applied = lastApplied().getIndex();
         reviewApplied(storage, applied);
@@ -107,6 +125,7 @@ final class LogFinisher {
         if (volumes.areSomeAway() && containers.lacksReplica(state.pipelineId())
                 || snapshot.replicas()
                         .anyMatch(replica -> replica.awaitsLog()
+                                || (replica.isOffline() && snapshot.skipped().contains(replica.id()))
                                 || (replica.awaitsDescriptor() && written.contains(replica.id())))) {
             // These replicas are finished, and may be changed or deleted before the log is applied to the others.
             snapshot.containers().stream()
@@ -141,7 +160,7 @@ final class LogFinisher {
                     containers.changed(container.id());
                 }
             } catch (OzoneException e) {
-                if (e.code() != ErrorCode.CORRUPT) {
+                if (!Store.showsDamage(e)) {
                     throw e;
                 }
                 postpone(container, e);
@@ -269,7 +288,7 @@ final class LogFinisher {
             postpone(container, e);
             state.skipUnderRaft(entry);
         } catch (OzoneException e) {
-            if (e.code() != ErrorCode.CORRUPT || !(body.hasWriteChunk() || body.hasDeleteBlocks())) {
+            if (!Store.showsDamage(e) || !(body.hasWriteChunk() || body.hasDeleteBlocks())) {
                 throw e;
             }
             long id = body.hasWriteChunk()

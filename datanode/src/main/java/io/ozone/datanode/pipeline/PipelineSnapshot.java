@@ -141,10 +141,7 @@ final class PipelineSnapshot {
 
     /** Makes everything up to {@code applied} durable, and records that. */
     void take(TermIndex applied) throws IOException {
-        if (replicas.lacksReplica(pipelineId) || replicas().anyMatch(Container::isAway)) {
-            // The disk may come back as it was. Its open replicas would then look whole without the entries up to here.
-            throw new IOException("a replica of the pipeline is missing or can't be read, or its disk is away");
-        }
+        requireReplicas();
         if (!skipped.isEmpty()) {
             throw new IOException("its log has blocks that the replicas of the containers " + skipped + " lack");
         }
@@ -154,8 +151,17 @@ final class PipelineSnapshot {
                 .collect(Collectors.toMap(
                         Container::id, container -> container.stats().getEnd()));
         makeDurable();
+        // A disk that has failed meanwhile was neither synced nor flushed.
+        requireReplicas();
         synchronized (this) {
             save(latest.at(applied.getTerm(), applied.getIndex(), ends));
+        }
+    }
+
+    private void requireReplicas() throws IOException {
+        if (replicas.lacksReplica(pipelineId) || replicas().anyMatch(Container::isAway)) {
+            // The disk may come back as it was. Its open replicas would then look whole without the entries up to here.
+            throw new IOException("a replica of the pipeline is missing or can't be read, or its disk is away");
         }
     }
 

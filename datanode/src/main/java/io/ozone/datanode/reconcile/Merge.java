@@ -90,7 +90,11 @@ final class Merge {
                                 ? Optional.of(own.peek().block())
                                 : Optional.empty(),
                         having);
-                having.forEach(BlockList::advance);
+                for (BlockList list : having) {
+                    if (!peers.advance(list)) {
+                        lists.remove(list);
+                    }
+                }
                 if (fetched.size() + deleted.size() >= BATCH) {
                     commit();
                 }

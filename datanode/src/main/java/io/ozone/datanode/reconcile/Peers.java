@@ -83,6 +83,17 @@ final class Peers {
         return lists;
     }
 
+    /** @return false when the peer can't send the list's next page; it then counts as one that has not answered */
+    boolean advance(BlockList list) {
+        try {
+            list.advance();
+            return true;
+        } catch (OzoneException e) {
+            failed(list.source(), e);
+            return false;
+        }
+    }
+
     /** Whether this replica's part of a block can be had from these peers. */
     boolean suffice(List<ShardSource> peers) {
         return peers.stream().anyMatch(this::hasSameIndex)

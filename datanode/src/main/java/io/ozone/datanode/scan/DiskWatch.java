@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +44,7 @@ public final class DiskWatch {
     private static final class Disk {
         final Volume volume;
         final long[] nanos = new long[SAMPLES];
+        final AtomicBoolean failureReported = new AtomicBoolean();
         int checks;
         int failures;
         boolean running;
@@ -78,6 +80,9 @@ public final class DiskWatch {
         for (Disk disk : disks) {
             if (!disk.volume.isFailed()) {
                 judge(disk);
+            } else {
+                // Other parts of the datanode take a disk out of use too.
+                reportFailure(disk);
             }
         }
         for (Disk disk : disks) {
@@ -151,7 +156,13 @@ public final class DiskWatch {
                 disk.volume,
                 reason);
         disk.volume.fail(reason);
-        onChange.accept(disk.volume);
+        reportFailure(disk);
+    }
+
+    private void reportFailure(Disk disk) {
+        if (!disk.failureReported.getAndSet(true)) {
+            onChange.accept(disk.volume);
+        }
     }
 
     private long waitingNanos(Disk disk) {

@@ -8,6 +8,7 @@ import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.volume.ClientDelay;
 import io.ozone.datanode.volume.DiskPace;
 import io.ozone.datanode.volume.Volume;
+import io.ozone.kv.Store;
 import io.ozone.server.DaemonThreads;
 import io.ozone.wire.ContainerState;
 import java.io.IOException;
@@ -226,9 +227,14 @@ public final class Scrubber implements AutoCloseable {
                 }
                 failedMillis.remove(container.id());
             } catch (IOException | RuntimeException e) {
-                failedMillis.put(container.id(), clock.millis());
-                if (e instanceof OzoneException known && known.code() == ErrorCode.CORRUPT) {
-                    condemn(container, e.getMessage());
+                boolean again = failedMillis.put(container.id(), clock.millis()) != null;
+                if (e instanceof OzoneException known && Store.showsDamage(known)) {
+                    if (again || known.code() == ErrorCode.CORRUPT) {
+                        condemn(container, e.getMessage());
+                    } else {
+                        // One failed read is not yet a bad sector.
+                        suspects.add(container.id());
+                    }
                 } else if (!closed && isCurrent(container)) {
                     LOG.warn("Container {} can't be scanned now; it is tried again later", container.id(), e);
                 }

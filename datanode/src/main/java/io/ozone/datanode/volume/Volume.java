@@ -2,6 +2,7 @@ package io.ozone.datanode.volume;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.storage.PrivateDirectories;
 import io.ozone.common.time.Clock;
 import io.ozone.datanode.DatanodeSettings;
@@ -25,6 +26,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -98,7 +100,7 @@ public final class Volume implements AutoCloseable {
      * Why the directory can't be used as it is, although it has held replicas; empty = it is intact or new. A new store
      * or storage id would make each of these replicas look like one without blocks.
      *
-     * @throws io.ozone.common.error.OzoneException as {@link #open}
+     * @throws OzoneException as {@link #open}
      */
     static Optional<String> findLoss(Path root, String clusterId, String nodeUuid) throws IOException {
         Optional<VersionFile> found = VersionFile.find(versionFile(root), VersionFile.NodeType.DATANODE);
@@ -130,7 +132,7 @@ public final class Volume implements AutoCloseable {
     /**
      * Opens a volume; formats an empty directory.
      *
-     * @throws io.ozone.common.error.OzoneException WRONG_CLUSTER when the volume belongs to another cluster,
+     * @throws OzoneException WRONG_CLUSTER when the volume belongs to another cluster,
      *     CONFIGURATION when it belongs to another datanode
      */
     static Volume open(
@@ -230,7 +232,7 @@ public final class Volume implements AutoCloseable {
     /**
      * Reads a file that each volume has. If that fails, other files that can't be read need not be damaged.
      *
-     * @throws io.ozone.common.error.OzoneException IO_ERROR
+     * @throws OzoneException IO_ERROR
      */
     public void requireReadable() {
         try {
@@ -246,6 +248,33 @@ public final class Volume implements AutoCloseable {
      */
     public void fail(String reason) {
         failure = reason;
+    }
+
+    /**
+     * Runs an access to the store without which the volume is of no use. If the access fails twice, and not for lack of
+     * space or file handles, the volume has failed.
+     *
+     * @throws OzoneException the error of the access
+     */
+    public <T> T requireStore(Supplier<T> access) {
+        for (boolean again = false; ; again = true) {
+            try {
+                return access.get();
+            } catch (OzoneException e) {
+                if (!isOfDisk(e)) {
+                    throw e;
+                }
+                if (again) {
+                    LOG.error("The volume {} has failed and is not used until the next start", this, e);
+                    fail(e.getMessage());
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private static boolean isOfDisk(OzoneException failure) {
+        return (failure.code() == ErrorCode.CORRUPT || failure.code() == ErrorCode.IO_ERROR) && FileHandles.areFree();
     }
 
     public boolean isFailed() {
@@ -346,7 +375,7 @@ public final class Volume implements AutoCloseable {
     }
 
     /**
-     * @throws io.ozone.common.error.OzoneException DISK_OUT_OF_SPACE when so many more bytes would exceed the hard
+     * @throws OzoneException DISK_OUT_OF_SPACE when so many more bytes would exceed the hard
      *     limit
      */
     public void requireSpace(long bytes) {

@@ -134,6 +134,25 @@ public final class Volumes implements AutoCloseable {
         return opened.stream().filter(volume -> !volume.isFailed()).toList();
     }
 
+    /** A volume that could be opened, and if possible one that still works. */
+    public Volume any() {
+        return preferring(opened, volume -> !volume.isFailed()).get(0);
+    }
+
+    /** Takes the volumes out of use whose stores refuse writes although they have space. */
+    public void failUnwritable() {
+        for (Volume volume : working()) {
+            try {
+                volume.requireStore(() -> {
+                    volume.store().requireWritable();
+                    return null;
+                });
+            } catch (OzoneException e) {
+                LOG.debug("The store of {} refuses writes", volume, e);
+            }
+        }
+    }
+
     /** Whether a volume is missing, could not be opened, or has failed since. */
     public boolean areSomeAway() {
         return !unusable.isEmpty() || opened.stream().anyMatch(Volume::isFailed);

@@ -427,6 +427,9 @@ class BlockChangesTest {
 
         assertThat(Descriptor.pathIn(Containers.directory(container.volume(), 2), 2))
                 .doesNotExist();
+        assertThat(volumes.working())
+                .as("disks that the next creation may choose")
+                .isEmpty();
     }
 
     @Test
@@ -443,5 +446,21 @@ class BlockChangesTest {
             Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> scrubber.damaged() == 1);
         }
         assertThat(container.isDamaged()).isTrue();
+    }
+
+    /** A chunk that is in memory passes for a client's retry when its entry is applied again, and is then freed. */
+    @Test
+    void aWriteThatTheStoreRefusesLeavesTheOpenBlockAsItWas() throws IOException {
+        WriteChunk first = chunk(1, 0, "one", false);
+        add(first);
+        DamagedRows.refuseWrites(container.volume());
+
+        for (boolean last : List.of(false, true)) {
+            WriteChunk second = chunk(1, 3, "two", last);
+            assertThatThrownBy(() -> add(second)).satisfies(e -> is(e, ErrorCode.CORRUPT));
+            assertThat(container.hasOpenChunk(second)).isFalse();
+            assertThat(container.hasOpenChunk(first)).isTrue();
+        }
+        volumes.abandon();
     }
 }

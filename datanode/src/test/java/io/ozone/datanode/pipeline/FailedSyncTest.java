@@ -2,6 +2,7 @@ package io.ozone.datanode.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.protobuf.ByteString;
 import io.ozone.common.checksum.Checksums;
@@ -276,5 +277,16 @@ class FailedSyncTest implements PipelineEvents {
 
         assertThat(forces).hasPositiveValue();
         assertThat(pipelines.appliedIndex(pipeline.getId())).isPositive();
+    }
+
+    @Test
+    void aSnapshotIsNotRecordedWhenItsDiskFailsMeanwhile() throws IOException {
+        write(1, SMALL);
+        duringSync = () -> container().volume().fail("its store refuses writes");
+
+        catchThrowable(() -> pipelines.snapshot(pipeline.getId()));
+
+        assertThat(pipelines.unsaved()).containsKey(pipeline.getId());
+        assertThat(failed).singleElement().asString().contains("can't be made durable");
     }
 }

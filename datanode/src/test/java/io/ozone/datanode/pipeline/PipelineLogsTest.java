@@ -4,239 +4,41 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import com.google.protobuf.ByteString;
-import io.ozone.common.checksum.Checksums;
 import io.ozone.common.error.OzoneException;
-import io.ozone.common.lane.Lanes;
-import io.ozone.common.lane.SharedBuffer;
-import io.ozone.common.raftlog.RaftLogFiles;
-import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.FreePort;
-import io.ozone.common.settings.Settings;
-import io.ozone.common.time.Clock;
 import io.ozone.datanode.background.Reclaimer;
 import io.ozone.datanode.container.BlockChanges;
 import io.ozone.datanode.container.BlockDeletion;
-import io.ozone.datanode.container.Container;
-import io.ozone.datanode.container.Containers;
-import io.ozone.datanode.container.DamagedRows;
 import io.ozone.datanode.container.Provenance;
 import io.ozone.datanode.container.ReplicaEvent;
-import io.ozone.datanode.volume.Inventory;
-import io.ozone.datanode.volume.KnownDisks;
-import io.ozone.datanode.volume.MountPoints;
-import io.ozone.datanode.volume.SpaceGuard;
 import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.VolumeTables;
-import io.ozone.datanode.volume.Volumes;
 import io.ozone.kv.Batch;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Store;
-import io.ozone.kv.StoreOptions;
 import io.ozone.wire.BlockId;
-import io.ozone.wire.ChecksumType;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.Datanode;
-import io.ozone.wire.Pipeline;
 import io.ozone.wire.datanode.AppliedIndex;
 import io.ozone.wire.datanode.DeleteBlocksEntry;
-import io.ozone.wire.datanode.Extent;
-import io.ozone.wire.datanode.WriteRequest;
 import io.ozone.wire.scm.VolumeReport;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
 import org.apache.ratis.util.FileUtils;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A pipeline of one member, whose log is the only record of a small and a large acknowledged block. */
+/** What becomes of a log whose files, replicas or disks are damaged or away. */
 @Tag("slow")
-class PipelineLogsTest implements PipelineEvents {
-    private static final String NODE = "5c1a5a0e-93a7-4ac2-9c5e-222222222222";
-    private static final int SMALL = 5_000;
-    private static final int LARGE = 200_000;
-
-    @TempDir
-    Path directory;
-
-    private final String id = UUID.randomUUID().toString();
-    private final Pipeline pipeline = Pipeline.newBuilder()
-            .setId(id)
-            .addMembers(Datanode.newBuilder().setUuid(NODE).setHost("127.0.0.1").setRatisPort(FreePort.on("127.0.0.1")))
-            .build();
-    private final Channels channels = new Channels();
-    private final Lanes lanes = new Lanes(channels);
-    private final List<String> failed = new CopyOnWriteArrayList<>();
-    private Volumes volumes;
-    private Containers containers;
-    private PipelineLogs logs;
-    private Pipelines pipelines;
-    private Path dataFile;
-
-    @BeforeEach
-    void write() {
-        start("a");
-        pipelines.create(pipeline);
-        await().until(() -> pipelines.leads(id));
-        write(LARGE);
-        write(SMALL);
-        dataFile = container().data().path();
-    }
-
-    private static org.awaitility.core.ConditionFactory await() {
-        return Awaitility.await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(10));
-    }
-
-    private void start(String... disks) {
-        load(disks);
-        startRaft();
-    }
-
-    private PipelineLogs logs() {
-        return new PipelineLogs(List.of(directory.resolve("raft")), Inventory.read(directory.resolve("pipelines")));
-    }
-
-    private void load(String... disks) {
-        volumes = Volumes.open(
-                Stream.of(disks).map(directory::resolve).toList(),
-                new KnownDisks(Inventory.read(directory.resolve("disks")), MountPoints.UNKNOWN),
-                "CID-" + NODE,
-                NODE,
-                new SpaceGuard(0, 0, 0, 0),
-                StoreOptions.defaults(),
-                Clock.SYSTEM,
-                new Random(1));
-        containers = Containers.of(volumes, Clock.SYSTEM);
-        logs = logs();
-        containers.load(logs::lacks);
-    }
-
-    private void startRaft() {
-        pipelines = Pipelines.start(
-                Settings.of(Map.of("hdds.ratis.leader.election.minimum.timeout.duration", "100ms")),
-                pipeline.getMembers(0),
-                logs,
-                volumes,
-                containers,
-                this,
-                Clock.SYSTEM,
-                lanes,
-                null);
-    }
-
-    private void kill() {
-        pipelines.abandon();
-        pipelines.close();
-        containers.close();
-        volumes.abandon();
-    }
-
-    @AfterEach
-    void stop() {
-        kill();
-        lanes.close();
-        channels.close();
-    }
-
-    @Override
-    public void pipelineChanged(String pipelineId) {}
-
-    @Override
-    public void pipelineFailed(String pipelineId, String reason) {
-        failed.add(reason);
-    }
-
-    @Override
-    public void blocksDeleted(long transactionId) {}
-
-    /** A block's length is also its local id. */
-    private static BlockId block(int length) {
-        return BlockId.newBuilder().setContainerId(1).setLocalId(length).build();
-    }
-
-    private static ByteString data(int length) {
-        byte[] bytes = new byte[length];
-        new Random(length).nextBytes(bytes);
-        return ByteString.copyFrom(bytes);
-    }
-
-    private void write(int length) {
-        write(block(length), length);
-    }
-
-    private void write(BlockId block, int length) {
-        write(block, 0, length, true);
-    }
-
-    private void write(BlockId block, long offset, int length, boolean last) {
-        WriteRequest request = WriteRequest.newBuilder()
-                .setPipelineId(id)
-                .setBlock(block)
-                .setChecksum(Checksums.compute(
-                        ChecksumType.CHECKSUM_CRC32C, 16 << 10, data(length).asReadOnlyByteBuffer()))
-                .setOffset(offset)
-                .setEndOfBlock(last)
-                .build();
-        pipelines.write(request, SharedBuffer.wrap(data(length))).join();
-    }
-
-    private Container container() {
-        return containers.get(1);
-    }
-
-    private List<String> logNames() throws IOException {
-        try (Stream<Path> files = Files.list(directory.resolve("raft"))) {
-            return files.map(file -> file.getFileName().toString()).toList();
-        }
-    }
-
-    private Path segment() throws IOException {
-        return RaftLogFiles.of(directory.resolve("raft").resolve(id)).get(0);
-    }
-
-    private void assertFinishedWithAllBlocks() throws IOException {
-        assertThat(container().state()).isEqualTo(ContainerState.CONTAINER_QUASI_CLOSED);
-        assertThat(container().provenance().incomplete()).isFalse();
-        for (int length : List.of(LARGE, SMALL)) {
-            Extent extent = container().block(block(length), 0).getChunks(0).getExtent();
-            assertThat(ByteString.copyFrom(container().data().read(extent.getPosition(), length)))
-                    .isEqualTo(data(length));
-        }
-        assertThat(logNames()).isEmpty();
-        assertThat(logs().missing()).isEmpty();
-    }
-
-    /** Restarts while the data file can't be opened, so that Raft applies no chunk. */
-    private void restartWithoutApplying() throws IOException {
-        kill();
-        load("a");
-        Path away = Files.move(dataFile, directory.resolve("data file"));
-        startRaft();
-        await().until(() -> !failed.isEmpty());
-        await().until(() -> pipelines.leads(id));
-        assertThat(container().state()).isEqualTo(ContainerState.CONTAINER_OPEN);
-        assertThatThrownBy(() -> pipelines.remove(id)).hasMessageContaining(dataFile.toString());
-        assertThat(logNames()).containsExactly(id);
-        Files.move(away, dataFile);
-    }
-
+class PipelineLogsTest extends OneMemberPipeline {
     @Test
     void aDataFileThatCannotBeOpenedForAWhileCostsNoBlock() throws IOException {
         restartWithoutApplying();
@@ -742,33 +544,5 @@ class PipelineLogsTest implements PipelineEvents {
             start("a");
             assertFinishedWithAllBlocks();
         }
-    }
-
-    @Test
-    void aReplicaWithADamagedRowWaitsWithItsLogAndHoldsUpNoOther() throws IOException {
-        DamagedRows.put(container().volume(), VolumeTables.BLOCKS, 2, SMALL);
-        assertThatThrownBy(
-                        () -> write(block(SMALL).toBuilder().setContainerId(2).build(), SMALL))
-                .isNotNull();
-
-        pipelines.remove(id);
-
-        assertThat(container().state()).isEqualTo(ContainerState.CONTAINER_QUASI_CLOSED);
-        assertThat(containers.get(2).isOffline()).isTrue();
-        assertThat(logNames()).containsExactly("waiting-" + id);
-    }
-
-    @Test
-    void aDamagedRowOfAnUncommittedBlockStopsNeitherTheRemovalNorTheStart() throws IOException {
-        write(block(7), 0, SMALL, false);
-        DamagedRows.put(container().volume(), VolumeTables.BLOCKS, 1, 7);
-        container().volume().store().flush();
-
-        pipelines.remove(id);
-        kill();
-        start("a");
-
-        assertThat(container().isOffline()).isTrue();
-        assertThat(logNames()).containsExactly("waiting-" + id);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ozone.common.time.Clock;
+import io.ozone.datanode.container.DamagedRows;
 import io.ozone.datanode.volume.SpaceGuard;
 import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.Volumes;
@@ -166,5 +167,24 @@ class DiskWatchTest implements Clock, DiskWatch.Check {
         volumes.working().forEach(volume -> durations.put(volume, Duration.ofMillis(500)));
         runs(6);
         assertThat(volumes.working()).noneMatch(Volume::isSlow);
+    }
+
+    @Test
+    void aDiskWhoseStoreRefusesWritesFailsItsCheck() throws IOException {
+        Volume volume = volumes.working().get(0);
+        DamagedRows.refuseWrites(volume);
+
+        assertThatThrownBy(() -> new DiskCheck().run(volume)).hasMessageContaining("container.db");
+        volume.abandon();
+    }
+
+    @Test
+    void aDiskThatWasTakenOutOfUseElsewhereIsReportedOnce() {
+        Volume volume = volumes.working().get(0);
+        volume.fail("its store is damaged");
+
+        runs(2);
+
+        assertThat(reported).containsExactly(volume);
     }
 }
