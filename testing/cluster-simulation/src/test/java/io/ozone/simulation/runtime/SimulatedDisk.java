@@ -58,6 +58,10 @@ public final class SimulatedDisk {
         full = value;
     }
 
+    boolean isFull() {
+        return full;
+    }
+
     public void setSlowestSync(long millis) {
         slowestSyncNanos = TimeUnit.MILLISECONDS.toNanos(millis);
     }

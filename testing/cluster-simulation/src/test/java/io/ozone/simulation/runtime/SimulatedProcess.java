@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 public final class SimulatedProcess implements Executor {
     final SimulatedMachine machine;
     final Map<Path, Store> stores = new TreeMap<>();
+    final List<StoreCalls.Stopped> stoppedStores = new ArrayList<>(0);
 
     private final Scheduler scheduler = Scheduler.get();
     private final List<SimulatedThread> threads = new ArrayList<>();
