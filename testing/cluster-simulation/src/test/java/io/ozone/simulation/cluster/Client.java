@@ -1,17 +1,21 @@
 package io.ozone.simulation.cluster;
 
 import com.google.protobuf.ByteString;
+import io.ozone.client.DataChecksum;
 import io.ozone.client.KeyInfo;
 import io.ozone.client.KeyInputStream;
 import io.ozone.client.OzoneBucket;
 import io.ozone.client.PutOptions;
+import io.ozone.common.checksum.Checksums;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.simulation.cluster.Ledger.Key;
 import io.ozone.simulation.cluster.Ledger.Value;
 import io.ozone.simulation.runtime.Scheduler;
+import io.ozone.wire.Checksum;
 import io.ozone.wire.Replication;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -136,10 +140,37 @@ final class Client {
                         journal.violation("%s returns wrong bytes from %s", key.name, key.value.blocks);
                     }
                 }
+                if (onlyPart) {
+                    checkChecksums(key, found.get(), bytes);
+                }
             }
             return Optional.empty();
         } catch (OzoneException | IOException e) {
             return Optional.of("%s in %s can't be read (%s)".formatted(key.name, key.value.blocks, e.getMessage()));
+        }
+    }
+
+    /** Hadoop compares copies of a file by the stored checksums. */
+    private void checkChecksums(Key key, KeyInfo info, byte[] bytes) {
+        List<DataChecksum> stored;
+        try {
+            stored = bucket.checksums(info);
+        } catch (OzoneException e) {
+            journal.detail("the checksums of %s can't be read: %s", key.name, e.getMessage());
+            return;
+        }
+        journal.count("checksums");
+        boolean right = stored.stream().mapToLong(DataChecksum::length).sum() == bytes.length;
+        ByteBuffer rest = ByteBuffer.wrap(bytes);
+        for (int i = 0; right && i < stored.size(); i++) {
+            Checksum sum = stored.get(i).checksum();
+            int length = (int) stored.get(i).length();
+            right = Checksums.compute(sum.getType(), sum.getBytesPerChecksum(), rest.slice(rest.position(), length))
+                    .equals(sum);
+            rest.position(rest.position() + length);
+        }
+        if (!right) {
+            journal.violation("%s has wrong checksums in %s", key.name, key.value.blocks);
         }
     }
 

@@ -129,8 +129,8 @@ record Plan(
         values.put("hdds.scm.replication.datanode.replication.limit", oneOf(random, "1", "20"));
         values.put("hdds.scm.replication.datanode.delete.container.limit", oneOf(random, "1", "40"));
         values.put("hdds.datanode.replication.queue.limit", oneOf(random, "3", "4096", "4096"));
-        // A copy counts as at least one megabyte.
-        values.put("ozone.datanode.replication.bandwidth", oneOf(random, "200KB", "1MB", "100MB"));
+        values.put("ozone.datanode.replication.bandwidth", oneOf(random, "20KB", "200KB", "100MB"));
+        values.put("hdds.datanode.replication.streams.limit", oneOf(random, "1", "2", "10"));
         values.put("ozone.datanode.disk.check.interval", "45s");
         values.put("hdds.scm.wait.time.after.safemode.exit", "10s");
 

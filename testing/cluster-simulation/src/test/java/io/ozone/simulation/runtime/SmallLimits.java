@@ -12,6 +12,9 @@ import java.util.TreeMap;
  * in its class, so only rare values can be listed here.
  */
 public final class SmallLimits {
+    /** Small in all seeds. Otherwise a low bandwidth would only delay the start of a copy, and not stretch it. */
+    private static final String LEAST_COPY = "io/ozone/datanode/copy/ContainerCopies.LEAST_BYTES";
+
     private static final Map<String, Integer> SMALL = new TreeMap<>(Map.ofEntries(
             Map.entry("io/ozone/common/lane/BufferPool.LONGEST_ON_HEAP", 2_048),
             Map.entry("io/ozone/datanode/container/CommittedBlocks.ROWS_AT_A_TIME", 2),
@@ -24,6 +27,7 @@ public final class SmallLimits {
             Map.entry("io/ozone/datanode/reconcile/Reconciliation.LIMIT", 2),
             Map.entry("io/ozone/datanode/service/ReadCall.LEAST_FILE_BYTES", 1_000),
             Map.entry("io/ozone/datanode/copy/ContainerCopies.WORTH_KEEPING_BYTES", 4_000),
+            Map.entry(LEAST_COPY, 8_000),
             Map.entry("io/ozone/datanode/heartbeat/ReportPages.PAGE_BYTES", 1_000),
             Map.entry("io/ozone/om/query/KeyWindow.PAGE_BLOCKS", 2),
             Map.entry("io/ozone/scm/background/BlockDeletion.MAX_IDS_IN_TRANSACTION", 2),
@@ -36,6 +40,7 @@ public final class SmallLimits {
     public static void choose(Random random) {
         CHOSEN.clear();
         SMALL.keySet().stream().filter(any -> random.nextBoolean()).forEach(CHOSEN::add);
+        CHOSEN.add(LEAST_COPY);
     }
 
     static Set<String> constants() {
