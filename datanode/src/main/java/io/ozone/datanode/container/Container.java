@@ -491,10 +491,28 @@ public final class Container {
                 id,
                 directory,
                 reason);
+        if (isOpen()) {
+            // A restart writes no chunk of a damaged replica again.
+            trySync();
+        }
         try {
             change(ReplicaEvent.DAMAGE);
         } catch (OzoneException e) {
             LOG.error("The damage of container {} can't be recorded", id, e);
+        }
+    }
+
+    /** Syncs the data of a damaged replica, which may still be the last copy of its other blocks. */
+    public boolean trySync() {
+        if (isOffline()) {
+            return false;
+        }
+        try {
+            data.sync();
+            return true;
+        } catch (IOException e) {
+            LOG.warn("The data of container {} can't be synced", id, e);
+            return false;
         }
     }
 

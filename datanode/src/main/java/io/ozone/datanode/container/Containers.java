@@ -308,6 +308,11 @@ public final class Containers {
         } catch (IOException e) {
             throw new OzoneException(
                     ErrorCode.IO_ERROR, "Container " + id + " can't be created in " + directory + ": " + e, e);
+        } catch (OzoneException e) {
+            if (!volume.isFailed() || volumes.working().isEmpty()) {
+                throw e;
+            }
+            return create(id, pipelineId, replicaIndex);
         }
     }
 

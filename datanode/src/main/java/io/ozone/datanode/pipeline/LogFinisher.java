@@ -7,6 +7,7 @@ import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.container.DataFile;
 import io.ozone.datanode.container.Provenance;
 import io.ozone.datanode.container.ReplicaEvent;
+import io.ozone.datanode.volume.FileHandles;
 import io.ozone.datanode.volume.Volumes;
 import io.ozone.kv.Store;
 import io.ozone.wire.datanode.AppliedIndex;
@@ -155,15 +156,25 @@ final class LogFinisher {
         Provenance ended = new Provenance("", !complete, last.getTerm(), Math.max(0, last.getIndex()));
         for (Container container : containers.ofPipeline(state.pipelineId())) {
             boolean skipped = state.snapshot().isDropped(container.id());
-            try {
-                if (container.change(ReplicaEvent.QUASI_CLOSE, skipped ? Provenance.WITHOUT_LOG : ended)) {
-                    containers.changed(container.id());
-                }
-            } catch (OzoneException e) {
-                if (!Store.showsDamage(e)) {
-                    throw e;
-                }
+            quasiClose(container, skipped ? Provenance.WITHOUT_LOG : ended, false);
+        }
+    }
+
+    private void quasiClose(Container container, Provenance provenance, boolean again) {
+        try {
+            if (container.change(ReplicaEvent.QUASI_CLOSE, provenance)) {
+                containers.changed(container.id());
+            }
+        } catch (OzoneException e) {
+            boolean ofItsFiles = e.getCause() instanceof IOException
+                    && FileHandles.areFree()
+                    && !container.volume().isFull();
+            if (Store.showsDamage(e) || (ofItsFiles && again)) {
                 postpone(container, e);
+            } else if (ofItsFiles) {
+                quasiClose(container, provenance, true);
+            } else {
+                throw e;
             }
         }
     }

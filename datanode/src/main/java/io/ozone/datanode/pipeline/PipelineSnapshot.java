@@ -142,9 +142,6 @@ final class PipelineSnapshot {
     /** Makes everything up to {@code applied} durable, and records that. */
     void take(TermIndex applied) throws IOException {
         requireReplicas();
-        if (!skipped.isEmpty()) {
-            throw new IOException("its log has blocks that the replicas of the containers " + skipped + " lack");
-        }
         logBytes = 0;
         Map<Long, Long> ends = replicas.ofPipeline(pipelineId).stream()
                 .filter(Container::isOpen)
@@ -163,6 +160,9 @@ final class PipelineSnapshot {
             // The disk may come back as it was. Its open replicas would then look whole without the entries up to here.
             throw new IOException("a replica of the pipeline is missing or can't be read, or its disk is away");
         }
+        if (!skipped.isEmpty()) {
+            throw new IOException("its log has blocks that the replicas of the containers " + skipped + " lack");
+        }
     }
 
     void makeDurable() throws IOException {
@@ -171,6 +171,8 @@ final class PipelineSnapshot {
             try {
                 if (!container.isDamaged()) {
                     container.data().sync();
+                } else if (!container.isAway() && !container.trySync()) {
+                    skipped(container.id());
                 }
             } catch (IOException | RuntimeException e) {
                 unsynced.add(container);

@@ -12,6 +12,7 @@ import io.ozone.datanode.volume.VolumeTables;
 import io.ozone.wire.ContainerState;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -112,5 +113,47 @@ class DamagedStoreTest extends OneMemberPipeline {
         pipelines.remove(id);
 
         assertThat(logNames()).containsExactly("waiting-" + id);
+    }
+
+    @Test
+    void aDamagedReplicaWhoseDiskFailsBeforeTheSnapshotKeepsItsLog() throws IOException {
+        container().damage("a test has damaged it");
+        container().volume().fail("a test has failed it");
+
+        catchThrowable(() -> pipelines.snapshot(id));
+        pipelines.remove(id);
+
+        assertThat(logNames()).containsExactly("waiting-" + id);
+    }
+
+    @Test
+    void aDescriptorThatCannotBeReplacedDoesNotStopTheStart() throws IOException {
+        kill();
+        Files.move(
+                directory.resolve("raft").resolve(id), directory.resolve("raft").resolve("waiting-" + id));
+        Path obstacle = Files.createDirectories(
+                dataFile.resolveSibling("1.container.tmp").resolve("file"));
+
+        start("a");
+
+        assertThat(container().isOffline()).isTrue();
+        kill();
+        Files.delete(obstacle);
+        start("a");
+        assertFinishedWithAllBlocks();
+    }
+
+    @Test
+    void aNewContainerAvoidsADiskWhoseStoreRefusesWrites() throws IOException {
+        kill();
+        start("a", "b");
+        await().until(() -> pipelines.leads(id));
+        Volume idle = volumes.working().get(1);
+        DamagedRows.refuseWrites(idle);
+
+        write(block(SMALL).toBuilder().setContainerId(2).build(), SMALL);
+
+        assertThat(idle.isFailed()).isTrue();
+        assertThat(failed).isEmpty();
     }
 }

@@ -289,4 +289,15 @@ class FailedSyncTest implements PipelineEvents {
         assertThat(pipelines.unsaved()).containsKey(pipeline.getId());
         assertThat(failed).singleElement().asString().contains("can't be made durable");
     }
+
+    @Test
+    void aReplicaIsSyncedBeforeItIsMarkedAsDamaged() {
+        write(1, SMALL);
+        List<Boolean> openAtSync = new CopyOnWriteArrayList<>();
+        duringSync = () -> openAtSync.add(container().isOpen());
+
+        container().damage("a test has damaged it");
+
+        assertThat(openAtSync).containsExactly(true);
+    }
 }

@@ -75,8 +75,9 @@ final class SecondWriter {
             // An index has no other members that would know of a shard which it has lost.
             new Census(cluster, id -> id == block.container())
                     .copies(block).stream()
-                            .filter(copy -> copy.replica().served
-                                    && copy.replica().datanode.uuid.equals(member.getUuid()))
+                            .filter(copy -> copy.replica().index == 0
+                                    || (copy.replica().served
+                                            && copy.replica().datanode.uuid.equals(member.getUuid())))
                             .findFirst()
                             .ifPresent(copy -> send(member, block, chunks(block, pipeline, copy, continues)));
         }
@@ -137,6 +138,9 @@ final class SecondWriter {
         if (refusal.join() == null) {
             cluster.journal.violation("other bytes for block %s are acknowledged", block);
         } else {
+            if (refusal.join().contains("write another block")) {
+                cluster.journal.count("refused second writers");
+            }
             cluster.journal.detail("%s refuses it: %s", cluster.datanode(member.getUuid()), refusal.join());
         }
     }
