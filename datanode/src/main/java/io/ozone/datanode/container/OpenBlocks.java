@@ -17,8 +17,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * The uncommitted blocks of a container. Their chunks are kept in memory, and each also as a row of its own, so that
  * writing a block costs time linear in its chunks. Only one thread at a time may change it.
  *
- * <p>Memory changes only when the batch is written. Otherwise an entry that is applied again after an error of the store
- * would find its own chunk, and take it for a client's retry.
+ * <p>Memory changes only when the batch is written. Otherwise an entry that is applied again after an error of the
+ * store would find its own chunk, and take it for a client's retry.
  */
 final class OpenBlocks {
     private final long containerId;

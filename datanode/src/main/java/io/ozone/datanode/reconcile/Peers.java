@@ -83,7 +83,7 @@ final class Peers {
         return lists;
     }
 
-    /** @return false when the peer can't send the list's next page; it then counts as one that has not answered */
+    /** Returns false when the peer can't send the list's next page. It then counts as one that has not answered. */
     boolean advance(BlockList list) {
         try {
             list.advance();

@@ -2,7 +2,6 @@ package io.ozone.datanode.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.ozone.datanode.container.DamagedRows;
 import io.ozone.datanode.container.Provenance;
@@ -109,7 +108,7 @@ class DamagedStoreTest extends OneMemberPipeline {
         startRaft();
         await().until(() -> pipelines.leads(id));
 
-        catchThrowable(() -> pipelines.snapshot(id));
+        pipelines.snapshot(id);
         pipelines.remove(id);
 
         assertThat(logNames()).containsExactly("waiting-" + id);
@@ -120,7 +119,7 @@ class DamagedStoreTest extends OneMemberPipeline {
         container().damage("a test has damaged it");
         container().volume().fail("a test has failed it");
 
-        catchThrowable(() -> pipelines.snapshot(id));
+        pipelines.snapshot(id);
         pipelines.remove(id);
 
         assertThat(logNames()).containsExactly("waiting-" + id);

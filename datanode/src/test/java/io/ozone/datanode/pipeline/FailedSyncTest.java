@@ -2,7 +2,6 @@ package io.ozone.datanode.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.protobuf.ByteString;
 import io.ozone.common.checksum.Checksums;
@@ -284,7 +283,7 @@ class FailedSyncTest implements PipelineEvents {
         write(1, SMALL);
         duringSync = () -> container().volume().fail("its store refuses writes");
 
-        catchThrowable(() -> pipelines.snapshot(pipeline.getId()));
+        pipelines.snapshot(pipeline.getId());
 
         assertThat(pipelines.unsaved()).containsKey(pipeline.getId());
         assertThat(failed).singleElement().asString().contains("can't be made durable");

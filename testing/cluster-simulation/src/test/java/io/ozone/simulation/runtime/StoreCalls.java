@@ -36,7 +36,7 @@ import org.rocksdb.WriteOptions;
  * log, and a crash drops what is not written.
  */
 public final class StoreCalls {
-    /** After a failed flush, RocksDB refuses writes: until the disk has space again, and after other errors for good. */
+    /** After a failed flush, RocksDB refuses writes: until the disk has space, and after other errors for good. */
     record Stopped(RocksDB database, SimulatedDisk disk, boolean forSpace, String error) {}
 
     private StoreCalls() {}
