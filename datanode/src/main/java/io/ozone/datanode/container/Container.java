@@ -492,8 +492,8 @@ public final class Container {
                 directory,
                 reason);
         if (isOpen()) {
-            // A restart applies no chunk of a damaged replica again.
-            tryFlush();
+            // A restart writes no chunk of a damaged replica again.
+            trySync();
         }
         try {
             change(ReplicaEvent.DAMAGE);
@@ -502,17 +502,16 @@ public final class Container {
         }
     }
 
-    /** Flushes data and rows of a damaged replica, which may still be the last copy of its other blocks. */
-    public boolean tryFlush() {
+    /** Syncs the data of a damaged replica, which may still be the last copy of its other blocks. */
+    public boolean trySync() {
         if (isOffline()) {
             return false;
         }
         try {
             data.sync();
-            volume.store().flush();
             return true;
-        } catch (IOException | OzoneException e) {
-            LOG.warn("Container {} can't be flushed", id, e);
+        } catch (IOException e) {
+            LOG.warn("The data of container {} can't be synced", id, e);
             return false;
         }
     }

@@ -23,11 +23,9 @@ import io.ozone.wire.datanode.WriteChunk;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.slf4j.Logger;
@@ -46,11 +44,6 @@ final class EntryApplier {
     private final Map<Volume, AppliedIndex> recordedAtStart = new HashMap<>();
     /** Containers whose closing entry this process has applied. No member takes their later chunks. */
     private final Set<Long> closed = new HashSet<>();
-    /**
-     * The blocks whose bytes the replay has not found. Their replicas stay open until the replay ends, because a
-     * damaged replica would not get the rows of its later blocks, whose bytes may be intact.
-     */
-    private final Map<Container, Set<Long>> lacking = new LinkedHashMap<>();
     /** Last entry that was in the log when this process opened it. */
     private volatile long lastAtStart = -1;
 
@@ -84,37 +77,6 @@ final class EntryApplier {
 
     void lastAtStart(long index) {
         lastAtStart = index;
-    }
-
-    /** Called after each entry that Raft has applied, also after its own. */
-    void reached(long index) {
-        if (index >= lastAtStart) {
-            endReplay();
-        }
-    }
-
-    /** Marks the damage that the replay has found. No later start looks for it behind a snapshot. */
-    void endReplay() {
-        while (!lacking.isEmpty()) {
-            markDamage(lacking.keySet().iterator().next());
-        }
-    }
-
-    private void markDamage(Container container) {
-        Set<Long> blocks = lacking.remove(container);
-        if (blocks == null) {
-            return;
-        }
-        try {
-            // The BCSID of an index says nothing about its blocks.
-            if (container.replicaIndex() == 0 && !blocks.stream().allMatch(container::hasOrDeleted)) {
-                BlockChanges.forgetBcsid(container);
-            }
-        } catch (OzoneException e) {
-            LOG.warn("The rows of container {} can't be read or written", container.id(), e);
-        }
-        container.damage("its file lacks bytes of the blocks " + blocks + ", which its pipeline's log names");
-        containers.changed(container.id());
     }
 
     /**
@@ -175,18 +137,14 @@ final class EntryApplier {
             throw ErrorCode.CONTAINER_UNHEALTHY.failure("container %d is damaged on this member", container.id());
         }
         if (container.isOpen()) {
-            if (beforeStart && lacksBytes(container, chunk)) {
-                lacking.computeIfAbsent(container, any -> new TreeSet<>())
-                        .add(chunk.getBlock().getLocalId());
-                if (chunk.getChecksum().getValues().isEmpty()) {
-                    // A later write would extend the file over the gap, and no replay could find the loss again.
-                    markDamage(container);
-                }
-                skip(container, chunk, at.getIndex());
-                return Message.EMPTY;
-            }
             if (!chunk.getData().isEmpty()) {
                 container.write(chunk.getExtent().getPosition(), chunk.getData().asReadOnlyByteBuffer());
+            } else if (beforeStart && data.findWhole(container, chunk).isEmpty()) {
+                container.damage(
+                        "the chunk at " + chunk.getExtent().getPosition() + " was lost before it reached the disk");
+                containers.changed(container.id());
+                skip(container, chunk, at.getIndex());
+                return Message.EMPTY;
             }
             snapshot.wrote(container);
         }
@@ -206,18 +164,6 @@ final class EntryApplier {
             }
             return Replies.error(e);
         }
-    }
-
-    /** Whether the block of a replayed chunk lacks bytes, in this chunk or an earlier one. */
-    private boolean lacksBytes(Container container, WriteChunk chunk) throws IOException {
-        Set<Long> blocks = lacking.getOrDefault(container, Set.of());
-        if (blocks.contains(chunk.getBlock().getLocalId())) {
-            return true;
-        }
-        // After one loss, the length of the file is no evidence for a chunk without checksums.
-        boolean doubtful = !blocks.isEmpty() && chunk.getChecksum().getValues().isEmpty();
-        return chunk.getData().isEmpty()
-                && (doubtful || data.findWhole(container, chunk).isEmpty());
     }
 
     private boolean isRecorded(Container container, long index) {
@@ -268,10 +214,8 @@ final class EntryApplier {
             return false;
         }
         try {
-            // Earlier releases did not remember deleted blocks. A replay leaves out blocks of damaged replicas.
-            boolean mayHaveGaps =
-                    container.provenance().incomplete() || container.isDamaged() || lacking.containsKey(container);
-            boolean appliedBefore = !mayHaveGaps && isInRows(container, chunk, index);
+            // Earlier releases did not remember deleted blocks.
+            boolean appliedBefore = !container.provenance().incomplete() && isInRows(container, chunk, index);
             return appliedBefore || container.hasOrDeleted(chunk.getBlock().getLocalId());
         } catch (OzoneException e) {
             if (!Store.showsDamage(e)) {
@@ -294,7 +238,6 @@ final class EntryApplier {
                 .find(containerId)
                 .filter(container -> container.isWrittenBy(pipelineId))
                 .ifPresent(container -> {
-                    markDamage(container);
                     // A replica whose entries are skipped may lack blocks.
                     boolean changed = snapshot.isDropped(containerId)
                             ? container.change(ReplicaEvent.QUASI_CLOSE, Provenance.WITHOUT_LOG)

@@ -119,7 +119,6 @@ final class LogFinisher {
         long applied = lastApplied().getIndex();
         reviewApplied(storage, applied);
         boolean complete = read(storage, applied, this::apply) >= acknowledged;
-        state.endReplay();
         // Closed containers too: the log that could restore their changes, such as deleted blocks, is deleted next.
         snapshot.makeDurable();
         quasiClose(complete);

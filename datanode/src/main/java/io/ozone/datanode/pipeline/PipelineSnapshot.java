@@ -171,7 +171,7 @@ final class PipelineSnapshot {
             try {
                 if (!container.isDamaged()) {
                     container.data().sync();
-                } else if (!container.isAway() && !container.tryFlush()) {
+                } else if (!container.isAway() && !container.trySync()) {
                     skipped(container.id());
                 }
             } catch (IOException | RuntimeException e) {

@@ -60,8 +60,7 @@ import org.slf4j.LoggerFactory;
  * applies the entries after the snapshot again. Rows that reached the disk meanwhile are not changed twice, because
  * each volume records the index that they contain. Small chunks are written again to the same place. A large chunk
  * whose entry was in the log before the restart is verified against its checksum, because a power failure may have
- * kept the entry and lost the data before this member acknowledged them. The replica then becomes unhealthy, after it
- * has got the rows of the other replayed blocks.
+ * kept the entry and lost the data before this member acknowledged them. The replica then becomes unhealthy.
  *
  * <p><b>Removal.</b> {@link #notifyGroupRemove} applies the rest of the log before it is deleted.
  *
@@ -378,7 +377,6 @@ final class PipelineStateMachine extends BaseStateMachine {
             }
             return CompletableFuture.failedFuture(e);
         }
-        applier.reached(at.getIndex());
         data.applied(at.getIndex());
         snapshot.applied(context.getLogEntry().getSerializedSize());
         updateLastAppliedTermIndex(at.getTerm(), at.getIndex());
@@ -389,7 +387,6 @@ final class PipelineStateMachine extends BaseStateMachine {
     @Override
     public void notifyTermIndexUpdated(long term, long index) {
         if (!isHalted()) {
-            applier.reached(index);
             super.notifyTermIndexUpdated(term, index);
         }
     }
@@ -403,7 +400,6 @@ final class PipelineStateMachine extends BaseStateMachine {
             return snapshot.index();
         }
         try {
-            applier.endReplay();
             snapshot.take(applied);
         } catch (IOException | RuntimeException | Error e) {
             // After a failed sync the content of the disk is unknown. A second attempt could succeed and cover lost
@@ -523,11 +519,6 @@ final class PipelineStateMachine extends BaseStateMachine {
     /** Counts an entry as applied that changes no replica here. */
     void skipUnderRaft(LogEntryProto entry) {
         updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
-    }
-
-    /** See {@link EntryApplier#endReplay}. */
-    void endReplay() {
-        applier.endReplay();
     }
 
     /** See {@link EntryApplier#skip}. */

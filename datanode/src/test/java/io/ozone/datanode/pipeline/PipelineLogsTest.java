@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import com.google.protobuf.ByteString;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.FreePort;
 import io.ozone.datanode.background.Reclaimer;
@@ -22,14 +21,12 @@ import io.ozone.wire.ContainerState;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.datanode.AppliedIndex;
 import io.ozone.wire.datanode.DeleteBlocksEntry;
-import io.ozone.wire.datanode.Extent;
 import io.ozone.wire.scm.VolumeReport;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
@@ -547,28 +544,5 @@ class PipelineLogsTest extends OneMemberPipeline {
             start("a");
             assertFinishedWithAllBlocks();
         }
-    }
-
-    /** Other replicas may be damaged in the later block, which then depends on this one. */
-    @Test
-    void aChunkThatIsDamagedAtTheReplayCostsNoLaterBlock() throws IOException {
-        kill();
-        Files.write(dataFile, new byte[10], StandardOpenOption.WRITE);
-        start("a");
-        await().until(() -> container().isDamaged());
-        await().until(() -> pipelines.leads(id));
-        kill();
-
-        load("a");
-        assertThat(container().hasOrDeleted(LARGE)).isFalse();
-        assertThat(container().stats().getBcsid()).isZero();
-        Extent extent = container().block(block(SMALL), 0).getChunks(0).getExtent();
-        assertThat(ByteString.copyFrom(container().data().read(extent.getPosition(), SMALL)))
-                .isEqualTo(data(SMALL));
-        startRaft();
-        await().until(() -> pipelines.leads(id));
-        pipelines.snapshot(id);
-        pipelines.remove(id);
-        assertThat(logNames()).as("the only record of the first block").containsExactly("damaged-" + id);
     }
 }
