@@ -245,6 +245,26 @@ class ReconcileTest {
     }
 
     @Test
+    void aFileThatHasLostOnlyDeletedBlocksAtItsEndIsRepaired() throws IOException {
+        try (Datanodes nodes = new Datanodes(directory, 2, FAST)) {
+            fill(nodes);
+            deleteBlock(nodes, 0, 31, 20);
+            deleteBlock(nodes, 1, 31, 20);
+            nodes.server(0).close();
+            try (FileChannel file = FileChannel.open(file(nodes, 0), StandardOpenOption.WRITE)) {
+                file.truncate(file.size() - 100_000);
+            }
+            nodes.restart(0);
+            ContainerLifeTest.awaitState(nodes, 0, CONTAINER, ContainerState.CONTAINER_UNHEALTHY);
+
+            Datanodes.await().until(() -> {
+                reconcile(nodes, 0, 1);
+                return isClosed(nodes, 0);
+            });
+        }
+    }
+
+    @Test
     void aLostBlockIsFetchedAndSurvivesARestart() {
         try (Datanodes nodes = new Datanodes(directory, 2, FAST)) {
             fill(nodes);

@@ -322,6 +322,24 @@ public final class BlockChanges {
         }
     }
 
+    /**
+     * Takes back the commit of a block in a replica that is no longer open. Its bytes are not freed.
+     *
+     * @param bcsid the replica's BCSID before that commit
+     */
+    public static void leaveOut(Container container, long localId, long bcsid) {
+        synchronized (container) {
+            container.row(localId).ifPresent(row -> {
+                ContainerStats.Builder stats = container.stats().toBuilder();
+                ContentChecksum.remove(stats, localId, row);
+                stats.setUsedBytes(stats.getUsedBytes() - row.getLength()).setBcsid(Math.min(stats.getBcsid(), bcsid));
+                Batch batch = container.volume().store().batch();
+                batch.delete(VolumeTables.BLOCKS, RowKey.of(container.id(), localId));
+                container.commit(batch, stats.build());
+            });
+        }
+    }
+
     /** The replica may lack blocks of any commit. Only a merge with intact replicas gives it a BCSID again. */
     public static void forgetBcsid(Container container) {
         synchronized (container) {

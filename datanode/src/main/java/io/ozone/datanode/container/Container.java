@@ -393,6 +393,25 @@ public final class Container {
         return row != null && row.getExtent().equals(chunk.getExtent());
     }
 
+    /** Whether a committed block has this very chunk, and not only a repetition of it. */
+    public boolean hasCommittedChunk(WriteChunk chunk) {
+        return row(chunk.getBlock().getLocalId()).stream()
+                .flatMap(row -> row.getChunksList().stream())
+                .anyMatch(row -> row.getExtent().equals(chunk.getExtent()));
+    }
+
+    /** Extends a data file whose missing end belongs to no block. A short file would count as damage for ever. */
+    public void restoreLength() {
+        long end = stats.getEnd();
+        try {
+            if (Files.exists(data.path()) && data.size() < end) {
+                write(end - 1, ByteBuffer.allocate(1));
+            }
+        } catch (IOException e) {
+            throw new OzoneException(ErrorCode.IO_ERROR, data + " can't be extended: " + e, e);
+        }
+    }
+
     /** Whether the block is committed here, or Storage Container Manager has had it deleted. */
     public boolean hasOrDeleted(long localId) {
         return volume.store().contains(VolumeTables.BLOCKS, RowKey.of(id, localId))
@@ -492,8 +511,8 @@ public final class Container {
                 directory,
                 reason);
         if (isOpen()) {
-            // A restart writes no chunk of a damaged replica again.
-            trySync();
+            // A restart applies no chunk of a damaged replica again.
+            tryFlush();
         }
         try {
             change(ReplicaEvent.DAMAGE);
@@ -502,16 +521,20 @@ public final class Container {
         }
     }
 
-    /** Syncs the data of a damaged replica, which may still be the last copy of its other blocks. */
-    public boolean trySync() {
+    /** Flushes data and rows of a damaged replica, which may still be the last copy of its other blocks. */
+    public boolean tryFlush() {
         if (isOffline()) {
             return false;
         }
         try {
-            data.sync();
+            try {
+                data.sync();
+            } finally {
+                volume.store().flush();
+            }
             return true;
-        } catch (IOException e) {
-            LOG.warn("The data of container {} can't be synced", id, e);
+        } catch (IOException | OzoneException e) {
+            LOG.warn("Container {} can't be flushed", id, e);
             return false;
         }
     }

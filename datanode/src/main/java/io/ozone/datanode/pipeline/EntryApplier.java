@@ -38,25 +38,23 @@ final class EntryApplier {
     private final String pipelineId;
     private final Containers containers;
     private final PipelineEvents events;
-    private final PipelineData data;
+    private final DamagedChunks damagedChunks;
     private final PipelineSnapshot snapshot;
     /** The last entry that each volume had recorded as applied at the start. */
     private final Map<Volume, AppliedIndex> recordedAtStart = new HashMap<>();
     /** Containers whose closing entry this process has applied. No member takes their later chunks. */
     private final Set<Long> closed = new HashSet<>();
-    /** Last entry that was in the log when this process opened it. */
-    private volatile long lastAtStart = -1;
 
     EntryApplier(
             String pipelineId,
             Containers containers,
             PipelineEvents events,
-            PipelineData data,
+            DamagedChunks damagedChunks,
             PipelineSnapshot snapshot) {
         this.pipelineId = pipelineId;
         this.containers = containers;
         this.events = events;
-        this.data = data;
+        this.damagedChunks = damagedChunks;
         this.snapshot = snapshot;
     }
 
@@ -73,10 +71,6 @@ final class EntryApplier {
                 }
             }
         }
-    }
-
-    void lastAtStart(long index) {
-        lastAtStart = index;
     }
 
     /**
@@ -104,11 +98,14 @@ final class EntryApplier {
         return Optional.of(container);
     }
 
-    /** @return the reply to the caller that proposed the entry; empty = success */
-    Message apply(LogEntry entry, AppliedIndex at) throws IOException {
+    /**
+     * @param replayed whether Raft applies an entry from before the start, whose large chunk may be lost
+     * @return the reply to the caller that proposed the entry; empty = success
+     */
+    Message apply(LogEntry entry, AppliedIndex at, boolean replayed) throws IOException {
         switch (entry.getEntryCase()) {
             case WRITE_CHUNK:
-                return applyChunk(entry.getWriteChunk(), at);
+                return applyChunk(entry.getWriteChunk(), at, replayed);
             case CLOSE_CONTAINER:
                 return applyClose(entry.getCloseContainer(), at);
             case DELETE_BLOCKS:
@@ -119,19 +116,23 @@ final class EntryApplier {
         }
     }
 
-    private Message applyChunk(WriteChunk chunk, AppliedIndex at) throws IOException {
+    private Message applyChunk(WriteChunk chunk, AppliedIndex at, boolean replayed) throws IOException {
         Optional<Container> found = containerOf(chunk.getBlock().getContainerId());
         if (found.isEmpty()) {
             return Replies.error(ErrorCode.CONTAINER_NOT_OPEN.failure(
                     "Container %d is closed", chunk.getBlock().getContainerId()));
         }
         Container container = found.get();
-        boolean beforeStart = at.getIndex() <= lastAtStart;
+        if (replayed
+                && container.isOpen()
+                && damagedChunks.read(container, chunk).isEmpty()) {
+            damagedChunks.addCommitted(container, chunk);
+        }
         if (!container.isOpen()) {
             skip(container, chunk, at.getIndex());
         }
         if (container.isDamaged()) {
-            if (beforeStart) {
+            if (replayed) {
                 return Message.EMPTY;
             }
             throw ErrorCode.CONTAINER_UNHEALTHY.failure("container %d is damaged on this member", container.id());
@@ -139,13 +140,8 @@ final class EntryApplier {
         if (container.isOpen()) {
             if (!chunk.getData().isEmpty()) {
                 container.write(chunk.getExtent().getPosition(), chunk.getData().asReadOnlyByteBuffer());
-            } else if (beforeStart && data.findWhole(container, chunk).isEmpty()) {
-                container.damage(
-                        "the chunk at " + chunk.getExtent().getPosition() + " was lost before it reached the disk");
-                containers.changed(container.id());
-                skip(container, chunk, at.getIndex());
-                return Message.EMPTY;
             }
+            damagedChunks.repairFrom(container, chunk);
             snapshot.wrote(container);
         }
         AppliedIndex applied = at;
@@ -238,6 +234,7 @@ final class EntryApplier {
                 .find(containerId)
                 .filter(container -> container.isWrittenBy(pipelineId))
                 .ifPresent(container -> {
+                    damagedChunks.resolve(container, at.getTerm(), at.getIndex());
                     // A replica whose entries are skipped may lack blocks.
                     boolean changed = snapshot.isDropped(containerId)
                             ? container.change(ReplicaEvent.QUASI_CLOSE, Provenance.WITHOUT_LOG)

@@ -74,7 +74,7 @@ final class LogFinisher {
     }
 
     private final PipelineStateMachine state;
-    private final PipelineData data;
+    private final DamagedChunks damagedChunks;
     private final Containers containers;
     private final Volumes volumes;
 
@@ -88,9 +88,10 @@ final class LogFinisher {
     /** Containers with chunks in the entries after the snapshot. */
     private final Set<Long> written = new HashSet<>();
 
-    LogFinisher(PipelineStateMachine state, PipelineData data, Containers containers, Volumes volumes) {
+    LogFinisher(PipelineStateMachine state, DamagedChunks damagedChunks, Containers containers, Volumes volumes) {
+
         this.state = state;
-        this.data = data;
+        this.damagedChunks = damagedChunks;
         this.containers = containers;
         this.volumes = volumes;
     }
@@ -118,7 +119,7 @@ final class LogFinisher {
         PipelineSnapshot snapshot = state.snapshot();
         long applied = lastApplied().getIndex();
         reviewApplied(storage, applied);
-        boolean complete = read(storage, applied, this::apply) >= acknowledged;
+        boolean complete = read(storage, applied, entry -> apply(entry, acknowledged)) >= acknowledged;
         // Closed containers too: the log that could restore their changes, such as deleted blocks, is deleted next.
         snapshot.makeDurable();
         quasiClose(complete);
@@ -162,6 +163,7 @@ final class LogFinisher {
 
     private void quasiClose(Container container, Provenance provenance, boolean again) {
         try {
+            damagedChunks.resolve(container, provenance.logTerm(), provenance.logIndex());
             if (container.change(ReplicaEvent.QUASI_CLOSE, provenance)) {
                 containers.changed(container.id());
             }
@@ -253,8 +255,8 @@ final class LogFinisher {
         return RaftBytes.parse(entry.getStateMachineLogEntry().getLogData());
     }
 
-    /** @return false when the bytes of the entry's chunk are not in the container file */
-    private boolean apply(LogEntryProto entry) throws IOException {
+    /** @return false at a chunk without intact bytes that was not acknowledged or has no checksums */
+    private boolean apply(LogEntryProto entry, long acknowledged) throws IOException {
         if (!entry.hasStateMachineLogEntry()) {
             return true;
         }
@@ -278,7 +280,7 @@ final class LogFinisher {
             }
         }
         try {
-            if (body.hasWriteChunk() && lacksBytes(body.getWriteChunk())) {
+            if (body.hasWriteChunk() && endsLog(body.getWriteChunk(), entry.getIndex() <= acknowledged)) {
                 LOG.warn(
                         "Pipeline {} ends at entry {}, whose bytes are not on this disk",
                         state.pipelineId(),
@@ -311,10 +313,10 @@ final class LogFinisher {
         return true;
     }
 
-    private boolean lacksBytes(WriteChunk chunk) throws IOException {
-        return chunk.getData().isEmpty()
-                && data.findWhole(containers.get(chunk.getBlock().getContainerId()), chunk)
-                        .isEmpty();
+    private boolean endsLog(WriteChunk chunk, boolean maybeAcknowledged) throws IOException {
+        Container container = containers.get(chunk.getBlock().getContainerId());
+        return damagedChunks.read(container, chunk).isEmpty()
+                && !(maybeAcknowledged && damagedChunks.addUnapplied(container, chunk));
     }
 
     /**
@@ -378,15 +380,13 @@ final class LogFinisher {
 
     private void rewrite(Container container, WriteChunk chunk) throws IOException {
         try {
-            Optional<ByteBuffer> bytes = chunk.getData().isEmpty()
-                    ? data.findWhole(container, chunk)
-                    : Optional.of(chunk.getData().asReadOnlyByteBuffer());
-            if (bytes.isEmpty()) {
-                container.damage("a sync of its file failed, and the chunk at "
-                        + chunk.getExtent().getPosition() + " is lost");
-                return;
+            Optional<ByteBuffer> bytes = damagedChunks.read(container, chunk);
+            if (bytes.isPresent()) {
+                container.write(chunk.getExtent().getPosition(), bytes.get());
+                damagedChunks.repairFrom(container, chunk);
+            } else {
+                damagedChunks.addCommitted(container, chunk);
             }
-            container.write(chunk.getExtent().getPosition(), bytes.get());
         } catch (IOException e) {
             damage(container, "a sync of its file failed, and it can't be written again", e);
         }

@@ -171,7 +171,7 @@ final class PipelineSnapshot {
             try {
                 if (!container.isDamaged()) {
                     container.data().sync();
-                } else if (!container.isAway() && !container.trySync()) {
+                } else if (!container.isAway() && !container.tryFlush()) {
                     skipped(container.id());
                 }
             } catch (IOException | RuntimeException e) {

@@ -60,7 +60,7 @@ import org.slf4j.LoggerFactory;
  * applies the entries after the snapshot again. Rows that reached the disk meanwhile are not changed twice, because
  * each volume records the index that they contain. Small chunks are written again to the same place. A large chunk
  * whose entry was in the log before the restart is verified against its checksum, because a power failure may have
- * kept the entry and lost the data before this member acknowledged them. The replica then becomes unhealthy.
+ * kept the entry and lost the data before this member acknowledged them. See {@link DamagedChunks}.
  *
  * <p><b>Removal.</b> {@link #notifyGroupRemove} applies the rest of the log before it is deleted.
  *
@@ -89,6 +89,7 @@ final class PipelineStateMachine extends BaseStateMachine {
     private final PipelineOptions options;
     private final PipelineData data;
     private final PipelineSnapshot snapshot;
+    private final DamagedChunks damagedChunks;
     private final EntryApplier applier;
     private final PipelineLogs logs;
     private final LogFinisher finisher;
@@ -123,9 +124,11 @@ final class PipelineStateMachine extends BaseStateMachine {
         this.options = options;
         this.data = new PipelineData(this, options);
         this.snapshot = new PipelineSnapshot(pipelineId, containers);
-        this.applier = new EntryApplier(pipelineId, containers, events, data, snapshot);
+        this.damagedChunks =
+                new DamagedChunks(data, snapshot, containers, reason -> events.pipelineFailed(pipelineId, reason));
+        this.applier = new EntryApplier(pipelineId, containers, events, damagedChunks, snapshot);
         this.logs = logs;
-        this.finisher = new LogFinisher(this, data, containers, volumes);
+        this.finisher = new LogFinisher(this, damagedChunks, containers, volumes);
     }
 
     @Override
@@ -305,7 +308,6 @@ final class PipelineStateMachine extends BaseStateMachine {
         try {
             TermIndex last = log().getLastEntryTermIndex();
             lastAtStart = last == null ? -1 : last.getIndex();
-            applier.lastAtStart(lastAtStart);
         } catch (IOException e) {
             throw new OzoneException(
                     ErrorCode.IO_ERROR, "The log of pipeline " + pipelineId + " can't be read: " + e, e);
@@ -368,7 +370,9 @@ final class PipelineStateMachine extends BaseStateMachine {
                 .build();
         Message reply;
         try {
-            reply = applier.apply(entry, at);
+            boolean proposedHere = context.getStateMachineContext() instanceof Proposal;
+            // After a truncation, new entries reuse the indexes of the stored log.
+            reply = applier.apply(entry, at, !proposedHere && at.getIndex() <= lastAtStart);
         } catch (IOException | RuntimeException | Error e) {
             failed = true;
             if (!killed) {
@@ -396,7 +400,7 @@ final class PipelineStateMachine extends BaseStateMachine {
     @Override
     public long takeSnapshot() {
         TermIndex applied = getLastAppliedTermIndex();
-        if (isHalted() || applied == null || applied.getIndex() <= snapshot.index()) {
+        if (isHalted() || !damagedChunks.isEmpty() || applied == null || applied.getIndex() <= snapshot.index()) {
             return snapshot.index();
         }
         try {
@@ -528,7 +532,7 @@ final class PipelineStateMachine extends BaseStateMachine {
 
     /** Applies an entry that Raft itself would have applied. */
     void applyUnderRaft(LogEntry entry, AppliedIndex at) throws IOException {
-        applier.apply(entry, at);
+        applier.apply(entry, at, false);
         updateLastAppliedTermIndex(at.getTerm(), at.getIndex());
     }
 

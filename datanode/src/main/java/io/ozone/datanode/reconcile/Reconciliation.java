@@ -75,6 +75,7 @@ final class Reconciliation {
         container.updateChecksum();
         Merge.Outcome outcome = merge();
         if (verified) {
+            container.restoreLength();
             container.scanned(clock.millis());
         }
         if (container.state() == ContainerState.CONTAINER_QUASI_CLOSED) {
