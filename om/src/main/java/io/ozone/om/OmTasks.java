@@ -27,6 +27,7 @@ import io.ozone.server.PeriodicTasks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** OM's periodic background tasks and their intervals. Every OM schedules them; most do nothing unless it leads. */
 final class OmTasks {
@@ -96,17 +97,18 @@ final class OmTasks {
         tasks.add(DIRECTORY_DELETION, DIRECTORY_DELETION_INTERVAL, new DirectoryDeletion(proposals));
         add(
                 new TaskRuns(proposals, time, OPEN_KEY_CLEANUP, settings.get(OmSettings.OPEN_KEY_CLEANUP_INTERVAL)),
-                new OpenKeyCleanup(
+                runs -> new OpenKeyCleanup(
                         proposals,
                         time,
                         settings.get(OmSettings.OPEN_KEY_EXPIRE),
-                        settings.get(OmSettings.OPEN_KEY_CLEANUP_LIMIT)));
+                        settings.get(OmSettings.OPEN_KEY_CLEANUP_LIMIT),
+                        runs));
         add(
                 new TaskRuns(proposals, time, UPLOAD_CLEANUP, settings.get(OmSettings.UPLOAD_CLEANUP_INTERVAL)),
-                new UploadCleanup(proposals, time, settings.get(OmSettings.UPLOAD_EXPIRE)));
+                runs -> new UploadCleanup(proposals, time, settings.get(OmSettings.UPLOAD_EXPIRE), runs));
         add(
                 new TaskRuns(proposals, time, TOKEN_CLEANUP, settings.get(TokenSettings.CLEANUP_INTERVAL)),
-                new TokenCleanup(proposals, time));
+                runs -> new TokenCleanup(proposals, time, runs));
         tasks.add(GROUP_CLOCK, GROUP_CLOCK_INTERVAL, this::updateClock);
         tasks.trigger(GROUP_CLOCK);
         tasks.add(
@@ -122,17 +124,18 @@ final class OmTasks {
                             time,
                             TRASH_EMPTIER,
                             minutes(checkpoint > 0 ? Math.min(checkpoint, trashMinutes) : trashMinutes)),
-                    new TrashEmptier(proposals, time, minutes(trashMinutes)));
+                    runs -> new TrashEmptier(proposals, time, minutes(trashMinutes), runs));
         }
         if (settings.get(OmSettings.LIFECYCLE_ENABLED)) {
-            TaskRuns runs =
-                    new TaskRuns(proposals, time, LIFECYCLE_EXPIRY, settings.get(OmSettings.LIFECYCLE_INTERVAL));
-            add(runs, new LifecycleExpiry(proposals, time, settings.get(OmSettings.LIFECYCLE_BATCH), runs));
+            add(
+                    new TaskRuns(proposals, time, LIFECYCLE_EXPIRY, settings.get(OmSettings.LIFECYCLE_INTERVAL)),
+                    runs -> new LifecycleExpiry(proposals, time, settings.get(OmSettings.LIFECYCLE_BATCH), runs));
         }
         tasks.add(DUE_TASKS, TaskRuns.CHECK_INTERVAL, this::triggerDue);
     }
 
-    private void add(TaskRuns runs, PeriodicTasks.Task task) {
+    private void add(TaskRuns runs, Function<TaskRuns, PeriodicTasks.Task> create) {
+        PeriodicTasks.Task task = create.apply(runs);
         if (runs.interval().compareTo(TaskRuns.CHECK_INTERVAL) <= 0) {
             tasks.add(runs.name(), runs.interval(), task);
         } else {

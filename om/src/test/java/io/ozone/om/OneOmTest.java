@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
 import io.ozone.kv.Snapshot;
+import io.ozone.om.background.GroupTime;
+import io.ozone.om.background.Proposals;
+import io.ozone.om.background.TaskRuns;
 import io.ozone.om.state.Invariants;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -76,5 +79,9 @@ abstract class OneOmTest {
         client.close();
         end.run();
         open();
+    }
+
+    TaskRuns cleanupRuns() {
+        return new TaskRuns(new Proposals(om.node()), new GroupTime(clock, () -> true), "cleanup", Duration.ofDays(1));
     }
 }

@@ -201,7 +201,8 @@ class StaleWritesTest extends OneOmTest {
             }
         };
 
-        new OpenKeyCleanup(new Proposals(log), new GroupTime(stopped, () -> true), Duration.ZERO, 1).run();
+        new OpenKeyCleanup(new Proposals(log), new GroupTime(stopped, () -> true), Duration.ZERO, 1, cleanupRuns())
+                .run();
 
         assertThat(log.submitted).hasSize(1);
         assertThat(client.commit(V, B, "slow", slow, 1).getLength()).isEqualTo(1);

@@ -13,6 +13,7 @@ import io.ozone.om.background.UploadCleanup;
 import io.ozone.wire.om.ExpiredKey;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -42,7 +43,7 @@ class TaskRunsTest extends OneOmTest {
     @Test
     void aRunWithoutAConfirmedTimeStaysDue() throws Exception {
         clockIsTrusted = false;
-        runs("task").run(new UploadCleanup(new Proposals(om.node()), time, Duration.ZERO));
+        runs("task").run(new UploadCleanup(new Proposals(om.node()), time, Duration.ZERO, runs("task")));
         assertThat(runs("task").isDue(clock.millis())).isTrue();
     }
 
@@ -91,6 +92,55 @@ class TaskRunsTest extends OneOmTest {
         assertThat(expire(new Meddler(om.node()))).containsExactly("c", "d");
         assertThat(runs("lifecycles").isDue(clock.millis())).isFalse();
         assertThat(expire(new Meddler(om.node()))).containsExactly("a");
+    }
+
+    @Test
+    void aCleanupContinuesBehindTheLastPageOfAFailedRun() throws Exception {
+        IntStream.rangeClosed(100, 200).forEach(number -> beginUpload("k" + number));
+        Meddler failing = new Meddler(om.node());
+        failAfter(failing, 100);
+        assertThatThrownBy(() -> abortUploads(failing)).hasMessageContaining("no majority");
+        beginUpload("a");
+
+        restartAfter(om::kill);
+
+        assertThat(abortUploads(new Meddler(om.node()))).containsExactly("k200");
+        assertThat(abortUploads(new Meddler(om.node()))).containsExactly("a");
+    }
+
+    @Test
+    void anUploadThatCannotBeAbortedHoldsUpNoOther() throws Exception {
+        List.of("a", "b").forEach(this::beginUpload);
+        Meddler failing = new Meddler(om.node());
+        failing.before = () -> {
+            throw ErrorCode.CORRUPT.failure("bad row");
+        };
+
+        assertThatThrownBy(() -> abortUploads(failing)).hasMessageContaining("bad row");
+
+        assertThat(abortUploads(new Meddler(om.node()))).containsExactly("a");
+    }
+
+    private static void failAfter(Meddler log, int commands) {
+        log.before = () -> {
+            if (commands == 0) {
+                throw ErrorCode.TIMEOUT.failure("no majority");
+            }
+            failAfter(log, commands - 1);
+        };
+    }
+
+    private void beginUpload(String key) {
+        client.submit(Commands.of(Commands.upload(V, B, key)).toBuilder());
+    }
+
+    private List<String> abortUploads(Meddler log) throws Exception {
+        later = later.plusDays(2);
+        TaskRuns runs = runs("uploads");
+        runs.run(new UploadCleanup(new Proposals(log), time, Duration.ofDays(1), runs));
+        return log.submitted.stream()
+                .map(command -> command.getAbortMultipartUpload().getKey())
+                .toList();
     }
 
     private List<String> expire(Meddler log) throws Exception {

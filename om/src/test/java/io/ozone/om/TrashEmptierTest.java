@@ -93,7 +93,7 @@ class TrashEmptierTest extends OneOmTest {
         };
 
         later = Duration.ofHours(25);
-        new TrashEmptier(new Proposals(log), new GroupTime(clock, () -> true), Duration.ofDays(1)).run();
+        new TrashEmptier(new Proposals(log), new GroupTime(clock, () -> true), Duration.ofDays(1), cleanupRuns()).run();
 
         assertThat(keys()).containsExactly(".Trash/alice/010101000001/new", "restored/file");
     }
@@ -113,7 +113,8 @@ class TrashEmptierTest extends OneOmTest {
     }
 
     private void empty() throws InterruptedException {
-        new TrashEmptier(new Proposals(om.node()), new GroupTime(clock, () -> true), Duration.ofDays(1)).run();
+        new TrashEmptier(new Proposals(om.node()), new GroupTime(clock, () -> true), Duration.ofDays(1), cleanupRuns())
+                .run();
     }
 
     private List<String> keys() {

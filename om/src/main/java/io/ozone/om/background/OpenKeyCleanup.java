@@ -1,13 +1,12 @@
 package io.ozone.om.background;
 
-import io.ozone.kv.Cursor;
 import io.ozone.kv.Snapshot;
 import io.ozone.om.state.OmTables;
 import io.ozone.server.PeriodicTasks;
 import io.ozone.wire.om.DeleteOpenKeysCommand;
-import io.ozone.wire.om.Key;
 import io.ozone.wire.om.OmCommand;
 import java.time.Duration;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,11 +18,13 @@ public final class OpenKeyCleanup implements PeriodicTasks.Task {
 
     private final Proposals proposals;
     private final GroupTime time;
+    private final TableSweep sweep;
     private final long maxAgeMillis;
     private final int batchSize;
 
     /** @param batchSize sessions deleted by one command */
-    public OpenKeyCleanup(Proposals proposals, GroupTime time, Duration maxAge, int batchSize) {
+    public OpenKeyCleanup(Proposals proposals, GroupTime time, Duration maxAge, int batchSize, TaskRuns runs) {
+        this.sweep = new TableSweep(proposals, runs);
         this.proposals = proposals;
         this.time = time;
         this.maxAgeMillis = maxAge.toMillis();
@@ -38,31 +39,21 @@ public final class OpenKeyCleanup implements PeriodicTasks.Task {
             return;
         }
         long oldest = round.now() - maxAgeMillis;
-        int deleted = 0;
-        try (Snapshot rows = proposals.rows();
-                Cursor<String, Key> sessions = rows.scan(OmTables.OPEN_KEYS, null, null)) {
-            DeleteOpenKeysCommand.Builder batch = DeleteOpenKeysCommand.newBuilder();
-            while (proposals.isLeader() && sessions.next()) {
-                if (sessions.value().getModifiedMillis() < oldest) {
-                    batch.addRows(sessions.key());
-                    deleted++;
-                }
-                if (batch.getRowsCount() == batchSize) {
-                    delete(batch, oldest);
-                }
-            }
-            delete(batch, oldest);
-        }
+        long deleted = sweep.run(
+                OmTables.OPEN_KEYS,
+                session -> session.getModifiedMillis() < oldest,
+                batchSize,
+                rows -> delete(rows, oldest));
         if (deleted > 0) {
             LOG.info("Deleted {} write sessions that had not got on for {} ms", deleted, maxAgeMillis);
         }
     }
 
-    private void delete(DeleteOpenKeysCommand.Builder batch, long oldest) throws InterruptedException {
+    private void delete(List<String> batch, long oldest) throws InterruptedException {
         DeleteOpenKeysCommand.Builder idle = DeleteOpenKeysCommand.newBuilder();
         // A writer may have continued since the scan began.
         try (Snapshot rows = proposals.rows()) {
-            for (String row : batch.getRowsList()) {
+            for (String row : batch) {
                 if (rows.get(OmTables.OPEN_KEYS, row)
                         .filter(open -> open.getModifiedMillis() < oldest)
                         .isPresent()) {
@@ -73,6 +64,5 @@ public final class OpenKeyCleanup implements PeriodicTasks.Task {
         if (idle.getRowsCount() > 0 && proposals.isLeader()) {
             proposals.propose(OmCommand.newBuilder().setDeleteOpenKeys(idle).build());
         }
-        batch.clear();
     }
 }

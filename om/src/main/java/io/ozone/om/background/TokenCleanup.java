@@ -1,12 +1,10 @@
 package io.ozone.om.background;
 
-import io.ozone.kv.Cursor;
-import io.ozone.kv.Snapshot;
 import io.ozone.om.state.OmTables;
 import io.ozone.server.PeriodicTasks;
-import io.ozone.wire.om.DelegationTokenRow;
 import io.ozone.wire.om.DeleteDelegationTokensCommand;
 import io.ozone.wire.om.OmCommand;
+import java.util.List;
 
 /** Forgets delegation tokens that have expired. */
 public final class TokenCleanup implements PeriodicTasks.Task {
@@ -14,8 +12,10 @@ public final class TokenCleanup implements PeriodicTasks.Task {
 
     private final Proposals proposals;
     private final GroupTime time;
+    private final TableSweep sweep;
 
-    public TokenCleanup(Proposals proposals, GroupTime time) {
+    public TokenCleanup(Proposals proposals, GroupTime time, TaskRuns runs) {
+        this.sweep = new TableSweep(proposals, runs);
         this.proposals = proposals;
         this.time = time;
     }
@@ -28,27 +28,14 @@ public final class TokenCleanup implements PeriodicTasks.Task {
         if (round == null) {
             return;
         }
-        DeleteDelegationTokensCommand.Builder batch =
-                DeleteDelegationTokensCommand.newBuilder().setExpired(true);
-        try (Snapshot rows = proposals.rows();
-                Cursor<String, DelegationTokenRow> tokens = rows.scan(OmTables.DELEGATION_TOKENS, null, null)) {
-            while (proposals.isLeader() && tokens.next()) {
-                if (tokens.value().getExpiresMillis() <= round.now()) {
-                    batch.addIds(tokens.key());
-                }
-                if (batch.getIdsCount() == BATCH) {
-                    delete(batch);
-                }
-            }
-            delete(batch);
-        }
+        sweep.run(OmTables.DELEGATION_TOKENS, token -> token.getExpiresMillis() <= round.now(), BATCH, this::delete);
     }
 
-    private void delete(DeleteDelegationTokensCommand.Builder batch) throws InterruptedException {
-        if (batch.getIdsCount() > 0 && proposals.isLeader()) {
-            proposals.propose(
-                    OmCommand.newBuilder().setDeleteDelegationTokens(batch).build());
-        }
-        batch.clearIds();
+    private void delete(List<String> ids) throws InterruptedException {
+        proposals.propose(OmCommand.newBuilder()
+                .setDeleteDelegationTokens(DeleteDelegationTokensCommand.newBuilder()
+                        .setExpired(true)
+                        .addAllIds(ids))
+                .build());
     }
 }

@@ -54,10 +54,12 @@ public final class TrashEmptier implements PeriodicTasks.Task {
 
     private final Proposals proposals;
     private final GroupTime time;
+    private final TableSweep sweep;
     private final Duration kept;
 
     /** @param kept how long deleted files stay */
-    public TrashEmptier(Proposals proposals, GroupTime time, Duration kept) {
+    public TrashEmptier(Proposals proposals, GroupTime time, Duration kept, TaskRuns runs) {
+        this.sweep = new TableSweep(proposals, runs);
         this.proposals = proposals;
         this.time = time;
         this.kept = kept;
@@ -71,14 +73,15 @@ public final class TrashEmptier implements PeriodicTasks.Task {
             return;
         }
         Instant now = Instant.ofEpochMilli(round.now());
+        sweep.run(OmTables.BUCKETS, Directories::areIn, 1, rows -> empty(rows.get(0), now));
+    }
+
+    private void empty(String bucketRow, Instant now) throws InterruptedException {
         List<Step> steps = new ArrayList<>();
-        try (Snapshot rows = proposals.rows();
-                Cursor<String, Bucket> buckets = rows.scan(OmTables.BUCKETS, null, null)) {
-            while (buckets.next()) {
-                if (Directories.areIn(buckets.value())) {
-                    empty(rows, buckets.value(), now, steps);
-                }
-            }
+        try (Snapshot rows = proposals.rows()) {
+            rows.get(OmTables.BUCKETS, bucketRow)
+                    .filter(Directories::areIn)
+                    .ifPresent(bucket -> plan(rows, bucket, now, steps));
         }
         for (Step step : steps) {
             if (!proposals.isLeader()) {
@@ -96,11 +99,11 @@ public final class TrashEmptier implements PeriodicTasks.Task {
                     ErrorCode.VOLUME_NOT_FOUND);
         }
         if (!steps.isEmpty()) {
-            LOG.info("Moved or deleted {} directories of the trash", steps.size());
+            LOG.info("Moved or deleted {} directories of the trash of {}", steps.size(), bucketRow);
         }
     }
 
-    private void empty(Snapshot rows, Bucket bucket, Instant now, List<Step> steps) {
+    private void plan(Snapshot rows, Bucket bucket, Instant now, List<Step> steps) {
         for (String user : directoriesIn(rows, bucket, TRASH).keySet()) {
             String own = TRASH + "/" + user;
             directoriesIn(rows, bucket, own).forEach((name, directory) -> {

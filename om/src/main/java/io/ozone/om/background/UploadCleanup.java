@@ -1,14 +1,11 @@
 package io.ozone.om.background;
 
 import io.ozone.common.error.ErrorCode;
-import io.ozone.kv.Cursor;
-import io.ozone.kv.Snapshot;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
 import io.ozone.server.PeriodicTasks;
 import io.ozone.wire.om.AbortMultipartUploadCommand;
 import io.ozone.wire.om.OmCommand;
-import io.ozone.wire.om.Upload;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,9 +19,11 @@ public final class UploadCleanup implements PeriodicTasks.Task {
 
     private final Proposals proposals;
     private final GroupTime time;
+    private final TableSweep sweep;
     private final long maxAgeMillis;
 
-    public UploadCleanup(Proposals proposals, GroupTime time, Duration maxAge) {
+    public UploadCleanup(Proposals proposals, GroupTime time, Duration maxAge, TaskRuns runs) {
+        this.sweep = new TableSweep(proposals, runs);
         this.proposals = proposals;
         this.time = time;
         this.maxAgeMillis = maxAge.toMillis();
@@ -39,16 +38,8 @@ public final class UploadCleanup implements PeriodicTasks.Task {
             return;
         }
         long oldest = round.now() - maxAgeMillis;
-        int aborted = 0;
-        try (Snapshot rows = proposals.rows();
-                Cursor<String, Upload> uploads = rows.scan(OmTables.UPLOADS, null, null)) {
-            while (proposals.isLeader() && uploads.next()) {
-                if (uploads.value().getCreatedMillis() < oldest) {
-                    abort(uploads.key());
-                    aborted++;
-                }
-            }
-        }
+        long aborted = sweep.run(
+                OmTables.UPLOADS, upload -> upload.getCreatedMillis() < oldest, 1, rows -> abort(rows.get(0)));
         if (aborted > 0) {
             LOG.info("Aborted {} multipart uploads that were older than {} ms", aborted, maxAgeMillis);
         }
