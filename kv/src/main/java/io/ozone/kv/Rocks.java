@@ -19,10 +19,12 @@ import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.PerfContext;
 import org.rocksdb.PerfLevel;
+import org.rocksdb.Range;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
+import org.rocksdb.SizeApproximationFlag;
 import org.rocksdb.Slice;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
@@ -268,6 +270,18 @@ final class Rocks {
             database.compactRange(family.handle(), first, last, compacting);
         } catch (RocksDBException e) {
             throw RocksErrors.of(directory, "compacting table " + family.name(), e);
+        } finally {
+            leave(slot);
+        }
+    }
+
+    /** An estimate of the bytes that the table's files have between two keys. */
+    long bytesBetween(Family family, byte[] from, byte[] to) {
+        int slot = enter();
+        try (Slice start = new Slice(from);
+                Slice limit = new Slice(to)) {
+            return database.getApproximateSizes(
+                            family.handle(), List.of(new Range(start, limit)), SizeApproximationFlag.INCLUDE_FILES)[0];
         } finally {
             leave(slot);
         }

@@ -23,6 +23,8 @@ import org.rocksdb.Priority;
  * 1.1. The background threads belong to RocksDB's default environment, which all stores of a process share.
  */
 final class RocksConfig {
+    static final long TABLE_FILE_BYTES = 64L << 20;
+
     /** By size. A cache lives as long as the process. */
     private static final Map<Long, Cache> CACHES = new ConcurrentHashMap<>();
 
@@ -98,7 +100,7 @@ final class RocksConfig {
                 .setMaxWriteBufferNumber(4)
                 .setArenaBlockSize(Math.max(64L << 10, options.writeBufferBytes() / 64))
                 .setLevelCompactionDynamicLevelBytes(true)
-                .setTargetFileSizeBase(64L << 20)
+                .setTargetFileSizeBase(TABLE_FILE_BYTES)
                 .setMaxBytesForLevelBase(256L << 20)
                 .setCompactionPriority(CompactionPriority.MinOverlappingRatio)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION);

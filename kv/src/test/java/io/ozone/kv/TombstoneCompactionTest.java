@@ -90,6 +90,28 @@ class TombstoneCompactionTest {
         }
     }
 
+    @Test
+    void aCompactionIncludesRequestsUpToTheFirstLargeGap() throws RocksDBException {
+        rocks.flush();
+        Family family = rocks.family(NAMES);
+        long fifth = rocks.bytesBetween(family, key(0), key(ROWS)) / 5;
+        List<KeyRange> others = IntStream.of(29_000, 10_000, 19_000, 0, 13_000, 17_000)
+                .mapToObj(row -> new KeyRange(key(row), key(row + 10)))
+                .toList();
+
+        KeyRange range = TombstoneCompaction.widen(
+                new KeyRange(key(15_000), key(15_010)),
+                others,
+                (from, to) -> rocks.bytesBetween(family, from, to) < fifth);
+
+        assertThat(range.lower()).isEqualTo(key(10_000));
+        assertThat(range.upper()).isEqualTo(key(19_000));
+    }
+
+    private static byte[] key(int row) {
+        return NAMES.keys().encode(name(row));
+    }
+
     /** Checks the rows that a scan returns, and counts the tombstones that it steps over. */
     private long skippedByScan(IntPredicate deleted) {
         List<String> live = IntStream.range(0, ROWS)
