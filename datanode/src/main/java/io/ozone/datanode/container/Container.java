@@ -404,12 +404,22 @@ public final class Container {
     public void restoreLength() {
         long end = stats.getEnd();
         try {
-            if (Files.exists(data.path()) && data.size() < end) {
+            if (Files.exists(data.path()) && data.size() < end && data.size() >= endOfBlocks()) {
                 write(end - 1, ByteBuffer.allocate(1));
             }
         } catch (IOException e) {
             throw new OzoneException(ErrorCode.IO_ERROR, data + " can't be extended: " + e, e);
         }
+    }
+
+    private long endOfBlocks() {
+        long end = 0;
+        for (CommittedBlocks blocks = new CommittedBlocks(this, 0); blocks.hasNext(); ) {
+            end = blocks.next().block().getChunksList().stream()
+                    .mapToLong(ChunkRun::end)
+                    .reduce(end, Math::max);
+        }
+        return end;
     }
 
     /** Whether the block is committed here, or Storage Container Manager has had it deleted. */

@@ -118,8 +118,8 @@ final class DamagedChunks {
      *
      * <p>An entry that is not known to be committed may be a write that a power failure has torn. No other member may
      * have its block, and a replica with that block could be neither repaired nor removed. So the replica is
-     * quasi-closed as incomplete, without the block, and the log is kept. If the block was acknowledged, a merge
-     * brings it back.
+     * quasi-closed as incomplete, without the block, and the log is kept. A merge fetches the block from a member
+     * that has it intact.
      */
     void resolve(Container container, long logTerm, long logIndex) {
         if (!byContainer.containsKey(container.id()) || container.isOffline()) {
@@ -131,9 +131,6 @@ final class DamagedChunks {
         List<Damage> doubtful =
                 inBlocks.stream().filter(damage -> !damage.committed()).toList();
         inBlocks.stream().filter(Damage::committed).findFirst().ifPresent(damage -> mark(container, damage.chunk()));
-        if (container.isOpen()) {
-            container.restoreLength();
-        }
         if (!doubtful.isEmpty()) {
             snapshot.skipped(container.id());
             // The state comes first: after a crash, an open replica would not know that it lacks blocks.
@@ -144,6 +141,9 @@ final class DamagedChunks {
                 container.volume().store().flush();
             }
             containers.changed(container.id());
+        }
+        if (!container.isDamaged()) {
+            container.restoreLength();
         }
         byContainer.removeAll(container.id());
     }

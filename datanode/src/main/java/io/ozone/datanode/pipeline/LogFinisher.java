@@ -152,12 +152,15 @@ final class LogFinisher {
         return last == null ? TermIndex.valueOf(0, -1) : last;
     }
 
-    private void quasiClose(boolean complete) {
+    private Provenance ended(boolean complete) {
         TermIndex last = lastApplied();
-        Provenance ended = new Provenance("", !complete, last.getTerm(), Math.max(0, last.getIndex()));
+        return new Provenance("", !complete, last.getTerm(), Math.max(0, last.getIndex()));
+    }
+
+    private void quasiClose(boolean complete) {
         for (Container container : containers.ofPipeline(state.pipelineId())) {
             boolean skipped = state.snapshot().isDropped(container.id());
-            quasiClose(container, skipped ? Provenance.WITHOUT_LOG : ended, false);
+            quasiClose(container, skipped ? Provenance.WITHOUT_LOG : ended(complete), false);
         }
     }
 
@@ -255,7 +258,7 @@ final class LogFinisher {
         return RaftBytes.parse(entry.getStateMachineLogEntry().getLogData());
     }
 
-    /** @return false at a chunk without intact bytes that was not acknowledged or has no checksums */
+    /** @return false at a chunk without intact bytes that was not acknowledged */
     private boolean apply(LogEntryProto entry, long acknowledged) throws IOException {
         if (!entry.hasStateMachineLogEntry()) {
             return true;
@@ -268,24 +271,20 @@ final class LogFinisher {
             state.skipUnderRaft(entry);
             return true;
         }
-        if (body.hasWriteChunk()) {
-            WriteChunk chunk = body.getWriteChunk();
-            long id = chunk.getBlock().getContainerId();
-            written.add(id);
-            Optional<Container> container = closing.contains(id) ? Optional.empty() : state.containerOf(id);
-            if (container.filter(Container::isOpen).isEmpty()) {
-                container.ifPresent(ended -> state.skipChunk(ended, chunk, entry.getIndex()));
-                state.skipUnderRaft(entry);
-                return true;
-            }
+        if (body.hasWriteChunk() && skipIfEnded(entry, body.getWriteChunk())) {
+            return true;
         }
         try {
-            if (body.hasWriteChunk() && endsLog(body.getWriteChunk(), entry.getIndex() <= acknowledged)) {
+            if (body.hasWriteChunk() && !checkBytes(body.getWriteChunk(), entry.getIndex() <= acknowledged)) {
                 LOG.warn(
                         "Pipeline {} ends at entry {}, whose bytes are not on this disk",
                         state.pipelineId(),
                         entry.getIndex());
                 return false;
+            }
+            // The check may have closed the replica.
+            if (body.hasWriteChunk() && skipIfEnded(entry, body.getWriteChunk())) {
+                return true;
             }
             state.applyUnderRaft(
                     body,
@@ -313,10 +312,30 @@ final class LogFinisher {
         return true;
     }
 
-    private boolean endsLog(WriteChunk chunk, boolean maybeAcknowledged) throws IOException {
+    /** @return false when the bytes are damaged or missing, and this member has not acknowledged them */
+    private boolean checkBytes(WriteChunk chunk, boolean maybeAcknowledged) throws IOException {
         Container container = containers.get(chunk.getBlock().getContainerId());
-        return damagedChunks.read(container, chunk).isEmpty()
-                && !(maybeAcknowledged && damagedChunks.addUnapplied(container, chunk));
+        if (damagedChunks.read(container, chunk).isPresent()) {
+            return true;
+        }
+        if (maybeAcknowledged && !damagedChunks.addUnapplied(container, chunk)) {
+            state.snapshot().skipped(container.id());
+            quasiClose(container, ended(false), false);
+        }
+        return maybeAcknowledged;
+    }
+
+    /** Skips the entry of a chunk whose replica takes no more chunks, and returns whether it has done so. */
+    private boolean skipIfEnded(LogEntryProto entry, WriteChunk chunk) {
+        long id = chunk.getBlock().getContainerId();
+        written.add(id);
+        Optional<Container> container = closing.contains(id) ? Optional.empty() : state.containerOf(id);
+        if (container.filter(Container::isOpen).isPresent()) {
+            return false;
+        }
+        container.ifPresent(ended -> state.skipChunk(ended, chunk, entry.getIndex()));
+        state.skipUnderRaft(entry);
+        return true;
     }
 
     /**

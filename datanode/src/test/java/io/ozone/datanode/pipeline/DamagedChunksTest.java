@@ -115,14 +115,7 @@ class DamagedChunksTest extends OneMemberPipeline {
     @Test
     void aLostChunkWithoutChecksumsGetsNoRow() throws IOException {
         long length = Files.size(dataFile);
-        WriteRequest request = WriteRequest.newBuilder()
-                .setPipelineId(id)
-                .setBlock(block(LARGE + 1))
-                .setChecksum(Checksums.compute(
-                        ChecksumType.CHECKSUM_NONE, 16 << 10, data(LARGE + 1).asReadOnlyByteBuffer()))
-                .setEndOfBlock(true)
-                .build();
-        pipelines.write(request, SharedBuffer.wrap(data(LARGE + 1))).join();
+        writeWithoutChecksums();
         write(SMALL + 1);
         kill();
         truncate(length);
@@ -130,6 +123,24 @@ class DamagedChunksTest extends OneMemberPipeline {
         pipelines.remove(id);
 
         assertThat(container().hasOrDeleted(LARGE + 1)).isFalse();
+        assertThat(logNames()).containsExactly("damaged-" + id);
+    }
+
+    @Test
+    void aLostChunkWithoutChecksumsIsNotFilledWithZerosAndCostsNoOtherContainer() throws IOException {
+        long length = Files.size(dataFile);
+        write(block(LARGE + 2), 0, LARGE, false);
+        writeWithoutChecksums();
+        container().volume().store().flush();
+        write(OTHER, SMALL);
+        restartWithoutApplying();
+        truncate(length);
+
+        pipelines.remove(id);
+
+        assertThat(dataFile).hasSize(length);
+        assertThat(container().provenance().incomplete()).isTrue();
+        assertThat(read(OTHER)).isEqualTo(data(SMALL));
         assertThat(logNames()).containsExactly("damaged-" + id);
     }
 
@@ -146,6 +157,17 @@ class DamagedChunksTest extends OneMemberPipeline {
         try (FileChannel file = FileChannel.open(dataFile, StandardOpenOption.WRITE)) {
             file.truncate(length);
         }
+    }
+
+    private void writeWithoutChecksums() {
+        WriteRequest request = WriteRequest.newBuilder()
+                .setPipelineId(id)
+                .setBlock(block(LARGE + 1))
+                .setChecksum(Checksums.compute(
+                        ChecksumType.CHECKSUM_NONE, 16 << 10, data(LARGE + 1).asReadOnlyByteBuffer()))
+                .setEndOfBlock(true)
+                .build();
+        pipelines.write(request, SharedBuffer.wrap(data(LARGE + 1))).join();
     }
 
     private Path descriptor() {
