@@ -36,6 +36,14 @@ final class DataDirectories {
                 .toList();
     }
 
+    /** The copies that the datanode receives at a time, and the threads that send copies. */
+    static int copyStreams(Settings settings) {
+        int streams = settings.get(DatanodeSettings.REPLICATION_STREAMS);
+        return settings.isSet(DatanodeSettings.REPLICATION_STREAMS)
+                ? streams
+                : Math.max(streams, volumes(settings).size());
+    }
+
     static Path identity(Settings settings) {
         return ServerSettings.metadataDirectory(settings, DatanodeSettings.ID_DIR);
     }

@@ -227,9 +227,7 @@ public final class DatanodeServer implements AutoCloseable {
                     containers,
                     lanes,
                     DiskPaces.forCopies(settings, clientDelay, clock),
-                    Math.max(
-                            settings.get(DatanodeSettings.REPLICATION_STREAMS),
-                            settings.isSet(DatanodeSettings.REPLICATION_STREAMS) ? 1 : roots.size()),
+                    DataDirectories.copyStreams(settings),
                     settings.get(DatanodeSettings.REPLICATION_QUEUE),
                     pendingReports::copyFailed);
             Detachment detachment = new Detachment(pipelines);

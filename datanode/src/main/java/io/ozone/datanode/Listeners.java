@@ -45,7 +45,7 @@ final class Listeners {
             Metrics metrics) {
         this.settings = settings;
         this.dataThreads = DaemonThreads.pool("datanode-service", settings.get(DatanodeSettings.HANDLERS));
-        this.copyThreads = DaemonThreads.pool("container-export", settings.get(DatanodeSettings.REPLICATION_STREAMS));
+        this.copyThreads = DaemonThreads.pool("container-export", DataDirectories.copyStreams(settings));
         try {
             if (settings.get(DatanodeSettings.LANE_ENABLED)) {
                 lane = Optional.of(atPort(

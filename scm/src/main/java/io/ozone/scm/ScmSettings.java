@@ -264,7 +264,8 @@ public final class ScmSettings {
             20,
             1,
             10_000,
-            "Each datanode takes part in at most this many container copies at the same time."));
+            "Each datanode takes part in at most this many container copies at the same time. If not set, a datanode"
+                    + " with many disks takes part in two for each disk."));
     public static final Setting<Integer> REPLICA_DELETION_LIMIT = own(Setting.integer(
             "hdds.scm.replication.datanode.delete.container.limit",
             40,

@@ -60,7 +60,7 @@ public final class Reconciler implements AutoCloseable {
         this.lanes = lanes;
         this.detachment = detachment;
         this.clock = clock;
-        this.paces = DiskPaces.forEachDisk(() -> new DiskPace(bytesPerSecond, delay, clock));
+        this.paces = DiskPaces.forEachDisk(any -> new DiskPace(bytesPerSecond, delay, clock));
         this.threads = DaemonThreads.pool("reconcile", Math.max(1, volumes.size()));
         this.merges = DaemonThreads.pool("merge", volumes.size() + 1);
         this.mergePaces = mergePaces;

@@ -51,6 +51,13 @@ public final class DiskPace {
         this.share = Math.max(FIRST_SHARE, leastShare);
     }
 
+    /** Beside clients, copies get the rate that moves a full disk in a week, up to half of the limit. */
+    static DiskPace forCopies(long capacityBytes, long bytesPerSecond, ClientDelay delay, Clock clock) {
+        DiskPace pace = new DiskPace(bytesPerSecond, delay, clock);
+        pace.need(Math.min(bytesPerSecond / 2.0, (double) capacityBytes / TimeUnit.DAYS.toSeconds(7)));
+        return pace;
+    }
+
     /**
      * Sets the bytes per second that work with a deadline gets in any case, also above the limit and beside clients.
      */

@@ -5,7 +5,7 @@ import io.ozone.common.time.Clock;
 import io.ozone.datanode.DatanodeSettings;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /** The paces of one kind of background work on all disks. */
 public interface DiskPaces {
@@ -15,14 +15,14 @@ public interface DiskPaces {
     static DiskPaces forCopies(Settings settings, ClientDelay delay, Clock clock) {
         long limit = settings.get(DatanodeSettings.REPLICATION_BANDWIDTH);
         if (!settings.isSet(DatanodeSettings.REPLICATION_BANDWIDTH)) {
-            return forEachDisk(() -> new DiskPace(limit, delay, clock));
+            return forEachDisk(volume -> DiskPace.forCopies(volume.capacity(), limit, delay, clock));
         }
         DiskPace shared = new DiskPace(limit, delay, clock);
         return volume -> shared;
     }
 
-    static DiskPaces forEachDisk(Supplier<DiskPace> create) {
+    static DiskPaces forEachDisk(Function<Volume, DiskPace> create) {
         Map<Volume, DiskPace> paces = new ConcurrentHashMap<>();
-        return volume -> paces.computeIfAbsent(volume, any -> create.get());
+        return volume -> paces.computeIfAbsent(volume, create);
     }
 }

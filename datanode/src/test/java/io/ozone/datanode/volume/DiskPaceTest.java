@@ -67,6 +67,19 @@ class DiskPaceTest {
         assertThat(Duration.ofNanos(clock.nanos).multipliedBy(1_000)).isBetween(Duration.ofDays(6), week);
     }
 
+    /** Copies rest for a fifth of the time, while the delay of clients is measured. */
+    @Test
+    void aFullDiskIsCopiedWithinNineDaysBesideClients() {
+        long disk = 20_000_000_000_000L;
+        DiskPace copies = DiskPace.forCopies(disk, LIMIT, delay, clock);
+
+        for (long copied = 0; copied < disk / 1_000; copied += MESSAGE) {
+            clock.nanos = copies.reserve(MESSAGE, true);
+        }
+
+        assertThat(Duration.ofNanos(clock.nanos).multipliedBy(1_000)).isBetween(Duration.ofDays(7), Duration.ofDays(9));
+    }
+
     @Test
     void urgentWorkDoesNotWaitForWorkThatGivesWayToClients() {
         pace.reserve(LIMIT, true);

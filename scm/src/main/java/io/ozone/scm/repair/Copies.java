@@ -24,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 
 /**
  * Copies of containers that datanodes are making. The target fetches from a source, so SCM tells only the target. A
@@ -79,7 +80,7 @@ final class Copies {
     private final Placement placement;
     private final CommandQueues commands;
     private final Clock clock;
-    private final int perDatanode;
+    private final ToIntFunction<String> perDatanode;
     private final long timeoutNanos;
     private final long retryNanos;
     private final Map<Long, Map<String, Copy>> running = new HashMap<>();
@@ -106,7 +107,7 @@ final class Copies {
             Placement placement,
             CommandQueues commands,
             Clock clock,
-            int perDatanode,
+            ToIntFunction<String> perDatanode,
             Duration timeout,
             Duration retry) {
         this.nodes = nodes;
@@ -308,7 +309,7 @@ final class Copies {
     }
 
     private boolean isFree(String uuid) {
-        return load.getOrDefault(uuid, 0) < perDatanode;
+        return load.getOrDefault(uuid, 0) < perDatanode.applyAsInt(uuid);
     }
 
     private boolean isAvoided(long containerId, String uuid) {

@@ -27,12 +27,15 @@ public final class Repairs {
             CommandQueues commands,
             Clock clock,
             LongSupplier term) {
+        int limit = settings.get(ScmSettings.REPLICATION_LIMIT);
         Copies copies = new Copies(
                 nodes,
                 placement,
                 commands,
                 clock,
-                settings.get(ScmSettings.REPLICATION_LIMIT),
+                settings.isSet(ScmSettings.REPLICATION_LIMIT)
+                        ? uuid -> limit
+                        : uuid -> Math.max(limit, 2 * nodes.workingDisks(uuid)),
                 settings.get(ScmSettings.REPLICATION_TIMEOUT),
                 settings.get(ScmSettings.REPLICATION_RETRY));
         Removals removals =
