@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * Compacts the ranges in which scans skip many deleted rows. RocksDB keeps a tombstone for each deleted row until a
  * compaction happens to reach it, and every scan steps over the tombstones one by one.
  *
- * <p>One compaction runs at a time, and is followed by a pause of the same length. The next compaction includes the
+ * <p>One compaction runs at a time, and is followed by a pause of the same length. The next compaction extends to the
  * nearby ranges that were requested in the pause: one by one, they would rewrite the same files again and again. Other
  * requests are dropped, because a range that is still read is requested again.
  *

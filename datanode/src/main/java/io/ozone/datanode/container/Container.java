@@ -406,6 +406,7 @@ public final class Container {
         try {
             if (Files.exists(data.path()) && data.size() < end && data.size() >= endOfBlocks()) {
                 write(end - 1, ByteBuffer.allocate(1));
+                data.sync();
             }
         } catch (IOException e) {
             throw new OzoneException(ErrorCode.IO_ERROR, data + " can't be extended: " + e, e);

@@ -7,10 +7,13 @@ import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.container.Provenance;
 import io.ozone.datanode.container.ReplicaEvent;
+import io.ozone.wire.BlockId;
 import io.ozone.wire.datanode.WriteChunk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -29,20 +32,9 @@ final class DamagedChunks {
     private final PipelineSnapshot snapshot;
     private final Containers containers;
     private final Consumer<String> closePipeline;
-    private final ListMultimap<Long, Damage> byContainer = ArrayListMultimap.create();
-
-    /**
-     * @param committed whether Raft is known to have committed the chunk's entry
-     * @param bcsid the replica's BCSID before that entry
-     */
-    private record Damage(WriteChunk chunk, boolean committed, long bcsid) {
-        boolean isRepeatedBy(WriteChunk other) {
-            return chunk.getBlock().equals(other.getBlock())
-                    && chunk.getOffset() == other.getOffset()
-                    && chunk.getExtent().getLength() == other.getExtent().getLength()
-                    && chunk.getChecksum().equals(other.getChecksum());
-        }
-    }
+    private final ListMultimap<Long, WriteChunk> byContainer = ArrayListMultimap.create();
+    /** Damaged blocks whose last entry Raft may never have committed, each with its replica's BCSID before it. */
+    private final Map<BlockId, Long> doubtful = new HashMap<>();
 
     DamagedChunks(PipelineData data, PipelineSnapshot snapshot, Containers containers, Consumer<String> closePipeline) {
         this.data = data;
@@ -70,47 +62,54 @@ final class DamagedChunks {
                 : Optional.empty();
     }
 
-    /** A chunk without checksums marks its replica at once, because its row would pass off zeros as data. */
+    boolean affects(BlockId block) {
+        return !isEmpty()
+                && byContainer.get(block.getContainerId()).stream()
+                        .anyMatch(chunk -> chunk.getBlock().equals(block));
+    }
+
+    /** @return false for a chunk without checksums, which must get no row: the row would pass off zeros as data */
+    boolean add(Container container, WriteChunk chunk) {
+        return hasChecksums(chunk) && byContainer.put(container.id(), chunk);
+    }
+
+    /** Adds a chunk that Raft has committed. A chunk without checksums marks its replica at once. */
     void addCommitted(Container container, WriteChunk chunk) {
         if (isEmpty()) {
             closePipeline.accept("in container " + container.id() + ", " + describe(chunk));
         }
-        if (hasChecksums(chunk)) {
-            byContainer.put(container.id(), new Damage(chunk, true, 0));
-        } else {
+        if (!add(container, chunk)) {
             mark(container, chunk);
         }
     }
 
-    /**
-     * Adds a chunk that Raft has not applied in this process.
-     *
-     * @return false when the chunk must get no row
-     */
-    boolean addUnapplied(Container container, WriteChunk chunk) {
-        if (hasChecksums(chunk)) {
-            byContainer.put(
-                    container.id(),
-                    new Damage(
-                            chunk,
-                            container.hasCommittedChunk(chunk),
-                            container.stats().getBcsid()));
+    /** Called before any chunk is applied without Raft. */
+    void beforeFinishing(Container container, WriteChunk chunk) {
+        BlockId block = chunk.getBlock();
+        if (chunk.getEndOfBlock() && affects(block) && !container.hasOrDeleted(block.getLocalId())) {
+            doubtful.put(block, container.stats().getBcsid());
         }
-        return hasChecksums(chunk);
     }
 
     /** A writer's repetition of a chunk is acknowledged and freed, so its bytes must first replace the damaged ones. */
     void repairFrom(Container container, WriteChunk chunk) throws IOException {
-        if (isEmpty()) {
+        if (!affects(chunk.getBlock())) {
             return;
         }
-        for (Damage damage : List.copyOf(byContainer.get(container.id()))) {
-            Optional<ByteBuffer> bytes = damage.isRepeatedBy(chunk) ? read(container, chunk) : Optional.empty();
+        for (WriteChunk damaged : List.copyOf(byContainer.get(container.id()))) {
+            Optional<ByteBuffer> bytes = repeats(chunk, damaged) ? read(container, chunk) : Optional.empty();
             if (bytes.isPresent()) {
-                container.write(damage.chunk().getExtent().getPosition(), bytes.get());
-                byContainer.remove(container.id(), damage);
+                container.write(damaged.getExtent().getPosition(), bytes.get());
+                byContainer.remove(container.id(), damaged);
             }
         }
+    }
+
+    private static boolean repeats(WriteChunk chunk, WriteChunk other) {
+        return chunk.getBlock().equals(other.getBlock())
+                && chunk.getOffset() == other.getOffset()
+                && chunk.getExtent().getLength() == other.getExtent().getLength()
+                && chunk.getChecksum().equals(other.getChecksum());
     }
 
     /**
@@ -125,19 +124,23 @@ final class DamagedChunks {
         if (!byContainer.containsKey(container.id()) || container.isOffline()) {
             return;
         }
-        List<Damage> inBlocks = byContainer.get(container.id()).stream()
-                .filter(damage -> container.hasCommittedChunk(damage.chunk()))
+        List<WriteChunk> inBlocks = byContainer.get(container.id()).stream()
+                .filter(container::hasCommittedChunk)
                 .toList();
-        List<Damage> doubtful =
-                inBlocks.stream().filter(damage -> !damage.committed()).toList();
-        inBlocks.stream().filter(Damage::committed).findFirst().ifPresent(damage -> mark(container, damage.chunk()));
-        if (!doubtful.isEmpty()) {
+        List<BlockId> leftOut = inBlocks.stream()
+                .map(WriteChunk::getBlock)
+                .filter(doubtful::containsKey)
+                .toList();
+        inBlocks.stream()
+                .filter(chunk -> !doubtful.containsKey(chunk.getBlock()))
+                .findFirst()
+                .ifPresent(chunk -> mark(container, chunk));
+        if (!leftOut.isEmpty()) {
             snapshot.skipped(container.id());
             // The state comes first: after a crash, an open replica would not know that it lacks blocks.
             container.change(ReplicaEvent.QUASI_CLOSE, new Provenance("", true, logTerm, logIndex));
             if (!container.isAway()) {
-                doubtful.forEach(damage -> BlockChanges.leaveOut(
-                        container, damage.chunk().getBlock().getLocalId(), damage.bcsid()));
+                leftOut.forEach(block -> BlockChanges.leaveOut(container, block.getLocalId(), doubtful.get(block)));
                 container.volume().store().flush();
             }
             containers.changed(container.id());

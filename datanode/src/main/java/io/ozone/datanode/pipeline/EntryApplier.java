@@ -153,6 +153,12 @@ final class EntryApplier {
         }
         try {
             long index = BlockChanges.addChunk(container, chunk, pipelineId, at.getIndex(), applied);
+            if (chunk.getEndOfBlock() && damagedChunks.affects(chunk.getBlock())) {
+                // The writer still has the bytes, and writes them to another block.
+                return Replies.error(ErrorCode.CONTAINER_UNHEALTHY.failure(
+                        "Block %d/%d is damaged here: write another block",
+                        container.id(), chunk.getBlock().getLocalId()));
+            }
             return index == at.getIndex() ? Message.EMPTY : Replies.index(index);
         } catch (OzoneException e) {
             if (!BlockChanges.isRefusal(e)) {

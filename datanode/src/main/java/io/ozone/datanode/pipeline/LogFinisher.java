@@ -315,14 +315,17 @@ final class LogFinisher {
     /** @return false when the bytes are damaged or missing, and this member has not acknowledged them */
     private boolean checkBytes(WriteChunk chunk, boolean maybeAcknowledged) throws IOException {
         Container container = containers.get(chunk.getBlock().getContainerId());
-        if (damagedChunks.read(container, chunk).isPresent()) {
-            return true;
+        boolean intact = damagedChunks.read(container, chunk).isPresent();
+        if (!intact && !maybeAcknowledged) {
+            return false;
         }
-        if (maybeAcknowledged && !damagedChunks.addUnapplied(container, chunk)) {
+        if (intact || damagedChunks.add(container, chunk)) {
+            damagedChunks.beforeFinishing(container, chunk);
+        } else {
             state.snapshot().skipped(container.id());
             quasiClose(container, ended(false), false);
         }
-        return maybeAcknowledged;
+        return true;
     }
 
     /** Skips the entry of a chunk whose replica takes no more chunks, and returns whether it has done so. */

@@ -48,6 +48,19 @@ class DamagedChunksTest extends OneMemberPipeline {
     }
 
     @Test
+    void aBlockWithADamagedChunkIsNotAcknowledged() throws IOException {
+        long length = Files.size(dataFile);
+        write(block(1), 0, LARGE, false);
+        kill();
+        truncate(length);
+        replay();
+
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThatThrownBy(() -> write(block(1), LARGE, SMALL, true)).hasMessageContaining("write another block");
+        }
+    }
+
+    @Test
     void aKillBeforeTheMarkDoesNotHideTheDamage() throws IOException {
         kill();
         damageFirstChunk();
