@@ -78,6 +78,8 @@ public final class Container {
     /** Whether the replica is damaged only in memory, so that the next start may find it open and intact. */
     private volatile boolean unrecorded;
 
+    private volatile boolean hadDamagedChunk;
+
     /** Completes when all data writes queued so far have ended. Guarded by this. */
     private CompletableFuture<Void> lastWrite = CompletableFuture.completedFuture(null);
 
@@ -142,6 +144,15 @@ public final class Container {
     /** Whether data read from this replica must be verified against its checksums. */
     public boolean isDamaged() {
         return state() == ContainerState.CONTAINER_UNHEALTHY;
+    }
+
+    /** Whether this process has found a damaged chunk while the replica was open. The state may not show that yet. */
+    public boolean hadDamagedChunk() {
+        return hadDamagedChunk;
+    }
+
+    public void noticeDamagedChunk() {
+        hadDamagedChunk = true;
     }
 
     /** Whether this replica has more of the container than another one. */

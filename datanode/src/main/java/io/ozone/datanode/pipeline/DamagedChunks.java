@@ -70,7 +70,17 @@ final class DamagedChunks {
 
     /** @return false for a chunk without checksums, which must get no row: the row would pass off zeros as data */
     boolean add(Container container, WriteChunk chunk) {
-        return hasChecksums(chunk) && byContainer.put(container.id(), chunk);
+        container.noticeDamagedChunk();
+        if (hasChecksums(chunk)) {
+            byContainer.put(container.id(), chunk);
+            return true;
+        }
+        // Later small chunks may have rows already, and their only bytes in the log.
+        snapshot.skipped(container.id());
+        if (container.hasCommittedChunk(chunk)) {
+            mark(container, chunk);
+        }
+        return false;
     }
 
     /** Adds a chunk that Raft has committed. A chunk without checksums marks its replica at once. */
@@ -78,7 +88,7 @@ final class DamagedChunks {
         if (isEmpty()) {
             closePipeline.accept("in container " + container.id() + ", " + describe(chunk));
         }
-        if (!add(container, chunk)) {
+        if (!add(container, chunk) && container.isOpen()) {
             mark(container, chunk);
         }
     }

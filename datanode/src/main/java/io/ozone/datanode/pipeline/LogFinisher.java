@@ -322,7 +322,6 @@ final class LogFinisher {
         if (intact || damagedChunks.add(container, chunk)) {
             damagedChunks.beforeFinishing(container, chunk);
         } else {
-            state.snapshot().skipped(container.id());
             quasiClose(container, ended(false), false);
         }
         return true;

@@ -141,9 +141,11 @@ final class ReadCall {
     }
 
     private void send(ReadReply reply, long at, int length) throws IOException {
+        boolean verifies = container.isDamaged()
+                || (container.hadDamagedChunk() && reply.getChecksum().getType() != ChecksumType.CHECKSUM_NONE);
         if (length >= LEAST_FILE_BYTES
                 && CallData.takesFiles()
-                && !container.isDamaged()
+                && !verifies
                 && at + length <= container.data().size()) {
             SentRange range = new SentRange(container, at, length, suspects);
             CallData.send(client, reply, range);
@@ -154,7 +156,7 @@ final class ReadCall {
         long start = System.nanoTime();
         container.data().read(at, data.bytes());
         delay.read(System.nanoTime() - start);
-        if (container.isDamaged()) {
+        if (verifies) {
             verifyDamaged(data.bytes(), reply.getChecksum());
         }
         CallData.send(client, reply, data);

@@ -2,6 +2,7 @@ package io.ozone.datanode.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.protobuf.ByteString;
 import io.ozone.common.checksum.Checksums;
@@ -20,6 +21,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The other replicas may be damaged in a later block, which then depends on this replica. */
 class DamagedChunksTest extends OneMemberPipeline {
@@ -125,17 +128,22 @@ class DamagedChunksTest extends OneMemberPipeline {
         assertThat(read(OTHER)).isEqualTo(data(SMALL));
     }
 
-    @Test
-    void aLostChunkWithoutChecksumsGetsNoRow() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLostChunkWithoutChecksumsGetsNoNewRowAndKeepsTheLog(boolean rowsFlushed) throws IOException {
         long length = Files.size(dataFile);
         writeWithoutChecksums();
         write(SMALL + 1);
+        if (rowsFlushed) {
+            container().volume().store().flush();
+        }
         kill();
         truncate(length);
         replay();
+        Throwable unused = catchThrowable(() -> pipelines.snapshot(id));
         pipelines.remove(id);
 
-        assertThat(container().hasOrDeleted(LARGE + 1)).isFalse();
+        assertThat(container().hasOrDeleted(LARGE + 1)).isEqualTo(rowsFlushed);
         assertThat(logNames()).containsExactly("damaged-" + id);
     }
 
@@ -152,7 +160,7 @@ class DamagedChunksTest extends OneMemberPipeline {
         pipelines.remove(id);
 
         assertThat(dataFile).hasSize(length);
-        assertThat(container().provenance().incomplete()).isTrue();
+        assertThat(container().isDamaged()).isTrue();
         assertThat(read(OTHER)).isEqualTo(data(SMALL));
         assertThat(logNames()).containsExactly("damaged-" + id);
     }
