@@ -1,6 +1,7 @@
 package io.ozone.datanode;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.ozone.common.rpc.FreePort;
@@ -12,6 +13,7 @@ import io.ozone.wire.scm.DatanodeCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -61,6 +63,24 @@ class RestartTest {
                 writeSome(nodes, pipeline);
             }
             checkAll(nodes);
+        }
+    }
+
+    /** Not every client verifies checksums. */
+    @Test
+    void theDatanodeItselfRefusesAChunkThatItsRestartHasFoundDamaged() throws IOException {
+        try (Datanodes nodes = new Datanodes(directory, 1, Map.of())) {
+            Pipeline pipeline = nodes.pipeline();
+            Block damaged = nodes.write(pipeline, 1, nextLocalId++, Datanodes.data(200_000, 1));
+            writeSome(nodes, pipeline);
+            nodes.server(0).kill();
+            Files.write(ContainerLifeTest.find(nodes.homes.get(0), "1.data"), new byte[10], StandardOpenOption.WRITE);
+
+            nodes.restart(0);
+
+            writeSome(nodes, pipeline);
+            checkAll(nodes);
+            assertThatThrownBy(() -> nodes.read(0, damaged, 0, 200_000)).hasMessageContaining("of a damaged replica");
         }
     }
 
