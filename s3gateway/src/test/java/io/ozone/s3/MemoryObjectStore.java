@@ -75,6 +75,7 @@ public final class MemoryObjectStore implements ObjectStore {
         final Map<String, ErrorCode> putFailures = new ConcurrentHashMap<>();
         final AtomicInteger failedPuts = new AtomicInteger();
         final AtomicInteger configurationReads = new AtomicInteger();
+        final List<ReadRange> lookups = new ArrayList<>();
         volatile RequestOrigin lastRequest;
         final AtomicReference<Runnable> beforeNextLookup = new AtomicReference<>(() -> {});
         final AtomicReference<Runnable> afterNextLookup = new AtomicReference<>(() -> {});
@@ -487,10 +488,22 @@ public final class MemoryObjectStore implements ObjectStore {
 
     @Override
     public KeyInfo lookup(String bucket, String key, String versionId, ReadRange range) {
+        synchronized (shared) {
+            shared.lookups.add(range);
+        }
         shared.beforeNextLookup.getAndSet(() -> {}).run();
         KeyInfo found = head(bucket, key, versionId);
         shared.afterNextLookup.getAndSet(() -> {}).run();
         return found;
+    }
+
+    /** Returns the range of each lookup since the last call, in order. */
+    List<ReadRange> takeLookups() {
+        synchronized (shared) {
+            List<ReadRange> ranges = List.copyOf(shared.lookups);
+            shared.lookups.clear();
+            return ranges;
+        }
     }
 
     /** The bytes of an object as they are stored. */

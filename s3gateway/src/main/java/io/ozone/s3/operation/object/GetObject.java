@@ -43,7 +43,7 @@ public final class GetObject implements Operation {
     @Override
     public void serve(Exchange exchange, Identity caller) throws IOException {
         CustomerKey customerKey = encryption.customerKey(exchange);
-        KeyInfo key = ObjectVersion.lookup(exchange, caller);
+        KeyInfo key = ObjectReading.locate(exchange, caller);
         for (int attempt = 1; ; attempt++) {
             try {
                 send(exchange, caller, key, customerKey);
@@ -53,7 +53,7 @@ public final class GetObject implements Operation {
                     throw e;
                 }
                 // The object may have been overwritten between the lookup and the first bytes.
-                KeyInfo now = ObjectVersion.lookup(exchange, caller);
+                KeyInfo now = ObjectReading.locate(exchange, caller);
                 if (now.generation() == key.generation()) {
                     throw e;
                 }

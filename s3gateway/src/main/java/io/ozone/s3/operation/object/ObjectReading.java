@@ -50,14 +50,25 @@ final class ObjectReading {
                 .withHeaders(name, EncryptionHeaders.REQUESTED);
     }
 
-    /**
-     * All bytes that the answer can have, whatever the object is. An If-Range that fails makes that the whole object.
-     */
-    static ReadRange wanted(Exchange exchange) {
+    /** The requested version, with the locations of all bytes that the response contains. */
+    static KeyInfo locate(Exchange exchange, Identity caller) {
+        ReadRange wanted = wanted(exchange);
+        KeyInfo key = ObjectVersion.lookup(exchange, caller, wanted);
+        if (wanted.equals(ReadRange.ALL)
+                || exchange.target().has(PART_NUMBER)
+                || ReadConditions.rangeApplies(exchange, key)) {
+            return key;
+        }
+        // A failed If-Range selects the entire object. The object may have been replaced since the first lookup, so
+        // the response uses only the second result, which covers any range.
+        return ObjectVersion.lookup(exchange, caller, ReadRange.ALL);
+    }
+
+    private static ReadRange wanted(Exchange exchange) {
         if (exchange.target().has(PART_NUMBER)) {
             return ReadRange.part(PartNumber.parse(exchange.target()));
         }
-        return exchange.header("if-range") == null ? ByteRange.wanted(exchange.header("range")) : ReadRange.ALL;
+        return ByteRange.wanted(exchange.header("range"));
     }
 
     /**

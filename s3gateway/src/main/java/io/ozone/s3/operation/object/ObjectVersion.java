@@ -3,6 +3,7 @@ package io.ozone.s3.operation.object;
 import io.ozone.client.DeleteMarkerException;
 import io.ozone.client.Deletion;
 import io.ozone.client.KeyInfo;
+import io.ozone.client.ReadRange;
 import io.ozone.client.VersionName;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -40,12 +41,10 @@ public final class ObjectVersion {
         return authorized(exchange, caller.store().head(target.bucket(), target.key(), named(target)));
     }
 
-    /** The same with the locations of the requested bytes. */
-    static KeyInfo lookup(Exchange exchange, Identity caller) {
+    /** The same with the locations of the bytes in a range. */
+    static KeyInfo lookup(Exchange exchange, Identity caller, ReadRange range) {
         RequestTarget target = exchange.target();
-        return authorized(
-                exchange,
-                caller.store().lookup(target.bucket(), target.key(), named(target), ObjectReading.wanted(exchange)));
+        return authorized(exchange, caller.store().lookup(target.bucket(), target.key(), named(target), range));
     }
 
     private static KeyInfo authorized(Exchange exchange, KeyInfo found) {
