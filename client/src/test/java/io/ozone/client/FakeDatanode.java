@@ -158,7 +158,7 @@ final class FakeDatanode extends DatanodeDataGrpc.DatanodeDataImplBase implement
             throw ErrorCode.PIPELINE_NOT_FOUND.failure("no pipeline %s here", request.getPipelineId());
         }
         FakeDatanode leader = pipeline.leader();
-        if (leader != this) {
+        if (request.getReplicaIndex() == 0 && leader != this) {
             throw OzoneException.notLeader("not here", hintsLeader && leader != null ? leader.address() : null);
         }
         Checksums.verify(request.getChecksum(), request.getData().asReadOnlyByteBuffer(), "a chunk");

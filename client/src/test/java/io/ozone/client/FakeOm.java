@@ -60,7 +60,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /** OM's service over a real socket: keys and uploads of one bucket, and blocks from a few pipelines in turn. */
 final class FakeOm extends OzoneManagerGrpc.OzoneManagerImplBase implements AutoCloseable {
     private final Server server;
-    private final List<FakePipeline> pipelines;
+    private List<FakePipeline> pipelines;
     private final Map<String, Key> keys = new ConcurrentHashMap<>();
     /** By their ids. */
     private final Map<String, Key> versions = new ConcurrentHashMap<>();
@@ -107,6 +107,10 @@ final class FakeOm extends OzoneManagerGrpc.OzoneManagerImplBase implements Auto
 
     Key key(String name) {
         return keys.get(name);
+    }
+
+    synchronized void allocateOnlyFrom(FakePipeline pipeline) {
+        pipelines = List.of(pipeline);
     }
 
     int openSessions() {
@@ -415,9 +419,7 @@ final class FakeOm extends OzoneManagerGrpc.OzoneManagerImplBase implements Auto
             throw ErrorCode.KEY_ALREADY_EXISTS.failure("key %s exists", commit.getKey());
         }
         for (Block block : commit.getBlocksList()) {
-            FakePipeline.FakeBlock written =
-                    containers.get(block.getId().getContainerId()).joined(block);
-            if (written == null || written.bcsid != block.getBcsid() || written.length() != block.getLength()) {
+            if (!containers.get(block.getId().getContainerId()).hasCommitted(block)) {
                 throw ErrorCode.INTERNAL_ERROR.failure("block %s is not what was committed", block);
             }
         }

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The shared state of a pipeline's members: its blocks and its leader. */
-final class FakePipeline {
+class FakePipeline {
     final String id;
     final List<FakeDatanode> members;
     private final Map<BlockId, FakeBlock> blocks = new HashMap<>();
@@ -98,6 +98,12 @@ final class FakePipeline {
             all.bcsid = Math.max(all.bcsid, segment.bcsid);
         }
         return all;
+    }
+
+    /** Whether the members have committed the block as the client describes it to OM. */
+    synchronized boolean hasCommitted(Block block) {
+        FakeBlock written = joined(block);
+        return written != null && written.bcsid == block.getBcsid() && written.length() == block.getLength();
     }
 
     /** Applies a chunk the way a datanode does: in order, and a repeated one changes nothing. */
