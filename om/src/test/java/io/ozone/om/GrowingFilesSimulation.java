@@ -1,0 +1,314 @@
+package io.ozone.om;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ozone.common.block.Segments;
+import io.ozone.kv.Applied;
+import io.ozone.kv.Cursor;
+import io.ozone.kv.Tx;
+import io.ozone.om.command.OmStateMachine;
+import io.ozone.om.state.Invariants;
+import io.ozone.om.state.OmTables;
+import io.ozone.om.state.Rows;
+import io.ozone.om.tree.TreeReader;
+import io.ozone.raft.Stamp;
+import io.ozone.simulation.MemoryStore;
+import io.ozone.wire.Block;
+import io.ozone.wire.BlockId;
+import io.ozone.wire.om.BucketLayout;
+import io.ozone.wire.om.DeleteOpenKeysCommand;
+import io.ozone.wire.om.DeletePathCommand;
+import io.ozone.wire.om.FileCreation;
+import io.ozone.wire.om.Key;
+import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.OmReply;
+import io.ozone.wire.om.RecoverLeaseCommand;
+import io.ozone.wire.om.RenamePathCommand;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Syncs files whose blocks grow by segments, and closes or removes them in random order, on the real state machine.
+ *
+ * <p>No freed id ever covers a segment of a file. After the last session, every segment that a datanode may store
+ * belongs to a file or is freed. {@code -Dom.simulation.seeds} and {@code -Dom.simulation.first} choose the seeds.
+ */
+class GrowingFilesSimulation {
+    private static final long FIRST = Long.getLong("om.simulation.first", 1);
+    private static final long SEEDS = Long.getLong("om.simulation.seeds", 100);
+    private static final int STEPS = 100;
+    private static final List<Action> ACTIONS = List.of(Action.values());
+    private static final String V = "vol1";
+    private static final String B = "tree";
+    private static final List<String> PATHS = List.of("a", "b", "c", "d", "e", "f", "g", "h");
+
+    private enum Action {
+        SYNC,
+        COMMIT,
+        ABORT,
+        EXPIRE,
+        RECOVER,
+        RENAME_PATH,
+        RENAME_KEY,
+        OVERWRITE,
+        DELETE_PATH,
+        DELETE_KEY
+    }
+
+    @Test
+    void everySegmentIsEitherLiveOrFreed() {
+        Set<Action> covered = EnumSet.noneOf(Action.class);
+        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+            try {
+                new Run(seed, covered).run();
+            } catch (AssertionError | RuntimeException e) {
+                throw new AssertionError("Seed " + seed + ": " + e.getMessage(), e);
+            }
+        }
+        if (SEEDS >= 100) {
+            assertThat(covered).as("actions that succeeded on a growing file").containsExactly(Action.values());
+        }
+    }
+
+    /** Names its blocks as the client's {@code KeyBlocks} does. */
+    private static final class Writer {
+        final String path;
+        final long session;
+        final List<Block> blocks = new ArrayList<>();
+        int firstChanged;
+        boolean lastMayGrow;
+
+        Writer(String path, long session) {
+            this.path = path;
+            this.session = session;
+        }
+
+        Block[] takeChanged() {
+            Block[] changed = blocks.subList(firstChanged, blocks.size()).toArray(Block[]::new);
+            int last = changed.length - 1;
+            if (last >= 0 && lastMayGrow) {
+                changed[last] = changed[last].toBuilder().setOpenEnded(true).build();
+            }
+            firstChanged = blocks.size();
+            return changed;
+        }
+    }
+
+    private static final class Run {
+        private final OmStateMachine state = new OmStateMachine();
+        private final MemoryStore store = new MemoryStore();
+        private final List<Writer> writers = new ArrayList<>();
+        private final Set<BlockId> written = new HashSet<>();
+        private final Random random;
+        private final Set<Action> covered;
+        private long index;
+        private long localId;
+
+        Run(long seed, Set<Action> covered) {
+            this.random = new Random(seed);
+            this.covered = covered;
+        }
+
+        void run() {
+            must(Commands.of(Commands.volume(V)));
+            must(Commands.of(Commands.bucket(V, B).setLayout(BucketLayout.FILE_SYSTEM_OPTIMIZED)));
+            for (int step = 0; step < STEPS; step++) {
+                if (writers.size() < 3) {
+                    writers.add(open(anyPath()));
+                }
+                Writer writer = writers.get(random.nextInt(writers.size()));
+                for (int left = random.nextInt(4); left > 0; left--) {
+                    writeSegment(writer);
+                }
+                Action action = random.nextInt(3) > 0 ? Action.SYNC : ACTIONS.get(random.nextInt(ACTIONS.size()));
+                String path = PATHS.stream()
+                        .filter(name -> file(name).getWriter() == writer.session)
+                        .findAny()
+                        .orElse(writer.path);
+                boolean growing = file(path).getWriter() == writer.session
+                        && file(path).getBlocksList().stream().anyMatch(block -> block.getLaterSegments() > 0);
+                OmReply reply = apply(command(action, writer, path));
+                if (growing && !state.failed(reply)) {
+                    covered.add(action);
+                }
+                if (action == Action.SYNC || action == Action.COMMIT) {
+                    checkWrite(writer, path, reply, growing);
+                }
+                // A writer continues until OM refuses it, also after its session or file was deleted.
+                if (action == Action.COMMIT || (action == Action.SYNC && state.failed(reply))) {
+                    writers.remove(writer);
+                }
+            }
+            DeleteOpenKeysCommand.Builder expiry = DeleteOpenKeysCommand.newBuilder();
+            try (Cursor<String, Key> sessions = store.reader().scan(OmTables.OPEN_KEYS, null, null)) {
+                while (sessions.next()) {
+                    expiry.addRows(sessions.key());
+                }
+            }
+            must(OmCommand.newBuilder().setDeleteOpenKeys(expiry).build());
+            liveSegments().forEach(written::remove);
+            assertThat(written.stream().filter(isFreed().negate()))
+                    .as("leaked segments")
+                    .isEmpty();
+        }
+
+        private void checkWrite(Writer writer, String path, OmReply reply, boolean growing) {
+            if (state.failed(reply)) {
+                assertThat(growing)
+                        .as("the file's own writer is refused: %s", reply.getMessage())
+                        .isFalse();
+                return;
+            }
+            assertThat(file(path).getBlocksList())
+                    .isEqualTo(writer.blocks.stream()
+                            .map(block -> block.toBuilder().clearOpenEnded().build())
+                            .toList());
+            assertThat(file(path).getLength())
+                    .isEqualTo(
+                            writer.blocks.stream().mapToLong(Block::getLength).sum());
+        }
+
+        private OmCommand command(Action action, Writer writer, String path) {
+            OmCommand.Builder command = OmCommand.newBuilder();
+            return switch (action) {
+                case SYNC -> Commands.sync(V, B, writer.path, writer.session, writer.takeChanged());
+                case COMMIT -> commit(writer);
+                case ABORT -> Commands.abort(V, B, writer.path, writer.session);
+                case EXPIRE ->
+                    command.setDeleteOpenKeys(DeleteOpenKeysCommand.newBuilder()
+                                    .addRows(Rows.openKey(V, B, writer.path, writer.session)))
+                            .build();
+                case RECOVER ->
+                    command.setRecoverLease(RecoverLeaseCommand.newBuilder()
+                                    .setVolume(V)
+                                    .setBucket(B)
+                                    .setPath(path))
+                            .build();
+                case RENAME_PATH ->
+                    command.setRenamePath(RenamePathCommand.newBuilder()
+                                    .setVolume(V)
+                                    .setBucket(B)
+                                    .setFromPath(path)
+                                    .setToPath(anyPath()))
+                            .build();
+                case RENAME_KEY -> Commands.rename(V, B, path, anyPath());
+                case OVERWRITE -> {
+                    Writer other = open(path);
+                    writeSegment(other);
+                    yield commit(other);
+                }
+                case DELETE_PATH ->
+                    command.setDeletePath(DeletePathCommand.newBuilder()
+                                    .setVolume(V)
+                                    .setBucket(B)
+                                    .setPath(path))
+                            .build();
+                case DELETE_KEY -> Commands.delete(V, B, path);
+            };
+        }
+
+        private static OmCommand commit(Writer writer) {
+            return Commands.of(Commands.commit(V, B, writer.path, writer.session, writer.blocks.toArray(Block[]::new)));
+        }
+
+        private Writer open(String path) {
+            OmReply reply = must(Commands.of(
+                    Commands.open(V, B, path).setFile(FileCreation.newBuilder().setReplace(true))));
+            return new Writer(path, reply.getOpenedKey().getSession());
+        }
+
+        /** A segment that fails may be stored nevertheless. Its block grows no further. */
+        private void writeSegment(Writer writer) {
+            boolean fails = random.nextInt(6) == 0;
+            int length = 1 + random.nextInt(100);
+            if (writer.lastMayGrow) {
+                int last = writer.blocks.size() - 1;
+                Block.Builder block = writer.blocks.get(last).toBuilder();
+                int number = block.getLaterSegments() + 1;
+                written.add(Segments.id(block.getId(), number));
+                if (fails) {
+                    block.setOpenEnded(true);
+                } else {
+                    block.setLaterSegments(number).setLength(block.getLength() + length);
+                    writer.firstChanged = Math.min(writer.firstChanged, last);
+                }
+                writer.blocks.set(last, block.build());
+            } else {
+                Block block = Commands.block(++localId, length);
+                if (state.failed(apply(Commands.allocate(V, B, writer.path, writer.session, block)))) {
+                    return;
+                }
+                written.add(block.getId());
+                if (!fails) {
+                    writer.blocks.add(block);
+                }
+            }
+            boolean full = random.nextInt(8) == 0;
+            writer.lastMayGrow = !fails && !full;
+        }
+
+        private OmReply must(OmCommand command) {
+            OmReply reply = apply(command);
+            assertThat(reply.getError()).as(reply.getMessage()).isEmpty();
+            return reply;
+        }
+
+        private OmReply apply(OmCommand command) {
+            index++;
+            Tx tx = store.begin();
+            OmReply reply = state.apply(tx, new Stamp(index, 1_000_000 + index), command);
+            if (state.failed(reply)) {
+                store.advance(new Applied(1, index));
+                return reply;
+            }
+            store.commit(tx, new Applied(1, index));
+            assertThat(liveSegments().filter(isFreed()))
+                    .as("live segments that are freed after %s", command)
+                    .isEmpty();
+            assertThat(Invariants.violations(store.reader()))
+                    .as("invariants after %s", command)
+                    .isEmpty();
+            return reply;
+        }
+
+        /** A freed id covers its segment and all later segments of the block. */
+        private Predicate<BlockId> isFreed() {
+            Map<Long, Integer> firstFreed = new HashMap<>();
+            try (var rows = store.reader().scan(OmTables.DELETED, null, null)) {
+                while (rows.next()) {
+                    for (Block block : rows.value().getBlocksList()) {
+                        long id = block.getId().getLocalId();
+                        firstFreed.merge(Segments.blockOf(id), Segments.numberOf(id), Math::min);
+                    }
+                }
+            }
+            return id -> Segments.numberOf(id.getLocalId())
+                    >= firstFreed.getOrDefault(Segments.blockOf(id.getLocalId()), Segments.MAX);
+        }
+
+        private Stream<BlockId> liveSegments() {
+            return PATHS.stream()
+                    .flatMap(path -> file(path).getBlocksList().stream())
+                    .flatMap(Segments::of);
+        }
+
+        private Key file(String path) {
+            return new TreeReader(store.reader())
+                    .get(OmTables.KEYS, Rows.key(V, B, path))
+                    .orElse(Key.getDefaultInstance());
+        }
+
+        private String anyPath() {
+            return PATHS.get(random.nextInt(PATHS.size()));
+        }
+    }
+}
