@@ -209,12 +209,12 @@ final class SimulatedCluster {
                 .keySet()
                 .forEach(id ->
                         heartbeat.addCopyProgressBuilder().setContainerId(id).setStep(node.copyStep));
-        if (node.capacity > 0) {
+        for (int disk = 0; node.capacity > 0 && disk < node.disks; disk++) {
             heartbeat
                     .getNodeBuilder()
                     .addVolumesBuilder()
                     .setCapacity(node.capacity)
-                    .setRemaining(node.capacity - node.usedBytes());
+                    .setRemaining(node.capacity - node.usedBytes() / node.disks);
         }
         if (node.otherDisk != null) {
             heartbeat.getNodeBuilder().addVolumes(node.otherDisk);

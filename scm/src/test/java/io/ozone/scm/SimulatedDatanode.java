@@ -141,6 +141,9 @@ final class SimulatedDatanode {
     /** Of its disk; 0 = it reports none. */
     long capacity;
 
+    /** The number of disks of that capacity. */
+    int disks = 1;
+
     /** Whether its copies make no progress. */
     boolean stalled;
 
