@@ -15,23 +15,30 @@ import java.lang.management.ManagementFactory;
  * @param disks number of disks on which the process has stores; it gets as many threads for flushes and for compactions
  */
 public record StoreOptions(long writeBufferBytes, long blockCacheBytes, int maxOpenFiles, int disks) {
-    private static final StoreOptions DEFAULTS = forThisMachine();
+    private static final StoreOptions DEFAULTS = forThisMachine(64);
+    private static final StoreOptions LARGE = forThisMachine(8);
 
     public static StoreOptions defaults() {
         return DEFAULTS;
     }
 
-    private static StoreOptions forThisMachine() {
+    /** For the one large store of a process. A read of a file that is not open must first load its index again. */
+    public static StoreOptions forLargeStore() {
+        return LARGE;
+    }
+
+    private static StoreOptions forThisMachine(int descriptorShares) {
         Object system = ManagementFactory.getOperatingSystemMXBean();
         // The JVM reports the limit of its cgroup as the total memory.
         return forMachine(
                 system instanceof OperatingSystemMXBean known ? known.getTotalMemorySize() : 0,
-                system instanceof UnixOperatingSystemMXBean unix ? unix.getMaxFileDescriptorCount() : 0);
+                system instanceof UnixOperatingSystemMXBean unix ? unix.getMaxFileDescriptorCount() : 0,
+                descriptorShares);
     }
 
     /** The shares leave room for one daemon of each kind on the machine, and for dozens of stores in a datanode. */
-    static StoreOptions forMachine(long memoryBytes, long fileDescriptors) {
-        int files = (int) Math.max(1024, Math.min(65_536, fileDescriptors / 64));
+    static StoreOptions forMachine(long memoryBytes, long fileDescriptors, int descriptorShares) {
+        int files = (int) Math.max(1024, Math.min(65_536, fileDescriptors / descriptorShares));
         return new StoreOptions(16L << 20, Math.max(128L << 20, memoryBytes / 16), files, 1);
     }
 

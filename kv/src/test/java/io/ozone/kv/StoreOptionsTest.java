@@ -2,6 +2,8 @@ package io.ozone.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.UnixOperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -16,12 +18,20 @@ class StoreOptionsTest {
     @ParameterizedTest
     @CsvSource({"0, 0, 128, 1024", "1, 4096, 128, 1024", "4, 1048576, 256, 16384", "256, 1073741816, 16384, 65536"})
     void theDefaultsFollowTheMachine(long gigabytes, long descriptors, long cacheMegabytes, int files) {
-        StoreOptions options = StoreOptions.forMachine(gigabytes << 30, descriptors)
+        StoreOptions options = StoreOptions.forMachine(gigabytes << 30, descriptors, 64)
                 .withBlockCacheBytes(0)
                 .withMaxOpenFiles(0);
 
         assertThat(options.blockCacheBytes()).isEqualTo(cacheMegabytes << 20);
         assertThat(options.maxOpenFiles()).isEqualTo(files);
+    }
+
+    @Test
+    void aLargeStoreGetsAnEighthOfTheFileDescriptors() {
+        long limit =
+                ((UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getMaxFileDescriptorCount();
+
+        assertThat(StoreOptions.forLargeStore().maxOpenFiles()).isEqualTo(Math.max(1024, Math.min(65_536, limit / 8)));
     }
 
     @Test

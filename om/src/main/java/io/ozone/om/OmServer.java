@@ -466,7 +466,7 @@ public final class OmServer implements AutoCloseable {
                 new OmStateMachine(),
                 OmTables.SCHEMA,
                 ReplicatedStoreOptions.defaults()
-                        .withStore(StoreOptions.defaults()
+                        .withStore(StoreOptions.forLargeStore()
                                 .withBlockCacheBytes(settings.get(OmSettings.STORE_CACHE))
                                 .withMaxOpenFiles(settings.get(OmSettings.STORE_OPEN_FILES)))
                         .withMaxBufferedRows(settings.get(OmSettings.UNFLUSHED_ROWS)),

@@ -140,7 +140,7 @@ public final class OmSettings {
             -1,
             Integer.MAX_VALUE,
             "OM's store keeps at most this many files open. -1 means all."
-                    + " 0 means 1/64 of the process's limit of open files, from 1,024 to 65,536.");
+                    + " 0 means 1/8 of the process's limit of open files, from 1,024 to 65,536.");
 
     public static final Setting<Integer> UNFLUSHED_ROWS = Setting.integer(
             "ozone.om.unflushed.transaction.max.count",
