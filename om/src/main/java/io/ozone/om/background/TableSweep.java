@@ -42,7 +42,16 @@ final class TableSweep {
         long count = 0;
         do {
             List<String> due = new ArrayList<>();
-            cursor = readPage(table, cursor, isDue, (long) PAGE_BATCHES * batchSize, due);
+            try {
+                cursor = readPage(table, cursor, isDue, (long) PAGE_BATCHES * batchSize, due);
+            } catch (OzoneException e) {
+                if (!TaskRuns.isLasting(e)) {
+                    throw e;
+                }
+                // The scan can't pass a damaged row. The rows before it are still cleaned, in later runs too.
+                cursor = List.of();
+                failure = e;
+            }
             for (List<String> batch : Lists.partition(due, batchSize)) {
                 if (!proposals.isLeader()) {
                     return count;
