@@ -1,5 +1,6 @@
 package io.ozone.scm.health;
 
+import io.ozone.wire.scm.ContainerReport;
 import java.util.List;
 
 /**
@@ -16,7 +17,7 @@ public final class Digests {
                         && replica.digest() == replicas.get(0).digest());
     }
 
-    /** Whether two are known to have different blocks. */
+    /** Whether two have different blocks by their digests, or else by their counts and BCSIDs. */
     public static boolean differ(List<Replica> replicas) {
         return differ(replicas, true);
     }
@@ -39,13 +40,24 @@ public final class Digests {
             Replica one = replicas.get(i);
             for (Replica other : replicas.subList(0, i)) {
                 if ((acrossIndexes || one.index() == other.index())
-                        && areComparable(one, other)
-                        && one.digest() != other.digest()) {
+                        && one.digest() != other.digest()
+                        && (areComparable(one, other) || lags(one, other) || lags(other, one))) {
                     return true;
                 }
             }
         }
         return false;
+    }
+
+    /** Whether a replica is behind in a way that no deletion explains. A deletion under way must not hide that. */
+    private static boolean lags(Replica one, Replica other) {
+        ContainerReport own = one.report();
+        ContainerReport theirs = other.report();
+        boolean fewerBlocks = own.getDeletedTransaction() < theirs.getDeletedTransaction()
+                && own.getKeyCount() < theirs.getKeyCount();
+        // The BCSID of a shard says nothing about its blocks.
+        boolean fewerCommits = one.index() == 0 && own.getBcsid() < theirs.getBcsid();
+        return one.digest() != 0 && other.digest() != 0 && (fewerBlocks || fewerCommits);
     }
 
     private static boolean areComparable(Replica one, Replica other) {

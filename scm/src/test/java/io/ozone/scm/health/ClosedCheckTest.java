@@ -17,6 +17,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ClosedCheckTest {
     private final Random random = new Random(1);
@@ -89,6 +91,32 @@ class ClosedCheckTest {
 
     private boolean usually() {
         return random.nextInt(20) > 0;
+    }
+
+    /** The row of an adopted container has the BCSID 1, so only the other replicas show what a replica lacks. */
+    @ParameterizedTest
+    @CsvSource({"40, 31, true", "40, 30, true", "32, 31, false", "40, 23, false"})
+    void aDeletionUnderWayDoesNotHideMissingBlocks(long bcsid, long blocks, boolean healthy) {
+        spread = true;
+        ContainerRow row = ContainerRow.newBuilder()
+                .setId(1)
+                .setState(ContainerState.CONTAINER_CLOSED)
+                .setBcsid(1)
+                .setReplication(Schemes.THREE_COPIES)
+                .build();
+        List<Replica> replicas = List.of(copy(1, 40, 30, 8), copy(2, 40, 30, 8), copy(3, bcsid, blocks, 7));
+
+        assertThat(check.check(row, replicas).isHealthy()).isEqualTo(healthy);
+    }
+
+    private static Replica copy(int node, long bcsid, long blocks, long deletedTransaction) {
+        Replica plain = shard(node, 0, false, blocks, List.of());
+        ContainerReport report = plain.report().toBuilder()
+                .setBcsid(bcsid)
+                .setDeletedTransaction(deletedTransaction)
+                .setDataChecksum(blocks)
+                .build();
+        return new Replica(plain.datanode(), report, plain.health(), plain.service());
     }
 
     private static Replica shard(int node, int index, boolean failed, long blocks, List<Long> lost) {
