@@ -72,6 +72,8 @@ final class Mistakes {
                 .isPresent()) {
             journal.note("%s is refused, and restarted", original);
             original.stop();
+            // Its clone has taken the deletions, so the original is now like an old backup.
+            cluster.mayBringBack(original, ledger.usedContainers());
             original.start();
         }
     }
