@@ -1,7 +1,6 @@
 package io.ozone.om;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ozone.common.time.Clock;
 import io.ozone.kv.Batch;
@@ -19,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DamagedRowCleanupTest {
     @Test
-    void theRowsBeforeADamagedRowAreCleaned(@TempDir Path directory) {
+    void aDamagedRowHoldsUpNoOther(@TempDir Path directory) throws InterruptedException {
         try (Replica om = new Replica(directory)) {
             om.volumeAndBucket("vol1", "bucket");
             om.upload("vol1", "bucket", "key");
@@ -27,7 +26,7 @@ class DamagedRowCleanupTest {
         try (Store store = Store.open(directory, OmTables.SCHEMA, StoreOptions.defaults())) {
             Batch batch = store.batch();
             batch.put(
-                    Store.raw(OmTables.UPLOADS.name()), OmTables.UPLOADS.keys().encode("/z"), new byte[] {-1});
+                    Store.raw(OmTables.UPLOADS.name()), OmTables.UPLOADS.keys().encode("/a"), new byte[] {-1});
             store.write(batch);
         }
         try (Replica om = new Replica(directory)) {
@@ -35,10 +34,9 @@ class DamagedRowCleanupTest {
             GroupTime time = new GroupTime(Clock.SYSTEM, () -> true);
             TaskRuns runs = new TaskRuns(proposals, time, "uploads", Duration.ofDays(1));
 
-            assertThatThrownBy(new UploadCleanup(proposals, time, Duration.ZERO, runs)::run)
-                    .hasMessageContaining("is not a message");
+            new UploadCleanup(proposals, time, Duration.ZERO, runs).run();
 
-            assertThat(om.rows(OmTables.UPLOADS)).containsExactly("/z");
+            assertThat(om.rows(OmTables.UPLOADS)).containsExactly("/a");
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.ozone.om.background;
 
 import com.google.common.collect.Lists;
+import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Snapshot;
@@ -48,7 +49,7 @@ final class TableSweep {
                 if (!TaskRuns.isLasting(e)) {
                     throw e;
                 }
-                // The scan can't pass a damaged row. The rows before it are still cleaned, in later runs too.
+                // The scan can't pass a damaged file. The rows before it are still cleaned, in later runs too.
                 cursor = List.of();
                 failure = e;
             }
@@ -76,13 +77,26 @@ final class TableSweep {
         return count;
     }
 
-    /** @return the cursor after the page; empty at the end of the table */
+    /** A row that can't be decoded is kept, and holds up no other. */
+    private <V> boolean isDue(Cursor<String, V> row, Predicate<V> isDue) {
+        try {
+            return isDue.test(row.value());
+        } catch (OzoneException e) {
+            if (e.code() != ErrorCode.CORRUPT) {
+                throw e;
+            }
+            LOG.error("The task {} skips the row {}: {}", runs.name(), row.key(), e.getMessage());
+            return false;
+        }
+    }
+
+    /** Returns the cursor after the page, which is empty at the end of the table. */
     private <V> List<String> readPage(
             Table<String, V> table, List<String> cursor, Predicate<V> isDue, long mostDue, List<String> due) {
         try (Snapshot rows = proposals.rows();
                 Cursor<String, V> found = rows.scan(table, null, cursor.isEmpty() ? null : cursor.get(0))) {
             for (int seen = 1; found.next(); seen++) {
-                if (isDue.test(found.value())) {
+                if (isDue(found, isDue)) {
                     due.add(found.key());
                 }
                 if (seen == PAGE_ROWS || due.size() == mostDue) {
