@@ -104,6 +104,11 @@ final class PipelineStateMachine extends BaseStateMachine {
     /** Whether the other members have continued another log; guarded by {@link #appending}. */
     private boolean diverged;
 
+    /** Held while a request creates a replica; guards {@link #finishing}. */
+    private final Object creating = new Object();
+
+    private boolean finishing;
+
     private volatile boolean killed;
     /** An entry could not be applied, so no later one may be. */
     private volatile boolean failed;
@@ -343,8 +348,17 @@ final class PipelineStateMachine extends BaseStateMachine {
         return applier.containerOf(containerId);
     }
 
+    /**
+     * For a request that is not in the log yet. A replica that appeared after its log was finished would count as
+     * incomplete, and could keep its container from closing.
+     */
     Optional<Container> containerOf(long containerId, int replicaIndex) {
-        return applier.containerOf(containerId, replicaIndex);
+        if (snapshot.containers().contains(containerId)) {
+            return applier.containerOf(containerId, replicaIndex);
+        }
+        synchronized (creating) {
+            return finishing ? Optional.empty() : applier.containerOf(containerId, replicaIndex);
+        }
     }
 
     private long currentTerm() throws IOException {
@@ -509,6 +523,9 @@ final class PipelineStateMachine extends BaseStateMachine {
         }
         if (!hasLog()) {
             return;
+        }
+        synchronized (creating) {
+            finishing = true;
         }
         try {
             LogFinisher.Outcome outcome = finisher.finish(storage, endedLog == null ? -1 : endedLog.getFlushIndex());

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -40,6 +41,31 @@ class PipelineStateMachineTest {
      */
     @Test
     void theFirstEntryOfAProcessCanBeAppliedWhileItsPipelineIsRemoved(@TempDir Path directory) throws IOException {
+        whileRemoved(directory, stateMachine -> {
+            LogEntryProto entry = LogEntryProto.newBuilder()
+                    .setStateMachineLogEntry(StateMachineLogEntryProto.getDefaultInstance())
+                    .build();
+
+            assertThat(stateMachine
+                            .startTransaction(entry, RaftPeerRole.FOLLOWER)
+                            .getLogEntry())
+                    .isEqualTo(entry);
+        });
+    }
+
+    /** The thread of a write may stall after it has found this member to be the leader. */
+    @Test
+    void aLateWriteCreatesNoReplicaAfterTheLogIsFinished(@TempDir Path directory) throws IOException {
+        whileRemoved(directory, stateMachine -> {
+            assertThat(stateMachine.containerOf(1, 0)).isPresent();
+
+            stateMachine.notifyGroupRemove();
+
+            assertThat(stateMachine.containerOf(2, 0)).isEmpty();
+        });
+    }
+
+    private static void whileRemoved(Path directory, Consumer<PipelineStateMachine> check) throws IOException {
         RaftPeerId self = RaftPeerId.valueOf(UUID.randomUUID().toString());
         RaftGroupId group = RaftGroupId.randomId();
         RaftProperties properties = new RaftProperties();
@@ -75,14 +101,7 @@ class PipelineStateMachineTest {
                     new PipelineLogs(List.of(directory.resolve("raft")), Inventory.NONE));
             stateMachine.initialize(withoutGroup, group, storage);
             stateMachine.ending(log);
-            LogEntryProto entry = LogEntryProto.newBuilder()
-                    .setStateMachineLogEntry(StateMachineLogEntryProto.getDefaultInstance())
-                    .build();
-
-            assertThat(stateMachine
-                            .startTransaction(entry, RaftPeerRole.FOLLOWER)
-                            .getLogEntry())
-                    .isEqualTo(entry);
+            check.accept(stateMachine);
         }
     }
 }
