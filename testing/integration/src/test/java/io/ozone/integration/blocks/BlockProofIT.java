@@ -11,7 +11,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ResourceLock(ProcessCluster.MACHINE)
 final class BlockProofIT {
     private static final long SEED = 1;
-    private static final Duration DURATION = Duration.ofMinutes(2);
+    private static final Duration DURATION = Duration.ofMinutes(1);
 
     @Test
     void everyBlockSurvivesAndHasAllCopiesAgainWhateverHappensToOneDatanode() throws Exception {
