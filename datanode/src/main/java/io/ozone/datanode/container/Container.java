@@ -68,6 +68,8 @@ public final class Container {
 
     private volatile Descriptor descriptor;
     private volatile ContainerStats stats;
+    /** What SCM is told. It deletes all replicas of an empty container, and with them all records of the deletions. */
+    private volatile ContainerStats reported;
     /** Guarded by this. */
     private boolean deleted;
     /** Whether its deletion is being proved. */
@@ -93,6 +95,7 @@ public final class Container {
         if (descriptor.replicaIndex() > 0 && !stats.getChecksumOfStripes()) {
             this.stats = stats.toBuilder().clearDataChecksum().build();
         }
+        this.reported = stats;
         this.nextPosition.set(stats.getEnd());
         this.openBlocks = new OpenBlocks(id);
         if (isOpen()) {
@@ -467,6 +470,11 @@ public final class Container {
         }
         volume.store().write(batch);
         stats = next;
+        if (next.getBlockCount() == 0 && reported.getBlockCount() > 0 && !isOpen()) {
+            // Otherwise a crash could bring the blocks back for good. An open replica is flushed when it closes.
+            volume.store().flush();
+        }
+        reported = next;
     }
 
     /**
@@ -578,7 +586,7 @@ public final class Container {
     }
 
     public ContainerReport report() {
-        ContainerStats now = stats;
+        ContainerStats now = reported;
         Provenance provenance = descriptor.provenance();
         return ContainerReport.newBuilder()
                 .setContainerId(id)

@@ -68,7 +68,7 @@ final class DamagedChunks {
                         .anyMatch(chunk -> chunk.getBlock().equals(block));
     }
 
-    /** @return false for a chunk without checksums, which must get no row: the row would pass off zeros as data */
+    /** Returns false for a chunk without checksums, which must get no row: the row would pass off zeros as data. */
     boolean add(Container container, WriteChunk chunk) {
         container.noticeDamagedChunk();
         if (hasChecksums(chunk)) {

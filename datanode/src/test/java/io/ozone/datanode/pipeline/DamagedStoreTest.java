@@ -3,6 +3,7 @@ package io.ozone.datanode.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ozone.datanode.container.BlockChanges;
 import io.ozone.datanode.container.DamagedRows;
 import io.ozone.datanode.container.Provenance;
 import io.ozone.datanode.container.ReplicaEvent;
@@ -12,6 +13,7 @@ import io.ozone.wire.ContainerState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -140,6 +142,19 @@ class DamagedStoreTest extends OneMemberPipeline {
         Files.delete(obstacle);
         start("a");
         assertFinishedWithAllBlocks();
+    }
+
+    /** SCM would delete the other replicas, which alone remember the deletion. */
+    @Test
+    void aReplicaThatReportsNoBlocksHasNoneAfterAKill() {
+        pipelines.remove(id);
+        BlockChanges.deleteAsPeer(container(), List.of((long) SMALL, (long) LARGE));
+        assertThat(container().report().getKeyCount()).isZero();
+
+        kill();
+        start("a");
+
+        assertThat(container().report().getKeyCount()).isZero();
     }
 
     @Test
