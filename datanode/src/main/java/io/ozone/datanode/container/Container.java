@@ -470,11 +470,15 @@ public final class Container {
         }
         volume.store().write(batch);
         stats = next;
-        if (next.getBlockCount() == 0 && reported.getBlockCount() > 0 && !isOpen()) {
+        if (isEmpty(next) && !isEmpty(reported) && !isOpen()) {
             // Otherwise a crash could bring the blocks back for good. An open replica is flushed when it closes.
             volume.store().flush();
         }
         reported = next;
+    }
+
+    private static boolean isEmpty(ContainerStats stats) {
+        return stats.getBlockCount() == 0 && stats.getLostBlocksCount() == 0;
     }
 
     /**
@@ -586,11 +590,13 @@ public final class Container {
     }
 
     public ContainerReport report() {
+        // The state comes first: a closed state must never be paired with the figures of the open replica.
+        ContainerState state = state();
         ContainerStats now = reported;
         Provenance provenance = descriptor.provenance();
         return ContainerReport.newBuilder()
                 .setContainerId(id)
-                .setState(state())
+                .setState(state)
                 .setUsedBytes(now.getUsedBytes())
                 .setKeyCount(now.getBlockCount())
                 .setBcsid(now.getBcsid())

@@ -145,16 +145,22 @@ class DamagedStoreTest extends OneMemberPipeline {
     }
 
     /** SCM would delete the other replicas, which alone remember the deletion. */
-    @Test
-    void aReplicaThatReportsNoBlocksHasNoneAfterAKill() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReplicaThatReportsNoBlocksHasNoneAfterAKill(boolean withLostBlock) {
         pipelines.remove(id);
+        if (withLostBlock) {
+            BlockChanges.markLost(container(), 7);
+        }
         BlockChanges.deleteAsPeer(container(), List.of((long) SMALL, (long) LARGE));
+        BlockChanges.deleteAsPeer(container(), List.of(7L));
         assertThat(container().report().getKeyCount()).isZero();
 
         kill();
         start("a");
 
         assertThat(container().report().getKeyCount()).isZero();
+        assertThat(container().report().getLostBlocksList()).isEmpty();
     }
 
     @Test
