@@ -333,6 +333,19 @@ class CopyObjectTest extends GatewayTest {
     }
 
     @Test
+    void anUploadMaySayThatItReplacesMetadataAndTags() throws IOException {
+        try (RawClient client = new RawClient(gateway.port())) {
+            Map<String, String> headers = Map.of(
+                    "x-amz-metadata-directive", "REPLACE", "x-amz-tagging-directive", "REPLACE", "content-length", "0");
+            assertThat(client.head("PUT", "/" + bucket + "/key", "UNSIGNED-PAYLOAD", headers)
+                            .answer("PUT")
+                            .status())
+                    .isEqualTo(200);
+        }
+        assertThat(gateway.store.has(bucket, "key")).isTrue();
+    }
+
+    @Test
     void headersOfACopyAreNoneOfAnObject() throws IOException {
         try (RawClient client = new RawClient(gateway.port())) {
             for (String header : List.of("x-amz-metadata-directive", "x-amz-copy-source-if-match")) {

@@ -86,6 +86,12 @@ public final class HeaderRules {
             case "x-amz-bucket-object-lock-enabled":
             case "x-amz-bypass-governance-retention":
                 return value.equalsIgnoreCase("false");
+            case "x-amz-metadata-directive":
+            case "x-amz-tagging-directive":
+                // Without a source, the request's own values count in any case. s3fs sends this with uploads.
+                return value.equals("REPLACE");
+            case "x-amz-storage-class":
+                return value.equals("STANDARD");
             case "x-amz-optional-object-attributes":
                 // Lists tell it of objects that are brought back from an archive, and there are none.
                 return value.equals("RestoreStatus");
