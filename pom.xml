@@ -31,6 +31,7 @@
     <module>cli</module>
     <module>cluster</module>
     <module>hadoop/filesystem</module>
+    <module>hadoop/java8</module>
     <module>hadoop/filesystem-hadoop3</module>
     <module>testing/simulation</module>
     <module>testing/cluster-simulation</module>
@@ -65,6 +66,7 @@
     <roaringbitmap.version>1.6.32</roaringbitmap.version>
     <caffeine.version>3.3.1</caffeine.version>
     <jna.version>5.19.1</jna.version>
+    <asm.version>9.10.1</asm.version>
     <hadoop.version>3.4.3</hadoop.version>
     <commons.lang.version>3.20.0</commons.lang.version>
     <commons.io.version>2.21.0</commons.io.version>

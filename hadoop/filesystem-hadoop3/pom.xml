@@ -14,10 +14,13 @@
 
   <properties>
     <own.names>io.ozone.shaded</own.names>
+    <!-- The last release for Java 8. It has all that the client uses. -->
+    <caffeine.version>2.9.3</caffeine.version>
   </properties>
 
   <dependencies>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-filesystem</artifactId></dependency>
+    <dependency><groupId>io.ozone</groupId><artifactId>ozone-java8</artifactId><version>${project.version}</version><optional>true</optional></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-cluster</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.hadoop</groupId><artifactId>hadoop-client-api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.apache.hadoop</groupId><artifactId>hadoop-client-runtime</artifactId><scope>test</scope></dependency>
@@ -52,6 +55,9 @@
                   <exclude>com.google.j2objc:*</exclude>
                   <exclude>org.codehaus.mojo:animal-sniffer-annotations</exclude>
                   <exclude>org.jspecify:*</exclude>
+                  <exclude>org.checkerframework:*</exclude>
+                  <!-- Only for the build. -->
+                  <exclude>org.ow2.asm:*</exclude>
                 </excludes>
               </artifactSet>
               <filters>
@@ -67,6 +73,7 @@
                     <exclude>META-INF/versions/**/module-info.class</exclude>
                     <exclude>module-info.class</exclude>
                     <exclude>**/*.proto</exclude>
+                    <exclude>io/ozone/java8/lowering/**</exclude>
                     <!-- Netty finds its native libraries by the names of its classes; without them it uses Java's own sockets. -->
                     <exclude>META-INF/native/**</exclude>
                   </excludes>
@@ -81,6 +88,30 @@
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
               </transformers>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>java8</id>
+            <phase>package</phase>
+            <goals><goal>java</goal></goals>
+            <configuration>
+              <mainClass>io.ozone.java8.lowering.JarLowering</mainClass>
+              <arguments>
+                <argument>${project.build.directory}/${project.build.finalName}.jar</argument>
+                <!-- Only the ozone command uses these, and it needs Java 17. -->
+                <argument>/CheckedOutput.class</argument>
+                <argument>/EscapingStream</argument>
+                <!-- Java 8 has these since update 272. -->
+                <argument>ExtendedSocketOptions.TCP_KEEP</argument>
+                <!-- The compiled switch tolerates a missing constant. -->
+                <argument>HandshakeStatus.NEED_UNWRAP_AGAIN</argument>
+              </arguments>
             </configuration>
           </execution>
         </executions>

@@ -10,6 +10,7 @@
   <name>Programs that use Ozone as a Hadoop file system</name>
 
   <modules>
+    <module>hadoop-3.2</module>
     <module>hadoop-3.3</module>
     <module>hadoop-3.4</module>
     <module>hadoop-3.5</module>
@@ -18,7 +19,7 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>8</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- In a directory for each program its classes, and a file that names the libraries it needs. -->
     <programs>${project.basedir}/target</programs>

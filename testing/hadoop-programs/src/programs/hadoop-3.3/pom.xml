@@ -8,9 +8,9 @@
     <version>1</version>
   </parent>
   <artifactId>hadoop-3.3</artifactId>
-  <name>Hadoop's client 3.3.6</name>
+  <name>Hadoop's client 3.3.4</name>
 
   <dependencies>
-    <dependency><groupId>org.apache.hadoop</groupId><artifactId>hadoop-client-runtime</artifactId><version>3.3.6</version></dependency>
+    <dependency><groupId>org.apache.hadoop</groupId><artifactId>hadoop-client-runtime</artifactId><version>3.3.4</version></dependency>
   </dependencies>
 </project>

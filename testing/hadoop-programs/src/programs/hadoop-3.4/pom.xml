@@ -11,6 +11,7 @@
   <name>Hadoop's client 3.4.3</name>
 
   <dependencies>
+    <dependency><groupId>org.apache.hadoop</groupId><artifactId>hadoop-client-api</artifactId><version>3.4.3</version></dependency>
     <dependency><groupId>org.apache.hadoop</groupId><artifactId>hadoop-client-runtime</artifactId><version>3.4.3</version></dependency>
   </dependencies>
 </project>

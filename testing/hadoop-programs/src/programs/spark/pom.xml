@@ -10,6 +10,8 @@
   <artifactId>spark</artifactId>
   <name>A job of Spark</name>
 
+  <properties><maven.compiler.release>17</maven.compiler.release></properties>
+
   <dependencies>
     <dependency><groupId>org.apache.spark</groupId><artifactId>spark-sql_2.13</artifactId><version>4.3.0</version></dependency>
   </dependencies>

@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
  * Answers the calls of Hadoop's programs. What Hadoop leaves open is as in HDFS, with these differences: a file appears
  * when its writer closes or syncs it, permissions are not kept, and files can't be appended to.
  */
-public abstract class ClusterFileSystem extends FileSystem {
+public abstract class ClusterFileSystem extends FileSystem implements Recoverable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterFileSystem.class);
 
     private final String scheme;
@@ -290,12 +290,15 @@ public abstract class ClusterFileSystem extends FileSystem {
 
     /** Null when there is none that other file systems could give as well. */
     @Override
-    public FileChecksum getFileChecksum(Path file) throws IOException {
+    public FileChecksum getFileChecksum(Path file, long length) throws IOException {
+        if (length < 0) {
+            throw new IllegalArgumentException("A checksum can't cover " + length + " bytes");
+        }
         return call(file, (names, path, at) -> {
             KeyInfo found = names.file(at);
             return found.isEncrypted() || !FileChecksums.areComparable(getConf())
                     ? null
-                    : FileChecksums.of(names.bucket(at).checksums(found));
+                    : FileChecksums.of(names.bucket(at), found, Math.min(length, found.length()));
         });
     }
 
@@ -442,13 +445,15 @@ public abstract class ClusterFileSystem extends FileSystem {
     // ------------------------------------------------------------ properties
 
     @Override
-    public long getDefaultBlockSize(Path path) {
+    @SuppressWarnings("deprecation")
+    public long getDefaultBlockSize() {
         return blockSize;
     }
 
     /** Buckets decide how many copies there are; this is what most have. */
     @Override
-    public short getDefaultReplication(Path path) {
+    @SuppressWarnings("deprecation")
+    public short getDefaultReplication() {
         return 3;
     }
 
@@ -457,7 +462,9 @@ public abstract class ClusterFileSystem extends FileSystem {
         return switch (capability.toLowerCase(Locale.ROOT)) {
             case CommonPathCapabilities.ETAGS_AVAILABLE,
                     CommonPathCapabilities.ABORTABLE_STREAM,
+                    CommonPathCapabilities.FS_CHECKSUMS,
                     CommonPathCapabilities.FS_MULTIPART_UPLOADER -> true;
+            case CommonPathCapabilities.LEASE_RECOVERABLE -> Recoverable.class.getInterfaces().length > 0;
             default -> super.hasPathCapability(path, capability);
         };
     }

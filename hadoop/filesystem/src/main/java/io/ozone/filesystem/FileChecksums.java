@@ -1,8 +1,13 @@
 package io.ozone.filesystem;
 
 import io.ozone.client.DataChecksum;
+import io.ozone.client.KeyInfo;
+import io.ozone.client.KeyInputStream;
+import io.ozone.client.OzoneBucket;
+import io.ozone.common.checksum.Checksums;
 import io.ozone.wire.ChecksumType;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.apache.hadoop.conf.Configuration;
@@ -28,8 +33,9 @@ final class FileChecksums {
         return configuration.get(MODE, COMPOSITE).equals(COMPOSITE);
     }
 
-    /** Null when the file has other checksums than CRCs, or CRCs of two kinds. */
-    static FileChecksum of(List<DataChecksum> parts) throws IOException {
+    /** Of the first bytes of the file. Null when the file has other checksums than CRCs, or CRCs of two kinds. */
+    static FileChecksum of(OzoneBucket bucket, KeyInfo file, long length) throws IOException {
+        List<DataChecksum> parts = length == 0 ? List.of() : bucket.checksums(file);
         if (parts.isEmpty()) {
             return new CompositeCrcFileChecksum(0, Type.CRC32C, 0);
         }
@@ -41,16 +47,33 @@ final class FileChecksums {
         Type kind = type == ChecksumType.CHECKSUM_CRC32 ? Type.CRC32 : Type.CRC32C;
         int window = parts.get(0).checksum().getBytesPerChecksum();
         CrcComposer whole = CrcComposer.newCrcComposer(kind, window);
+        long done = 0;
         for (DataChecksum part : parts) {
             ByteBuffer values = part.checksum().getValues().asReadOnlyByteBuffer();
             long left = part.length();
-            while (values.hasRemaining()) {
+            while (values.hasRemaining() && done < length) {
                 long covered = Math.min(left, part.checksum().getBytesPerChecksum());
-                whole.update(values.getInt(), covered);
+                if (covered <= length - done) {
+                    whole.update(values.getInt(), covered);
+                } else {
+                    whole.update(compute(bucket.get(file, done, length - done), type), length - done);
+                }
+                done += covered;
                 left -= covered;
             }
         }
         int crc = ByteBuffer.wrap(whole.digest()).getInt();
         return new CompositeCrcFileChecksum(crc, kind, window);
+    }
+
+    /** For a range that ends within a window, of which no checksum is stored. */
+    private static int compute(KeyInputStream range, ChecksumType type) throws IOException {
+        try (range) {
+            byte[] bytes = ((InputStream) range).readNBytes((int) range.length());
+            return Checksums.compute(type, bytes.length, ByteBuffer.wrap(bytes))
+                    .getValues()
+                    .asReadOnlyByteBuffer()
+                    .getInt();
+        }
     }
 }

@@ -222,6 +222,14 @@ class ClusterFileSystemTest {
         assertThat(ByteBuffer.wrap(checksum.getBytes()).getInt()).isEqualTo((int) crc.getValue());
         assertThat(files.getFileChecksum(write(new Path(BUCKET, "empty"), "")).getBytes())
                 .containsOnly(0);
+        for (int length : new int[] {0, 1, 16_384, 99_999, 100_000, 100_001, bytes.length, Integer.MAX_VALUE}) {
+            crc.reset();
+            crc.update(bytes, 0, Math.min(length, bytes.length));
+            assertThat(ByteBuffer.wrap(files.getFileChecksum(file, length).getBytes())
+                            .getInt())
+                    .as("%d bytes", length)
+                    .isEqualTo((int) crc.getValue());
+        }
         configuration.set("dfs.checksum.combine.mode", "MD5MD5CRC");
         assertThat(files.getFileChecksum(file)).isNull();
     }

@@ -46,9 +46,14 @@ final class Program {
      * @param options of the JVM
      */
     static Program startAt(Path site, String build, List<String> options, String mainClass, String... arguments) {
+        return startOn(Path.of(System.getProperty("java.home")), site, build, options, mainClass, arguments);
+    }
+
+    static Program startOn(
+            Path javaHome, Path site, String build, List<String> options, String mainClass, String... arguments) {
         Path work = SharedCluster.newDirectory(build);
         List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(javaHome.resolve("bin/java").toString());
         command.addAll(List.of("-Xmx768m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto"));
         command.addAll(List.of("-Djava.io.tmpdir=" + work, "-Dhadoop.tmp.dir=" + work.resolve("hadoop")));
         command.addAll(options);
@@ -59,6 +64,14 @@ final class Program {
                 mainClass + " " + String.join(" ", arguments),
                 output,
                 Spawner.start(command, Map.of("HADOOP_USER_NAME", "alice"), output));
+    }
+
+    /** Names and values must be plain text. */
+    static void writeSite(Path file, Map<String, String> settings) throws IOException {
+        StringBuilder text = new StringBuilder("<configuration>\n");
+        settings.forEach((name, value) ->
+                text.append("<property><name>%s</name><value>%s</value></property>%n".formatted(name, value)));
+        Files.writeString(file, text + "</configuration>\n");
     }
 
     private static String classPath(Path site, String build) {
