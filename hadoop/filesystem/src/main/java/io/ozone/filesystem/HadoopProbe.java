@@ -16,9 +16,9 @@ import org.slf4j.LoggerFactory;
  * The first file system that Hadoop loads from this jar. It makes the real ones {@code LeaseRecoverable}, and then
  * loses its scheme to them.
  *
- * <p>Hadoop before 3.3.6 lacks that interface, and one class that names it would break all file systems there. A copy of
- * the interface in this jar would make HBase call HDFS through it, and fail. So {@link Recoverable} is compiled without
- * a parent, and this class defines it with one before it is loaded.
+ * <p>Hadoop before 3.3.6 lacks that interface, and one class that names it would break all file systems there. A copy
+ * of the interface in this jar would make HBase call HDFS through it, and fail. So {@link Recoverable} is compiled
+ * without a parent, and this class defines it with one before it is loaded.
  */
 @NullMarked
 public final class HadoopProbe extends FilterFileSystem {

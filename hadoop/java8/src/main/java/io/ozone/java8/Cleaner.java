@@ -5,6 +5,8 @@ import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 
 /** Replaces {@code java.lang.ref.Cleaner}. */
 public final class Cleaner {
@@ -34,8 +36,9 @@ public final class Cleaner {
         while (true) {
             try {
                 clean(unreachable.remove());
-            } catch (InterruptedException | RuntimeException ignored) {
+            } catch (InterruptedException | RuntimeException e) {
                 // As in the JDK, the remaining actions must still run.
+                Logger.getLogger(Cleaner.class.getName()).log(Level.FINE, "A cleaning action has failed", e);
             }
         }
     }
