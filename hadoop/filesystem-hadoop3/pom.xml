@@ -102,6 +102,7 @@
             <goals><goal>java</goal></goals>
             <configuration>
               <mainClass>io.ozone.java8.lowering.JarLowering</mainClass>
+              <classpathScope>compile</classpathScope>
               <arguments>
                 <argument>${project.build.directory}/${project.build.finalName}.jar</argument>
                 <!-- Only the ozone command uses these, and it needs Java 17. -->

@@ -294,6 +294,15 @@ public abstract class ClusterFileSystem extends FileSystem implements Recoverabl
         if (length < 0) {
             throw new IllegalArgumentException("A checksum can't cover " + length + " bytes");
         }
+        return FileChecksums.hdfsUsesItsDefault(getConf()) ? null : checksum(file, length);
+    }
+
+    @Override
+    public FileChecksum getFileChecksum(Path file) throws IOException {
+        return checksum(file, Long.MAX_VALUE);
+    }
+
+    private FileChecksum checksum(Path file, long length) throws IOException {
         return call(file, (names, path, at) -> {
             KeyInfo found = names.file(at);
             return found.isEncrypted() || !FileChecksums.areComparable(getConf())

@@ -13,6 +13,7 @@ import java.util.List;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.CompositeCrcFileChecksum;
 import org.apache.hadoop.fs.FileChecksum;
+import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.util.CrcComposer;
 import org.apache.hadoop.util.DataChecksum.Type;
 
@@ -31,6 +32,12 @@ final class FileChecksums {
     /** Whether this program's other file systems can give the same; else copies would be refused for nothing. */
     static boolean areComparable(Configuration configuration) {
         return configuration.get(MODE, COMPOSITE).equals(COMPOSITE);
+    }
+
+    /** Without {@code hdfs-default.xml} the mode is not set, and DistCp would refuse every copy to HDFS. */
+    static boolean hdfsUsesItsDefault(Configuration configuration) {
+        return configuration.get(MODE) == null
+                && FileSystem.getGlobalStorageStatistics().get("hdfs") != null;
     }
 
     /** Of the first bytes of the file. Null when the file has other checksums than CRCs, or CRCs of two kinds. */

@@ -39,9 +39,9 @@ public final class JarLowering {
 
         ClassLowering lowering = new ClassLowering(classes.values());
         classes.replaceAll((name, bytes) -> lowering.lower(bytes));
-        check(classes, List.of(arguments).subList(1, arguments.length));
-
         files.putAll(classes);
+        check(new Java8Api(files), classes, List.of(arguments).subList(1, arguments.length));
+
         files.put(
                 JarFile.MANIFEST_NAME, "Manifest-Version: 1.0\nMulti-Release: true\n".getBytes(StandardCharsets.UTF_8));
         write(jar, files);
@@ -53,8 +53,7 @@ public final class JarLowering {
                 && ByteBuffer.wrap(bytes).getShort(6) > Opcodes.V1_8;
     }
 
-    private static void check(Map<String, byte[]> classes, List<String> exempt) throws IOException {
-        Java8Api api = new Java8Api(classes.values());
+    private static void check(Java8Api api, Map<String, byte[]> classes, List<String> exempt) {
         List<String> problems = new ArrayList<>();
         classes.forEach(
                 (name, bytes) -> api.missingIn(bytes).forEach(member -> problems.add(name + " uses " + member)));

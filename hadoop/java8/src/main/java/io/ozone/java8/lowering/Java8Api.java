@@ -1,9 +1,11 @@
 package io.ozone.java8.lowering;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,9 +36,11 @@ final class Java8Api {
 
     private final Map<String, Declarations> types = new HashMap<>();
 
-    /** @param classes of the jar, through which members can be inherited */
-    Java8Api(Collection<byte[]> classes) throws IOException {
-        classes.forEach(this::add);
+    private final Map<String, byte[]> files;
+
+    /** @param files of the jar, by name */
+    Java8Api(Map<String, byte[]> files) throws IOException {
+        this.files = files;
         try (ZipFile symbols = new ZipFile(
                 Path.of(System.getProperty("java.home"), "lib", "ct.sym").toFile())) {
             for (ZipEntry entry : Collections.list(symbols.entries())) {
@@ -90,13 +94,31 @@ final class Java8Api {
     }
 
     private boolean has(String owner, String member) {
+        boolean ofJdk = owner.startsWith("java") || owner.startsWith("jdk/");
+        if (!ofJdk && !types.containsKey(owner)) {
+            load(owner);
+        }
         Declarations type = types.get(owner);
         if (type == null) {
-            return !owner.startsWith("java") && !owner.startsWith("jdk/");
+            return !ofJdk;
         }
         boolean takesAnyArguments = owner.equals("java/lang/invoke/MethodHandle") && member.startsWith("invoke");
         return takesAnyArguments
                 || type.members().contains(member)
                 || (!member.startsWith("<") && type.parents().stream().anyMatch(parent -> has(parent, member)));
+    }
+
+    /** The JDK's members are also inherited through the classes of the jar and of Hadoop. */
+    private void load(String type) {
+        byte[] bytes = files.get(type + ".class");
+        try (InputStream in = bytes != null
+                ? new ByteArrayInputStream(bytes)
+                : Java8Api.class.getResourceAsStream("/" + type + ".class")) {
+            if (in != null) {
+                add(in.readAllBytes());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

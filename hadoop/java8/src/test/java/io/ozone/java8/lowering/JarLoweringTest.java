@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ozone.java8.Linker;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.FileSystems;
@@ -17,6 +16,7 @@ import java.util.concurrent.Callable;
 import java.util.jar.JarFile;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.apache.hadoop.fs.FSInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,7 +59,7 @@ class JarLoweringTest {
         return jar;
     }
 
-    abstract static class TooNew extends InputStream {
+    abstract static class TooNew extends FSInputStream {
         Optional<String> text() throws IOException {
             return Optional.of(new String(readAllBytes(), UTF_8)).map(String::stripIndent);
         }
