@@ -72,6 +72,7 @@ public final class RaftNode<C extends MessageLite, R extends MessageLite> implem
     private final Senders senders;
     private final ClientId ownClient;
     private final AtomicLong ownCalls = new AtomicLong();
+    private final RunningCalls<R> running = new RunningCalls<>();
     private final Object appendOrder = new Object();
     private final Object closing = new Object();
     private boolean closed;
@@ -137,7 +138,8 @@ public final class RaftNode<C extends MessageLite, R extends MessageLite> implem
         } catch (OzoneException e) {
             return CompletableFuture.failedFuture(e); // the store is closed
         }
-        return append(ClientId.valueOf(new UUID(call.clientHigh(), call.clientLow())), callId, command);
+        return running.join(
+                call, () -> append(ClientId.valueOf(new UUID(call.clientHigh(), call.clientLow())), callId, command));
     }
 
     @Override

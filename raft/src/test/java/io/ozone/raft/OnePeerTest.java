@@ -11,10 +11,16 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.kv.ReplicatedStoreOptions;
 import io.ozone.wire.raft.Epoch;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.ClientInvocationId;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,6 +111,31 @@ class OnePeerTest {
             assertThat(group.ask(TestGroup.client(9), 2, "add n 1")).isEqualTo("2");
             assertThat(group.ask(TestGroup.client(9), 1, "add n 1")).isEqualTo("1");
             assertThat(group.read("n")).contains("2");
+        }
+    }
+
+    /** OM locks a command's name until it has the answer, so the name would stay locked. */
+    @Test
+    void aRepeatedCallIsAnsweredAfterRatisHasForgottenItsSlowFirstAttempt() {
+        try (TestGroup group = TestGroup.started(root, 1)) {
+            var leader = group.leader();
+            CompletableFuture<Void> slow = new CompletableFuture<>();
+            group.states.get("p1").beforeApply = slow::join;
+            var attempts = Stream.generate(() -> leader.submit(TestGroup.client(9), 1, StringValue.of("add n 1")))
+                    .limit(2)
+                    .toList();
+            CallId call = CallId.read(TestGroup.client(9).asReadOnlyByteBuffer(), 1);
+            var id = ClientInvocationId.valueOf(ClientId.valueOf(new UUID(call.clientHigh(), call.clientLow())), 1);
+            try {
+                Awaitility.await()
+                        .atMost(Duration.ofMinutes(1))
+                        .until(() -> leader.division().getRetryCache().getIfPresent(id) == null);
+            } finally {
+                slow.complete(null);
+            }
+            for (var attempt : attempts) {
+                assertThat(attempt).succeedsWithin(Duration.ofSeconds(30)).isEqualTo(StringValue.of("1"));
+            }
         }
     }
 

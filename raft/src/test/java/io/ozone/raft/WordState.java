@@ -19,8 +19,11 @@ final class WordState implements ReplicatedState<StringValue, StringValue> {
     /** Makes {@code crash} harmless, as a corrected release would. */
     volatile boolean corrected;
 
+    volatile Runnable beforeApply = () -> {};
+
     @Override
     public StringValue apply(Tx tx, Stamp stamp, StringValue command) {
+        beforeApply.run();
         String[] words = command.getValue().split(" ");
         return StringValue.of(
                 switch (words[0]) {
