@@ -265,6 +265,26 @@ class StripedRepairTest {
     }
 
     @Test
+    void safeModeDoesNotWaitForAContainerWhoseWritesReachedOnlyOneMember() {
+        BlockLocation location = scm.awaitBlock(CODE);
+        BlockId block = location.getBlock().getId();
+        scm.cluster.write(location.getPipeline(), block.getContainerId(), block.getLocalId(), 10);
+        List<SimulatedDatanode> unreached = holders(block).subList(1, 5);
+        unreached.forEach(node -> node.replicas.remove(block.getContainerId()));
+        unreached.forEach(scm.cluster::die);
+        scm.live(LONG);
+        unreached.forEach(node -> node.pipelines.clear());
+        unreached.forEach(scm.cluster::comeBack);
+        scm.live(LONG);
+        assertThat(holders(block)).hasSize(1);
+
+        scm.restart();
+        scm.live(LONG);
+
+        assertThat(scm.safeMode().getOn()).as("%s", scm.safeMode()).isFalse();
+    }
+
+    @Test
     void aDatanodeThatFailedOneClientIsAvoidedForAllLongBeforeItIsStale() {
         SimulatedDatanode dead = holders(write(10)).get(0);
         scm.cluster.die(dead);

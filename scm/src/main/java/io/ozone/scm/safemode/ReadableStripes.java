@@ -57,7 +57,7 @@ final class ReadableStripes {
         }
     }
 
-    /** Also when it has been emptied meanwhile. */
+    /** Also when it has been emptied meanwhile, or has only the shards of failed writes, which its BCSID 0 says. */
     private boolean isReadable(long id) {
         long indexes = nodes.replicas(id).values().stream()
                 .mapToInt(ContainerReport::getReplicaIndex)
@@ -65,6 +65,7 @@ final class ReadableStripes {
                 .distinct()
                 .count();
         return !space.containers().striped().contains(id)
+                || space.container(id).orElseThrow().getBcsid() == 0
                 || indexes
                         >= space.container(id)
                                 .orElseThrow()
