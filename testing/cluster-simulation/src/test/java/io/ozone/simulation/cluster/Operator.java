@@ -80,6 +80,10 @@ final class Operator {
 
                 datanode.stop();
                 Scheduler.delay(span);
+                if (forGood) {
+                    // It reports its replicas even if the recommission fails.
+                    cluster.mayBringBack(datanode, ledger.usedContainers());
+                }
                 datanode.start();
             }
             setState(datanode, OperationalState.IN_SERVICE);
