@@ -10,6 +10,7 @@ import io.ozone.wire.Replication;
 import io.ozone.wire.scm.ContainerFinding;
 import io.ozone.wire.scm.ContainerHealth;
 import io.ozone.wire.scm.ContainerInfo;
+import io.ozone.wire.scm.ContainerReport;
 import io.ozone.wire.scm.Departure;
 import io.ozone.wire.scm.DepartureRequest;
 import io.ozone.wire.scm.NodeHealth;
@@ -18,8 +19,10 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -283,7 +286,8 @@ final class Recovery {
         operator.suppress(
                 findings.stream()
                         .filter(one -> cluster.mayBeBack.contains(one.getContainerId())
-                                || (lackedDisks && WITHOUT_COPIES.contains(one.getHealth())))
+                                || (lackedDisks && WITHOUT_COPIES.contains(one.getHealth()))
+                                || lacksProofForGood(one))
                         .map(ContainerFinding::getContainerId)
                         .filter(id -> !used.contains(id))
                         .toList(),
@@ -292,6 +296,24 @@ final class Recovery {
                 .filter(one -> !cluster.mayBeBack.contains(one.getContainerId()) || used.contains(one.getContainerId()))
                 .findFirst()
                 .map(one -> "container %d is %s: %s".formatted(one.getContainerId(), one.getHealth(), one.getReason()));
+    }
+
+    /** The known limit of closing: one member's replica is complete, one is incomplete, and one member has none. */
+    private boolean lacksProofForGood(ContainerFinding finding) {
+        if (!finding.getHealth().name().startsWith(ContainerHealth.CONTAINER_QUASI_CLOSED_STUCK.name())) {
+            return false;
+        }
+        Map<String, Boolean> incomplete = new TreeMap<>();
+        cluster.containers().stream()
+                .filter(info -> info.getRow().getId() == finding.getContainerId())
+                .flatMap(info -> info.getReplicasList().stream())
+                .forEach(replica -> {
+                    ContainerReport report = replica.getReport();
+                    incomplete.put(
+                            report.getOrigin().isEmpty() ? replica.getDatanode().getUuid() : report.getOrigin(),
+                            report.getIncomplete());
+                });
+        return incomplete.size() == 2 && incomplete.containsValue(true) && incomplete.containsValue(false);
     }
 
     /** SCM has a container repaired in place only once a day, so the operator asks for it. */
