@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Datanodes that leave service and return, in virtual time. */
 class ServiceChangesTest {
@@ -444,6 +445,53 @@ class ServiceChangesTest {
         scm.live(LONG);
         assertStates(leaving, DECOMMISSIONED);
         assertThat(staying.blocks).contains(2L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    void notEvenForceDecommissionsAQuasiClosedCopyBeforeItIsCompared(int datanodes) {
+        start(datanodes, Schemes.THREE_COPIES);
+        closePipelinesAndWait();
+        List<SimulatedDatanode> leaving = holders().subList(0, 1);
+        List<SimulatedDatanode> staying = holders().subList(1, 3);
+        SimulatedDatanode.Replica own = leaving.get(0).replicas.get(container);
+        own.state = ContainerState.CONTAINER_QUASI_CLOSED;
+        own.bcsid--;
+        own.blocks.add(2L);
+        stallCopies(true);
+        scm.live(LONG);
+
+        scm.setState(request(DECOMMISSIONING, leaving).setForce(true));
+        closePipelinesAndWait();
+        assertStates(leaving, DECOMMISSIONING);
+
+        stallCopies(false);
+        scm.live(Duration.ofHours(1));
+        assertStates(leaving, DECOMMISSIONED);
+        assertThat(staying).allMatch(node -> node.replicas.get(container).blocks.contains(2L));
+    }
+
+    @Test
+    void aSurplusCopyThatIsNotWholeLeavesWhileAnotherHolderIsInMaintenance() {
+        start(4, Schemes.THREE_COPIES);
+        closePipelinesAndWait();
+        SimulatedDatanode leaver = holders().get(0);
+        SimulatedDatanode resting = holders().get(1);
+        scm.cluster.die(leaver);
+        scm.live(Duration.ofHours(2));
+        scm.setState(request(ENTERING_MAINTENANCE, List.of(resting)).setForce(true));
+        closePipelinesAndWait();
+        scm.cluster.die(resting);
+        scm.live(LONG);
+        leaver.replicas.get(container).state = ContainerState.CONTAINER_QUASI_CLOSED;
+        leaver.replicas.get(container).bcsid--;
+        scm.cluster.comeBack(leaver);
+        scm.live(SHORT);
+
+        scm.setState(request(DECOMMISSIONING, List.of(leaver)).setForce(true));
+        closePipelinesAndWait();
+
+        assertStates(List.of(leaver), DECOMMISSIONED);
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.ozone.wire.scm.ContainerHealth;
 import io.ozone.wire.scm.ContainerRow;
 import io.ozone.wire.scm.DatanodeCommand;
 import io.ozone.wire.scm.NodeHealth;
+import io.ozone.wire.scm.OperationalState;
 import io.ozone.wire.scm.ReconcileContainerCommand;
 import java.time.Duration;
 import java.util.HashMap;
@@ -133,11 +134,16 @@ final class Reconciliations {
         return verdict.sources().stream().anyMatch(source -> source.uuid().equals(replica.uuid()));
     }
 
-    /** Replicas that will be deleted only give their blocks. */
+    /**
+     * Replicas that will be deleted only give their blocks. Their deletion waits for holders in maintenance, so a
+     * replica that is being decommissioned is completed too, and can then be compared.
+     */
     private void merge(ContainerRow row, Verdict verdict, List<Replica> replicas) {
         boolean enough = verdict.health() == ContainerHealth.CONTAINER_OVER_REPLICATED;
         replicas.stream()
-                .filter(replica -> replica.merges() && !replica.isDamaged() && (!enough || isWhole(verdict, replica)))
+                .filter(replica -> replica.merges() && !replica.isDamaged())
+                .filter(replica ->
+                        !enough || isWhole(verdict, replica) || replica.service() == OperationalState.DECOMMISSIONING)
                 .forEach(replica -> send(row, replica, replicas, true));
     }
 

@@ -215,7 +215,12 @@ final class ReleaseCheck {
                         && verdict.surplus().stream()
                                 .anyMatch(surplus -> surplus.uuid().equals(leaver.uuid)))
                 .isPresent();
-        if (leaver.needsProof() && unproved) {
+        // Force accepts fewer copies, but not the loss of blocks that a merge can still save.
+        boolean unmerged = closed
+                && own.filter(replica -> replica.merges() && replica.hasBlocks() && !replica.isDamaged())
+                        .filter(replica -> unproved || awaitsMerge(replica, verdict))
+                        .isPresent();
+        if ((leaver.needsProof() && unproved) || (!leaver.returns && unmerged)) {
             return finding(
                     row,
                     verdict.health(),
@@ -281,6 +286,13 @@ final class ReleaseCheck {
                                 + (forceHelps
                                         ? ", or repeat the command with --force to continue with fewer copies"
                                         : ""));
+    }
+
+    /** While a container lacks copies, SCM completes a copy that is not whole instead of deleting it. */
+    private static boolean awaitsMerge(Replica replica, Verdict verdict) {
+        return replica.index() == 0
+                && !verdict.isHealthy()
+                && verdict.sources().stream().noneMatch(source -> source.uuid().equals(replica.uuid()));
     }
 
     /** A verdict lists the intact replicas only when something is to be repaired. */
