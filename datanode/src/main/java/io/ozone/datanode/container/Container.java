@@ -107,6 +107,10 @@ public final class Container {
         return id;
     }
 
+    Descriptor descriptor() {
+        return descriptor;
+    }
+
     public ContainerState state() {
         return isOffline() ? ContainerState.CONTAINER_UNHEALTHY : descriptor.state();
     }

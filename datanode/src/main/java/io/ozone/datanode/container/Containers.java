@@ -118,14 +118,13 @@ public final class Containers {
             }
             // The deletions that the proof relies on must outlast a power failure.
             used.volume().store().flush();
-            duplicate.markDeleted();
-            erase(duplicate);
+            Optional<Path> leftover = withdraw(duplicate);
+            try {
+                erase(duplicate, leftover);
+            } finally {
+                duplicates.remove(duplicate);
+            }
         }
-        duplicates.remove(duplicate);
-    }
-
-    private Path leftover(Container replica) {
-        return replica.volume().deletedContainers().resolve(replica.id() + "-" + clock.nanos());
     }
 
     /** Sets the listener for ids of containers whose reported state has changed. */
@@ -369,6 +368,7 @@ public final class Containers {
         if (container == null) {
             return;
         }
+        Optional<Path> leftover;
         synchronized (container) {
             if (container.isDeleted()) {
                 // It has just been moved. SCM asks again.
@@ -379,42 +379,100 @@ public final class Containers {
                 changed(id);
                 return;
             }
+            try {
+                leftover = withdraw(container);
+            } catch (OzoneException e) {
+                if (container.isDamaged()) {
+                    // The error may last, and a new copy may wait for this datanode.
+                    keepUnused(container, e);
+                }
+                throw e;
+            }
             if (container.awaitsLog()) {
                 // It stays on its disk, where no copy may take its place.
                 duplicates.add(container);
             }
             containers.remove(id, container);
-            container.markDeleted();
         }
-        erase(container);
+        erase(container, leftover);
     }
 
-    /** Deletes the files and rows of a replica that is not used any more. */
-    void erase(Container container) {
-        long id = container.id();
-        Volume volume = container.volume();
-        if (container.isOffline()) {
-            LOG.info("Container {} is no longer reported; its files stay on {}", id, volume);
-            changed(id);
-            return;
-        }
+    /** Deletes the replica that a move between disks has left over. If it can't be deleted, it becomes a duplicate. */
+    void eraseAfterMove(Container replica) {
+        Optional<Path> leftover;
         try {
-            container.data().close();
-            if (Files.exists(container.directory())) {
-                Path deleted = leftover(container);
-                Files.move(container.directory(), deleted, StandardCopyOption.ATOMIC_MOVE);
-                DurableFiles.syncDirectory(container.directory().getParent());
+            leftover = withdraw(replica);
+        } catch (OzoneException e) {
+            keepUnused(replica, e);
+            throw e;
+        }
+        erase(replica, leftover);
+    }
+
+    private void keepUnused(Container replica, OzoneException reason) {
+        duplicates.add(open(replica.descriptor(), replica.volume(), replica.directory()));
+        containers.remove(replica.id(), replica);
+        replica.markDeleted();
+        changed(replica.id());
+        try {
+            replica.data().close();
+        } catch (IOException e) {
+            reason.addSuppressed(e);
+        }
+    }
+
+    /**
+     * Moves a replica to where no start finds it. After an error the replica is unchanged, and must stay in the
+     * reports: otherwise SCM forgets the deletions that it lacks, and the next start brings these blocks back.
+     *
+     * @return where its files are now; empty if it is offline, so that they stay
+     */
+    private Optional<Path> withdraw(Container replica) {
+        synchronized (replica) {
+            Optional<Path> leftover = replica.isOffline()
+                    ? Optional.empty()
+                    : Optional.of(replica.volume().deletedContainers().resolve(replica.id() + "-" + clock.nanos()));
+            try {
+                if (leftover.isPresent() && !Files.notExists(replica.directory())) {
+                    Files.move(replica.directory(), leftover.get(), StandardCopyOption.ATOMIC_MOVE);
+                }
+            } catch (IOException e) {
+                throw notDeleted(replica, e);
+            }
+            replica.markDeleted();
+            return leftover;
+        }
+    }
+
+    /** Deletes the files and rows of a withdrawn replica. */
+    private void erase(Container replica, Optional<Path> leftover) {
+        long id = replica.id();
+        Volume volume = replica.volume();
+        try {
+            if (leftover.isEmpty()) {
+                LOG.info("Container {} is no longer reported; its files stay on {}", id, volume);
+                return;
+            }
+            replica.data().close();
+            if (Files.notExists(leftover.get())) {
                 dropRows(volume, id);
-                deleteFiles(deleted);
             } else {
+                DurableFiles.syncDirectory(replica.directory().getParent());
                 dropRows(volume, id);
+                deleteFiles(leftover.get());
             }
             volume.spaceChanged();
             LOG.info("Container {} is deleted from {}", id, volume);
         } catch (IOException e) {
-            throw new OzoneException(ErrorCode.IO_ERROR, "Container " + id + " can't be deleted: " + e, e);
+            throw notDeleted(replica, e);
+        } finally {
+            changed(id);
         }
-        changed(id);
+    }
+
+    private static OzoneException notDeleted(Container replica, IOException cause) {
+        return new OzoneException(
+                ErrorCode.IO_ERROR, "Container " + replica.id() + " can't be deleted: " + cause, cause);
     }
 
     static void dropRows(Volume volume, long id) {

@@ -44,7 +44,7 @@ public final class ReplicaMove implements AutoCloseable {
             }
         } finally {
             try {
-                containers.erase(switched ? old : moved);
+                containers.eraseAfterMove(switched ? old : moved);
             } finally {
                 if (!switched) {
                     containers.received(old.id(), null);

@@ -335,4 +335,44 @@ class ReplicaMoveTest {
 
         assertThatThrownBy(pages::next).hasMessageContaining("deleted");
     }
+
+    @Test
+    void aReplicaThatCanNotBeErasedStaysReported() throws IOException {
+        Files.delete(old.volume().deletedContainers());
+
+        assertThatThrownBy(() -> containers.delete(1)).hasMessageContaining("can't be deleted");
+        assertThat(containers.reports()).hasSize(1);
+
+        Files.createDirectory(old.volume().deletedContainers());
+        containers.delete(1);
+        assertThat(dataFiles()).isEmpty();
+    }
+
+    @Test
+    void aSourceThatCanNotBeErasedBecomesADuplicateUntilItCan() throws IOException {
+        Files.delete(old.volume().deletedContainers());
+
+        try (ReplicaMove move = copied()) {
+            assertThatThrownBy(move::finish).hasMessageContaining("can't be deleted");
+        }
+        assertThat(containers.duplicates()).hasSize(1);
+        Container duplicate = containers.duplicates().get(0);
+        assertThatThrownBy(() -> containers.deleteDuplicate(duplicate, containers.get(1)))
+                .hasMessageContaining("can't be deleted");
+
+        Files.createDirectory(old.volume().deletedContainers());
+        containers.deleteDuplicate(duplicate, containers.get(1));
+        assertAfterAKill(other, 1L, 2L, 3L);
+    }
+
+    @Test
+    void aDamagedReplicaThatCanNotBeErasedMakesRoomForACopy() throws IOException {
+        old.damage("a bit has flipped");
+        Files.delete(old.volume().deletedContainers());
+
+        assertThatThrownBy(() -> containers.delete(1)).hasMessageContaining("can't be deleted");
+
+        assertThat(containers.find(1)).isEmpty();
+        assertThat(containers.duplicates()).extracting(Container::id).containsExactly(1L);
+    }
 }
