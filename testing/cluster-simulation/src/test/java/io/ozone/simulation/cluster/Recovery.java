@@ -15,6 +15,7 @@ import io.ozone.wire.scm.Departure;
 import io.ozone.wire.scm.DepartureRequest;
 import io.ozone.wire.scm.NodeHealth;
 import io.ozone.wire.scm.OperationalState;
+import io.ozone.wire.scm.ReplicaInfo;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -303,16 +304,27 @@ final class Recovery {
         if (!finding.getHealth().name().startsWith(ContainerHealth.CONTAINER_QUASI_CLOSED_STUCK.name())) {
             return false;
         }
-        Map<String, Boolean> incomplete = new TreeMap<>();
-        cluster.containers().stream()
-                .filter(info -> info.getRow().getId() == finding.getContainerId())
+        long id = finding.getContainerId();
+        List<ReplicaInfo> replicas = cluster.containers().stream()
+                .filter(info -> info.getRow().getId() == id)
                 .flatMap(info -> info.getReplicasList().stream())
-                .forEach(replica -> {
-                    ContainerReport report = replica.getReport();
-                    incomplete.put(
-                            report.getOrigin().isEmpty() ? replica.getDatanode().getUuid() : report.getOrigin(),
-                            report.getIncomplete());
-                });
+                .toList();
+        if (!new Census(cluster, other -> other == id).replicas().stream().allMatch(replica -> replica.served)) {
+            return false;
+        }
+        Map<String, Boolean> incomplete = new TreeMap<>();
+        for (ReplicaInfo replica : replicas) {
+            ContainerReport report = replica.getReport();
+            boolean hasLog = cluster.all(Role.DATANODE).stream()
+                    .flatMap(datanode -> Directories.list(datanode.logs()).stream())
+                    .anyMatch(log -> log.getFileName().toString().equals(report.getPipelineId()));
+            if (hasLog || report.getState() != ContainerState.CONTAINER_QUASI_CLOSED) {
+                return false;
+            }
+            incomplete.put(
+                    report.getOrigin().isEmpty() ? replica.getDatanode().getUuid() : report.getOrigin(),
+                    report.getIncomplete());
+        }
         return incomplete.size() == 2 && incomplete.containsValue(true) && incomplete.containsValue(false);
     }
 
