@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.ToLongFunction;
 
 /** A backup that runs through all faults, and a restore from it at the end. */
@@ -117,6 +118,14 @@ final class Backups {
     Optional<String> stopAfter(long millis) {
         if (running == null || running.restorableMillis() <= millis) {
             return Optional.of("it is behind");
+        }
+        if (cluster.plan.faults().contains(Fault.CLOCK_JUMP)) {
+            // After a clock was ahead, the backup's time does not show whether it has the latest writes.
+            try {
+                CompletableFuture.runAsync(() -> running.update(false), process).join();
+            } catch (CompletionException e) {
+                return Optional.of(e.getCause().toString());
+            }
         }
         lastMillis = running.restorableMillis();
         stop();

@@ -161,6 +161,12 @@ final class Daemon {
         return replica(container).filter(used -> !used.isLeaving()).isPresent();
     }
 
+    boolean keeps(Ledger.BlockName block) {
+        return replica(block.container())
+                .filter(used -> !used.isLeaving() && !used.isOffline() && used.hasOrDeleted(block.local()))
+                .isPresent();
+    }
+
     boolean isDeleting(long container) {
         return replica(container).filter(Container::isLeaving).isPresent();
     }

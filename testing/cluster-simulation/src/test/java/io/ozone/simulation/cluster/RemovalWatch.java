@@ -61,6 +61,14 @@ final class RemovalWatch {
                         && !cluster.datanode(clone.uuid).keeps(container));
     }
 
+    /** The same, while the original has an older replica without the block. */
+    private boolean hasMovedToClone(BlockName block) {
+        return clones.stream()
+                .anyMatch(clone -> clone.role == Daemon.Role.DATANODE
+                        && clone.keeps(block)
+                        && !cluster.datanode(clone.uuid).keeps(block));
+    }
+
     private void check(Census census, Replica erased, BlockName block) {
         Predicate<Copy> stays = copy -> copy.replica() != erased;
         if (census.reserve(block, Copy::intact) >= 0 && census.reserve(block, stays.and(Copy::intact)) < 0) {
@@ -75,7 +83,8 @@ final class RemovalWatch {
                 && census.reserve(block, stays) < promised
                 && !destruction.hasHitProof(erased)
                 && !hasMovedToClone(erased.container)
-                && !destruction.hasTakenRow(erased.datanode, block)) {
+                && !destruction.hasTakenRow(erased.datanode, block)
+                && !hasMovedToClone(block)) {
             cluster.journal.violation(
                     "%s erases an intact replica that is not surplus: block %s is on %s",
                     erased, block, census.copies(block));
