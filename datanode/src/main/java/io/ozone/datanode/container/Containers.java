@@ -3,7 +3,6 @@ package io.ozone.datanode.container;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
-import io.ozone.datanode.volume.RowKey;
 import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.VolumeTables;
 import io.ozone.datanode.volume.Volumes;
@@ -15,9 +14,7 @@ import io.ozone.wire.scm.ContainerReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +23,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +37,7 @@ public final class Containers {
     private final Volumes volumes;
     private final Clock clock;
     private final OpenFiles openFiles;
+    private final ReplicaRemoval removal;
     private final Map<Volume, HolePunch> holePunches = new ConcurrentHashMap<>();
     private final Map<Long, Container> containers = new ConcurrentHashMap<>();
     private final Duplicates duplicates = new Duplicates();
@@ -54,6 +51,7 @@ public final class Containers {
         this.volumes = volumes;
         this.clock = clock;
         this.openFiles = new OpenFiles(OPEN_FILES, force);
+        this.removal = new ReplicaRemoval(clock, this::changed);
     }
 
     /** Loads the containers of all volumes. Damaged ones are kept and reported as unhealthy. */
@@ -118,9 +116,9 @@ public final class Containers {
             }
             // The deletions that the proof relies on must outlast a power failure.
             used.volume().store().flush();
-            Optional<Path> leftover = withdraw(duplicate);
+            Optional<Path> leftover = removal.withdraw(duplicate);
             try {
-                erase(duplicate, leftover);
+                removal.erase(duplicate, leftover);
             } finally {
                 duplicates.remove(duplicate);
             }
@@ -215,7 +213,9 @@ public final class Containers {
      */
     public IncomingReplica receive(long id, long bytes) {
         Volume volume = volumes.choose(
-                bytes, volumes.working().stream().filter(Volume::receivesCopy).collect(Collectors.toSet()));
+                bytes,
+                one -> !duplicates.isOn(one, id),
+                volumes.working().stream().filter(Volume::receivesCopy).collect(Collectors.toSet()));
         synchronized (this) {
             if (containers.containsKey(id) || !incoming.add(id)) {
                 throw ErrorCode.INVALID_STATE.failure("Container %d is on this datanode already", id);
@@ -283,6 +283,7 @@ public final class Containers {
         }
         Volume volume = volumes.choose(
                 0,
+                one -> !duplicates.isOn(one, id),
                 all().stream().filter(Container::isOpen).map(Container::volume).collect(Collectors.toSet()));
         requireNoDuplicate(volume, id);
         Path directory = directory(volume, id);
@@ -380,10 +381,10 @@ public final class Containers {
                 return;
             }
             try {
-                leftover = withdraw(container);
+                leftover = removal.withdraw(container);
             } catch (OzoneException e) {
-                if (container.isDamaged()) {
-                    // The error may last, and a new copy may wait for this datanode.
+                if (container.isDamaged() && removal.keepsFailing(container)) {
+                    // A new copy may wait for this datanode.
                     keepUnused(container, e);
                 }
                 throw e;
@@ -394,19 +395,19 @@ public final class Containers {
             }
             containers.remove(id, container);
         }
-        erase(container, leftover);
+        removal.erase(container, leftover);
     }
 
     /** Deletes the replica that a move between disks has left over. If it can't be deleted, it becomes a duplicate. */
     void eraseAfterMove(Container replica) {
         Optional<Path> leftover;
         try {
-            leftover = withdraw(replica);
+            leftover = removal.withdraw(replica);
         } catch (OzoneException e) {
             keepUnused(replica, e);
             throw e;
         }
-        erase(replica, leftover);
+        removal.erase(replica, leftover);
     }
 
     private void keepUnused(Container replica, OzoneException reason) {
@@ -421,102 +422,9 @@ public final class Containers {
         }
     }
 
-    /**
-     * Moves a replica to where no start finds it. After an error the replica is unchanged, and must stay in the
-     * reports: otherwise SCM forgets the deletions that it lacks, and the next start brings these blocks back.
-     *
-     * @return where its files are now; empty if it is offline, so that they stay
-     */
-    private Optional<Path> withdraw(Container replica) {
-        synchronized (replica) {
-            Optional<Path> leftover = replica.isOffline()
-                    ? Optional.empty()
-                    : Optional.of(replica.volume().deletedContainers().resolve(replica.id() + "-" + clock.nanos()));
-            try {
-                if (leftover.isPresent() && !Files.notExists(replica.directory())) {
-                    Files.move(replica.directory(), leftover.get(), StandardCopyOption.ATOMIC_MOVE);
-                }
-            } catch (IOException e) {
-                throw notDeleted(replica, e);
-            }
-            replica.markDeleted();
-            return leftover;
-        }
-    }
-
-    /** Deletes the files and rows of a withdrawn replica. */
-    private void erase(Container replica, Optional<Path> leftover) {
-        long id = replica.id();
-        Volume volume = replica.volume();
-        try {
-            if (leftover.isEmpty()) {
-                LOG.info("Container {} is no longer reported; its files stay on {}", id, volume);
-                return;
-            }
-            replica.data().close();
-            if (Files.notExists(leftover.get())) {
-                dropRows(volume, id);
-            } else {
-                DurableFiles.syncDirectory(replica.directory().getParent());
-                dropRows(volume, id);
-                deleteFiles(leftover.get());
-            }
-            volume.spaceChanged();
-            LOG.info("Container {} is deleted from {}", id, volume);
-        } catch (IOException e) {
-            throw notDeleted(replica, e);
-        } finally {
-            changed(id);
-        }
-    }
-
-    private static OzoneException notDeleted(Container replica, IOException cause) {
-        return new OzoneException(
-                ErrorCode.IO_ERROR, "Container " + replica.id() + " can't be deleted: " + cause, cause);
-    }
-
-    static void dropRows(Volume volume, long id) {
-        Batch batch = volume.store().batch();
-        batch.deletePrefix(VolumeTables.BLOCKS, RowKey.of(id));
-        batch.deletePrefix(VolumeTables.DELETED, RowKey.of(id));
-        batch.deletePrefix(VolumeTables.OPEN_CHUNKS, RowKey.of(id));
-        batch.deletePrefix(VolumeTables.RECLAIM, RowKey.of(id));
-        batch.deletePrefix(VolumeTables.FRAGMENTS, RowKey.of(id));
-        batch.delete(VolumeTables.STATS, id);
-        batch.delete(VolumeTables.APPLIED, VolumeTables.lastChunkOf(id));
-        volume.store().write(batch);
-        volume.store().flush();
-    }
-
     /** Removes what deletions and unfinished copies of an earlier process have left. */
     public void purge() {
-        for (Volume volume : volumes.working()) {
-            purge(volume, volume.deletedContainers());
-            purge(volume, volume.incomingContainers());
-        }
-    }
-
-    private void purge(Volume volume, Path leftovers) {
-        try (Stream<Path> directories = Files.list(leftovers)) {
-            for (Path directory : directories.toList()) {
-                long id = Long.parseLong(directory.getFileName().toString().split("-", 2)[0]);
-                // There may be another replica of it by now, with rows of its own.
-                if (Files.notExists(directory(volume, id))) {
-                    dropRows(volume, id);
-                }
-                deleteFiles(directory);
-            }
-        } catch (IOException | NumberFormatException | OzoneException e) {
-            LOG.warn("The containers in {} can't be removed", leftovers, e);
-        }
-    }
-
-    static void deleteFiles(Path deleted) throws IOException {
-        try (Stream<Path> files = Files.walk(deleted)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
+        volumes.working().forEach(ReplicaRemoval::purge);
     }
 
     /** Closes all data files; later uses fail. */

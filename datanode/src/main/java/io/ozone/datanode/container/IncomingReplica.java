@@ -76,13 +76,13 @@ public final class IncomingReplica implements AutoCloseable {
         this.directory = volume.incomingContainers().resolve(Long.toString(id));
         try {
             if (Files.exists(directory)) {
-                Containers.deleteFiles(directory);
+                ReplicaRemoval.deleteFiles(directory);
             }
             Path target = Containers.directory(volume, id);
             if (Files.exists(target) && ReplicaLoading.isUnfinished(target, id)) {
-                Containers.deleteFiles(target);
+                ReplicaRemoval.deleteFiles(target);
             }
-            Containers.dropRows(volume, id);
+            ReplicaRemoval.dropRows(volume, id);
             DurableFiles.createDirectories(directory);
             Files.createFile(DataFile.pathIn(directory, id));
             file = containers.dataFile(volume, directory, id);
@@ -117,7 +117,7 @@ public final class IncomingReplica implements AutoCloseable {
     public void changeSource() {
         dropPartial();
         if (source != null && source.getState() != ContainerState.CONTAINER_CLOSED) {
-            Containers.dropRows(volume, id);
+            ReplicaRemoval.dropRows(volume, id);
             source = null;
             position = 0;
             syncedPosition = 0;
@@ -354,8 +354,8 @@ public final class IncomingReplica implements AutoCloseable {
         expect(0);
         try {
             file.close();
-            Containers.dropRows(volume, id);
-            Containers.deleteFiles(directory);
+            ReplicaRemoval.dropRows(volume, id);
+            ReplicaRemoval.deleteFiles(directory);
         } catch (IOException | OzoneException e) {
             LOG.warn("The unfinished copy {} can't be removed; the next start tries again", directory, e);
         } finally {

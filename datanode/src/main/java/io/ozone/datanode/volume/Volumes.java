@@ -165,13 +165,17 @@ public final class Volumes implements AutoCloseable {
      * @throws io.ozone.common.error.OzoneException DISK_OUT_OF_SPACE when all are nearly full
      */
     public Volume choose() {
-        return choose(0, Set.of());
+        return choose(0, any -> true, Set.of());
     }
 
-    /** As {@link #choose()}, for a container of a known size. Volumes that are not being written come first. */
-    public Volume choose(long bytes, Set<Volume> written) {
-        List<Volume> roomy =
-                working().stream().filter(volume -> volume.hasRoom(bytes)).toList();
+    /**
+     * As {@link #choose()}, for a container of a known size. Volumes that are not being written come first.
+     *
+     * @param suitable another volume is chosen only if none of these has room
+     */
+    public Volume choose(long bytes, Predicate<Volume> suitable, Set<Volume> written) {
+        List<Volume> roomy = preferring(
+                working().stream().filter(volume -> volume.hasRoom(bytes)).toList(), suitable);
         List<Volume> open =
                 preferring(preferring(roomy, volume -> !volume.isSlow()), volume -> !written.contains(volume));
         if (open.isEmpty()) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.ozone.common.checksum.Checksums;
 import io.ozone.common.time.Clock;
+import io.ozone.datanode.ManualClock;
 import io.ozone.datanode.background.DuplicateCleanup;
 import io.ozone.datanode.container.BlockChanges;
 import io.ozone.datanode.container.BlockDeletion;
@@ -13,6 +14,7 @@ import io.ozone.datanode.container.ChunkRun;
 import io.ozone.datanode.container.CommittedBlocks;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
+import io.ozone.datanode.container.IncomingReplica;
 import io.ozone.datanode.container.ReplicaEvent;
 import io.ozone.datanode.container.ReplicaMove;
 import io.ozone.datanode.volume.ClientDelay;
@@ -34,6 +36,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -50,6 +53,7 @@ class ReplicaMoveTest {
     @TempDir
     Path directory;
 
+    private final ManualClock clock = new ManualClock();
     private Volumes volumes;
     private Containers containers;
     private Container old;
@@ -83,7 +87,7 @@ class ReplicaMoveTest {
 
     private void open() {
         volumes = open("a", "b");
-        containers = Containers.load(volumes, Clock.SYSTEM);
+        containers = Containers.load(volumes, clock);
         containers.purge();
     }
 
@@ -366,13 +370,27 @@ class ReplicaMoveTest {
     }
 
     @Test
-    void aDamagedReplicaThatCanNotBeErasedMakesRoomForACopy() throws IOException {
+    void aDamagedReplicaIsErasedAfterAPassingError() throws IOException {
+        old.damage("a bit has flipped");
+
+        aReplicaThatCanNotBeErasedStaysReported();
+    }
+
+    @Test
+    void aDamagedReplicaThatCanNotBeErasedMakesRoomForACopyOnAnotherDisk() throws IOException {
         old.damage("a bit has flipped");
         Files.delete(old.volume().deletedContainers());
 
         assertThatThrownBy(() -> containers.delete(1)).hasMessageContaining("can't be deleted");
+        clock.advance(Duration.ofMinutes(10));
+        assertThatThrownBy(() -> containers.delete(1)).hasMessageContaining("can't be deleted");
 
         assertThat(containers.find(1)).isEmpty();
         assertThat(containers.duplicates()).extracting(Container::id).containsExactly(1L);
+        for (int draw = 0; draw < 20; draw++) {
+            IncomingReplica copy = containers.receive(1, DATA.size());
+            assertThat(other.receivesCopy()).isTrue();
+            copy.close();
+        }
     }
 }

@@ -3,7 +3,7 @@ package io.ozone.datanode.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.common.settings.Settings;
-import io.ozone.common.time.Clock;
+import io.ozone.datanode.ManualClock;
 import io.ozone.datanode.scan.Scrubber;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,21 +21,7 @@ class DiskPaceTest {
     private static final int MESSAGE = 1 << 20;
     private static final long CALL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
-    private static final class Time implements Clock {
-        long nanos;
-
-        @Override
-        public long millis() {
-            return 1_700_000_000_000L + TimeUnit.NANOSECONDS.toMillis(nanos);
-        }
-
-        @Override
-        public long nanos() {
-            return nanos;
-        }
-    }
-
-    private final Time clock = new Time();
+    private final ManualClock clock = new ManualClock();
     private final ClientDelay delay = new ClientDelay(clock);
     private final DiskPace pace = new DiskPace(LIMIT, delay, clock);
     private final Random random = new Random(1);
