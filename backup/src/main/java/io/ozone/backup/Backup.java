@@ -52,6 +52,10 @@ public final class Backup implements AutoCloseable {
 
     /** Returns when this process has the backup's hold, and copies the logs. */
     public Backup(Settings settings, Archive archive, Steps steps) throws InterruptedException {
+        this(settings, archive, steps, Clock.SYSTEM);
+    }
+
+    Backup(Settings settings, Archive archive, Steps steps, Clock clock) throws InterruptedException {
         settings.check(BackupSettings.ALL);
         interval = settings.get(BackupSettings.INTERVAL);
         checkpointInterval = settings.get(BackupSettings.CHECKPOINT_INTERVAL);
@@ -74,9 +78,9 @@ public final class Backup implements AutoCloseable {
                     renewal.multipliedBy(RENEWALS_PER_LEASE));
             parts.add(hold::finish);
             expiry = new Expiry(archive, hold);
-            tasks = parts.add(new PeriodicTasks("backup", THREADS, Clock.SYSTEM, parts.add(new Metrics())));
+            tasks = parts.add(new PeriodicTasks("backup", THREADS, clock, parts.add(new Metrics())));
             histories.forEach((group, ofGroup) -> {
-                LogCopier log = new LogCopier(group, cluster, archive, hold, ofGroup);
+                LogCopier log = new LogCopier(group, cluster, archive, hold, clock, ofGroup);
                 logs.put(group, log);
                 checkpoints.put(group, new CheckpointCopier(group, cluster, archive, hold, log, steps));
                 repeat("log of " + group, interval, log::copy);
@@ -164,7 +168,7 @@ public final class Backup implements AutoCloseable {
             throw ErrorCode.NOT_READY.failure(
                     "A log had a gap just now, so the backup needs another checkpoint; repeat the command");
         }
-        hold.backedUp(millis);
+        hold.backedUp(completeMillis());
         return millis;
     }
 
@@ -195,8 +199,20 @@ public final class Backup implements AutoCloseable {
                 .orElse(0);
     }
 
+    /**
+     * The backup has all that was acknowledged before this time. {@link #restorableMillis} alone does not show that,
+     * because a group's time stands still in the future after its clocks were ahead.
+     */
+    public long completeMillis() {
+        long caughtUp = logs.values().stream()
+                .mapToLong(LogCopier::caughtUpMillis)
+                .min()
+                .orElse(0);
+        return Math.min(caughtUp, restorableMillis());
+    }
+
     private void report() {
-        hold.backedUp(restorableMillis());
+        hold.backedUp(completeMillis());
         hold.renew();
     }
 

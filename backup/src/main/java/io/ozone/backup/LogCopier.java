@@ -2,6 +2,7 @@ package io.ozone.backup;
 
 import io.ozone.backup.History.SegmentName;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.time.Clock;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.wire.backup.Segment;
 import io.ozone.wire.raft.CommittedEntry;
@@ -31,14 +32,17 @@ final class LogCopier {
     private final ClusterCalls cluster;
     private final Archive archive;
     private final Hold hold;
+    private final Clock clock;
     private volatile Position position;
+    private volatile long caughtUpMillis;
     private long storedMillis;
 
-    LogCopier(Group group, ClusterCalls cluster, Archive archive, Hold hold, List<History> histories) {
+    LogCopier(Group group, ClusterCalls cluster, Archive archive, Hold hold, Clock clock, List<History> histories) {
         this.group = group;
         this.cluster = cluster;
         this.archive = archive;
         this.hold = hold;
+        this.clock = clock;
         Optional<History> last = histories.stream().reduce((older, newer) -> newer);
         UpdatesRequest none =
                 UpdatesRequest.newBuilder().setAfterIndex(-1).setSkipGap(true).build();
@@ -54,8 +58,20 @@ final class LogCopier {
         return position;
     }
 
+    /** When the last complete copy began, by this host's clock; 0 = never. */
+    long caughtUpMillis() {
+        return caughtUpMillis;
+    }
+
     /** Returns when the backup has every entry that the group had applied at the call. */
     synchronized Position copy() {
+        long beganMillis = clock.millis();
+        Position reached = copyEntries();
+        caughtUpMillis = beganMillis;
+        return reached;
+    }
+
+    private Position copyEntries() {
         Segment.Builder segment = Segment.newBuilder().setNext(position.next);
         long goal = -1;
         int bytes = 0;

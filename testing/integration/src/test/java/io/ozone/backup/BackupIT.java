@@ -17,6 +17,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.settings.Environment;
 import io.ozone.common.settings.Settings;
+import io.ozone.common.time.Clock;
 import io.ozone.harness.Invocation;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
@@ -645,5 +646,30 @@ final class BackupIT {
                                 steps)
                         .om(Replay.NEWEST))
                 .hasMessageContaining("its own service id");
+    }
+
+    @Test
+    void aTimeOfTheClusterThatIsAheadDoesNotMakeTheBackupLookNewer() throws InterruptedException {
+        start();
+        long trueMillis = System.currentTimeMillis() - Duration.ofHours(1).toMillis();
+        Clock own = new Clock() {
+            @Override
+            public long millis() {
+                return trueMillis;
+            }
+
+            @Override
+            public long nanos() {
+                return System.nanoTime();
+            }
+        };
+
+        try (Backup backup = new Backup(settings, archive, steps, own)) {
+            backup.update(false);
+        }
+
+        try (ClusterCalls calls = new ClusterCalls(settings)) {
+            assertThat(calls.status().getHolds(0).getBackedUpMillis()).isEqualTo(trueMillis);
+        }
     }
 }

@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.ToLongFunction;
 
 /** A backup that runs through all faults, and a restore from it at the end. */
@@ -116,16 +115,8 @@ final class Backups {
 
     /** Stops the backup when it has all that was acknowledged before the time. */
     Optional<String> stopAfter(long millis) {
-        if (running == null || running.restorableMillis() <= millis) {
+        if (running == null || running.completeMillis() <= millis) {
             return Optional.of("it is behind");
-        }
-        if (cluster.plan.faults().contains(Fault.CLOCK_JUMP)) {
-            // After a clock was ahead, the backup's time does not show whether it has the latest writes.
-            try {
-                CompletableFuture.runAsync(() -> running.update(false), process).join();
-            } catch (CompletionException e) {
-                return Optional.of(e.getCause().toString());
-            }
         }
         lastMillis = running.restorableMillis();
         stop();
