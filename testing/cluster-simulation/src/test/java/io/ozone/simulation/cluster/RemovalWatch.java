@@ -61,12 +61,15 @@ final class RemovalWatch {
                         && !cluster.datanode(clone.uuid).keeps(container));
     }
 
-    /** The same, while the original has an older replica without the block. */
-    private boolean hasMovedToClone(BlockName block) {
+    /** The copies on clones whose originals have an older replica without the block. */
+    private long copiesOnClones(BlockName block) {
         return clones.stream()
-                .anyMatch(clone -> clone.role == Daemon.Role.DATANODE
+                .filter(clone -> clone.role == Daemon.Role.DATANODE
                         && clone.keeps(block)
-                        && !cluster.datanode(clone.uuid).keeps(block));
+                        && !cluster.datanode(clone.uuid).keeps(block))
+                .map(clone -> clone.uuid)
+                .distinct()
+                .count();
     }
 
     private void check(Census census, Replica erased, BlockName block) {
@@ -84,7 +87,7 @@ final class RemovalWatch {
                 && !destruction.hasHitProof(erased)
                 && !hasMovedToClone(erased.container)
                 && !destruction.hasTakenRow(erased.datanode, block)
-                && !hasMovedToClone(block)) {
+                && census.reserve(block, stays) + copiesOnClones(block) < promised) {
             cluster.journal.violation(
                     "%s erases an intact replica that is not surplus: block %s is on %s",
                     erased, block, census.copies(block));
