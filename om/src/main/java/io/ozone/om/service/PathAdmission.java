@@ -35,6 +35,12 @@ final class PathAdmission {
         checkBucket(request.getVolume(), request.getBucket());
         checkPath(request.getFromPath());
         checkPath(request.getToPath());
+        if (request.getToPath().contains("//")) {
+            // No lookup finds an entry by this name, but the command would store its row over that entry's.
+            throw new Refusal(
+                    ErrorCode.INVALID_KEY_NAME,
+                    "The path '" + request.getToPath() + "' has two slashes in a row; remove one");
+        }
         return command.toBuilder()
                 .setRenamePath(request.toBuilder().setRecordRename(true))
                 .build();
