@@ -383,7 +383,7 @@ public final class Containers {
             try {
                 leftover = removal.withdraw(container);
             } catch (OzoneException e) {
-                if (container.isDamaged() && removal.keepsFailing(container)) {
+                if (container.isDamaged() && removal.keepsFailing(container.volume())) {
                     // A new copy may wait for this datanode.
                     keepUnused(container, e);
                 }

@@ -13,11 +13,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
-import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -27,10 +26,20 @@ import org.slf4j.LoggerFactory;
 final class ReplicaRemoval {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaRemoval.class);
     private static final Duration LASTING_FAILURE = Duration.ofMinutes(10);
+    private static final Duration LONGEST_GAP = Duration.ofHours(1);
 
     private final Clock clock;
     private final LongConsumer changed;
-    private final Map<Container, Long> failingSinceNanos = Collections.synchronizedMap(new WeakHashMap<>());
+    private final Map<Volume, Failures> failures = new ConcurrentHashMap<>();
+
+    /** A series of failed renames on one disk. */
+    private record Failures(long firstNanos, long lastNanos) {
+        Failures then(Failures next) {
+            return next.firstNanos - lastNanos > LONGEST_GAP.toNanos()
+                    ? next
+                    : new Failures(firstNanos, next.lastNanos);
+        }
+    }
 
     /** @param changed gets the id of each erased replica */
     ReplicaRemoval(Clock clock, LongConsumer changed) {
@@ -54,7 +63,8 @@ final class ReplicaRemoval {
                     Files.move(replica.directory(), leftover.get(), StandardCopyOption.ATOMIC_MOVE);
                 }
             } catch (IOException e) {
-                failingSinceNanos.putIfAbsent(replica, clock.nanos());
+                long now = clock.nanos();
+                failures.merge(replica.volume(), new Failures(now, now), Failures::then);
                 throw notDeleted(replica, e);
             }
             replica.markDeleted();
@@ -62,10 +72,10 @@ final class ReplicaRemoval {
         }
     }
 
-    /** Whether the first failure to withdraw the replica is so long ago that the error will probably last. */
-    boolean keepsFailing(Container replica) {
-        long now = clock.nanos();
-        return now - failingSinceNanos.getOrDefault(replica, now) >= LASTING_FAILURE.toNanos();
+    /** After a failure to withdraw a replica: whether that has happened for so long that it will probably last. */
+    boolean keepsFailing(Volume volume) {
+        Failures series = failures.get(volume);
+        return series != null && series.lastNanos - series.firstNanos >= LASTING_FAILURE.toNanos();
     }
 
     /** Deletes the files and rows of a withdrawn replica. */

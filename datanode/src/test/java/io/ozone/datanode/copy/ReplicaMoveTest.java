@@ -372,6 +372,10 @@ class ReplicaMoveTest {
     @Test
     void aDamagedReplicaIsErasedAfterAPassingError() throws IOException {
         old.damage("a bit has flipped");
+        Files.delete(old.volume().deletedContainers());
+        assertThatThrownBy(() -> containers.delete(1)).hasMessageContaining("can't be deleted");
+        Files.createDirectory(old.volume().deletedContainers());
+        clock.advance(Duration.ofDays(1));
 
         aReplicaThatCanNotBeErasedStaysReported();
     }
