@@ -107,8 +107,11 @@ final class Hold {
         wantedFromMillis.accumulateAndGet(millis, Math::max);
     }
 
+    /** The latest report counts, because an earlier one may be from clocks that were ahead. 0 = no news. */
     void backedUp(long millis) {
-        backedUpMillis.accumulateAndGet(millis, Math::max);
+        if (millis > 0) {
+            backedUpMillis.set(millis);
+        }
     }
 
     /** Keeps the blocks held, and lets the next process begin at once. */

@@ -37,7 +37,9 @@ final class HoldCommands {
                 wanted.toBuilder()
                         .setFromMillis(Math.max(stored.getFromMillis(), Math.min(wanted.getFromMillis(), now)))
                         .setBackedUpMillis(
-                                Math.max(stored.getBackedUpMillis(), Math.min(wanted.getBackedUpMillis(), now)))
+                                wanted.getBackedUpMillis() > 0
+                                        ? Math.min(wanted.getBackedUpMillis(), now)
+                                        : stored.getBackedUpMillis())
                         .setWriterUntilMillis(now + command.getWriterMillis())
                         .setWriterMillis(command.getWriterMillis())
                         .setRenewals(stored.getRenewals() + 1)

@@ -651,6 +651,7 @@ final class BackupIT {
     @Test
     void aTimeOfTheClusterThatIsAheadDoesNotMakeTheBackupLookNewer() throws InterruptedException {
         start();
+        backUp(false);
         long trueMillis = System.currentTimeMillis() - Duration.ofHours(1).toMillis();
         Clock own = new Clock() {
             @Override
