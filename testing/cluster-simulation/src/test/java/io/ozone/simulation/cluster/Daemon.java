@@ -161,10 +161,10 @@ final class Daemon {
         return replica(container).filter(used -> !used.isLeaving()).isPresent();
     }
 
-    boolean keeps(Ledger.BlockName block) {
+    Optional<Integer> keptIndex(Ledger.BlockName block) {
         return replica(block.container())
                 .filter(used -> !used.isLeaving() && !used.isOffline() && used.hasOrDeleted(block.local()))
-                .isPresent();
+                .map(Container::replicaIndex);
     }
 
     boolean isDeleting(long container) {

@@ -6,9 +6,11 @@ import io.ozone.simulation.cluster.Ledger.BlockName;
 import io.ozone.simulation.runtime.SimulatedProcess;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Checks each replica at the instant at which a datanode erases it: the cluster must not need what it destroys. */
 final class RemovalWatch {
@@ -53,21 +55,21 @@ final class RemovalWatch {
                 .forEach(erased -> blocks.forEach(block -> check(census, erased, block)));
     }
 
-    /** A clone takes the place of a datanode that SCM can't hear, and then receives replicas. */
-    private boolean hasMovedToClone(long container) {
+    /**
+     * What clones add to the reserve of the copies that stay. A clone takes the place of a datanode that SCM can't
+     * hear, and then receives replicas.
+     */
+    private long reserveOnClones(Census census, Replica erased, BlockName block) {
+        boolean striped = erased.index > 0;
+        Set<Object> counted = census.copies(block).stream()
+                .map(Copy::replica)
+                .filter(replica -> replica != erased)
+                .map(replica -> striped ? replica.index : replica.datanode.uuid)
+                .collect(Collectors.toSet());
         return clones.stream()
-                .anyMatch(clone -> clone.role == Daemon.Role.DATANODE
-                        && clone.keeps(container)
-                        && !cluster.datanode(clone.uuid).keeps(container));
-    }
-
-    /** The copies on clones whose originals have an older replica without the block. */
-    private long copiesOnClones(BlockName block) {
-        return clones.stream()
-                .filter(clone -> clone.role == Daemon.Role.DATANODE
-                        && clone.keeps(block)
-                        && !cluster.datanode(clone.uuid).keeps(block))
-                .map(clone -> clone.uuid)
+                .filter(clone -> clone.role == Daemon.Role.DATANODE)
+                .flatMap(clone -> clone.keptIndex(block).<Object>map(index -> striped ? index : clone.uuid).stream())
+                .filter(place -> !counted.contains(place))
                 .distinct()
                 .count();
     }
@@ -85,9 +87,8 @@ final class RemovalWatch {
                 && !erased.datanode.seesErrors
                 && census.reserve(block, stays) < promised
                 && !destruction.hasHitProof(erased)
-                && !hasMovedToClone(erased.container)
                 && !destruction.hasTakenRow(erased.datanode, block)
-                && census.reserve(block, stays) + copiesOnClones(block) < promised) {
+                && census.reserve(block, stays) + reserveOnClones(census, erased, block) < promised) {
             cluster.journal.violation(
                     "%s erases an intact replica that is not surplus: block %s is on %s",
                     erased, block, census.copies(block));
