@@ -71,12 +71,11 @@ class GrpcLimitsTest {
     @Test
     void callsBeyondTheLimitAreRefusedWithoutAThread() throws Exception {
         open(new GrpcLimits(100, 2));
-        List<Future<GroupStatus>> admitted = List.of(call(connect()), call(connect()));
+        List<Future<GroupStatus>> admitted = List.of(callAlone(), callAlone());
         await().atMost(Duration.ofMinutes(1)).until(() -> waiting.size() == 2);
 
-        ManagedChannel late = connect();
         for (int i = 0; i < 10; i++) {
-            Future<GroupStatus> refused = call(late);
+            Future<GroupStatus> refused = callAlone();
             await().pollInterval(Duration.ofMillis(1))
                     .atMost(Duration.ofMinutes(1))
                     .until(() -> refused.isDone() || waiting.size() > 2);
@@ -90,19 +89,18 @@ class GrpcLimitsTest {
         for (Future<GroupStatus> call : admitted) {
             assertThat(isServed(call)).isTrue();
         }
-        await().atMost(Duration.ofMinutes(1)).until(() -> isServed(call(late)));
+        await().atMost(Duration.ofMinutes(1)).until(() -> isServed(callAlone()));
     }
 
     @Test
     void cancelledCallsFreeTheirSlots() {
         open(new GrpcLimits(100, 2));
-        List<Future<GroupStatus>> calls = List.of(call(connect()), call(connect()));
+        List<Future<GroupStatus>> calls = List.of(callAlone(), callAlone());
         await().atMost(Duration.ofMinutes(1)).until(() -> waiting.size() == 2);
 
         calls.forEach(call -> call.cancel(true));
 
-        ManagedChannel channel = connect();
-        await().atMost(Duration.ofMinutes(1)).until(() -> isServed(call(channel)));
+        await().atMost(Duration.ofMinutes(1)).until(() -> isServed(callAlone()));
     }
 
     @Test
@@ -113,7 +111,7 @@ class GrpcLimitsTest {
                 new ArrayList<>(Stream.generate(() -> call(greedy)).limit(20).toList());
         await().atMost(Duration.ofMinutes(1)).until(() -> waiting.size() >= 2);
 
-        calls.add(call(connect()));
+        calls.add(callAlone());
 
         await().atMost(Duration.ofMinutes(1)).until(() -> waiting.size() >= 3);
         assertThat(waiting).hasSize(3);
@@ -146,6 +144,14 @@ class GrpcLimitsTest {
                 .build();
         channels.add(channel);
         return channel;
+    }
+
+    /**
+     * Uses a new connection. A client resets a call that is refused before it was sent whole. If the next call waits
+     * for that stream, gRPC sends it only with later traffic, and a connection that is limited to one call has none.
+     */
+    private Future<GroupStatus> callAlone() {
+        return call(connect());
     }
 
     private static Future<GroupStatus> call(ManagedChannel channel) {
