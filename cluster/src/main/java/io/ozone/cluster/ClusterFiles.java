@@ -1,6 +1,7 @@
 package io.ozone.cluster;
 
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.text.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -116,7 +117,7 @@ final class ClusterFiles {
         Path ports = directory.resolve(PORTS);
         return Files.isRegularFile(ports)
                 && OWN_PORTS
-                        .matcher(Files.readString(ports, StandardCharsets.ISO_8859_1))
+                        .matcher(TextFile.decodeLeniently(Files.readAllBytes(ports)))
                         .find();
     }
 

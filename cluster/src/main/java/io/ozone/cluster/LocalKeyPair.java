@@ -2,6 +2,7 @@ package io.ozone.cluster;
 
 import io.ozone.cli.S3Secrets;
 import io.ozone.client.OzoneClient;
+import io.ozone.common.text.TextFile;
 import io.ozone.server.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -42,7 +43,7 @@ public final class LocalKeyPair {
     private static String keep(Path file, String accessKey, String given) throws IOException {
         String head = "[default]\naws_access_key_id = " + accessKey + "\naws_secret_access_key = ";
         if (given == null && Files.exists(file)) {
-            String stored = Files.readString(file);
+            String stored = TextFile.read(file);
             if (stored.startsWith(head) && !stored.substring(head.length()).isBlank()) {
                 return stored.substring(head.length()).lines().findFirst().orElseThrow();
             }

@@ -2,9 +2,10 @@ package io.ozone.cluster;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.rpc.FreePort;
+import io.ozone.common.text.TextFile;
 import io.ozone.server.DurableFiles;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -88,9 +89,7 @@ public final class Ports {
         try {
             Properties noted = new Properties();
             if (Files.exists(file)) {
-                try (Reader reader = Files.newBufferedReader(file)) {
-                    noted.load(reader);
-                }
+                noted.load(new StringReader(TextFile.read(file)));
             }
             wanted.forEach((name, port) ->
                     FreePort.keep(port != 0 ? port : noted(noted, name).orElse(0)));

@@ -2,6 +2,7 @@ package io.ozone.datanode;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
+import io.ozone.common.text.TextFile;
 import io.ozone.server.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +32,7 @@ record DatanodeIdentity(String uuid, int dataPort, int ratisPort, String cluster
         }
         try {
             Map<String, String> values = new HashMap<>();
-            for (String line : Files.readAllLines(file)) {
+            for (String line : TextFile.read(file).lines().toList()) {
                 int colon = line.indexOf(':');
                 if (colon > 0) {
                     values.put(

@@ -8,6 +8,7 @@ import io.ozone.common.kerberos.AuthToLocal;
 import io.ozone.common.settings.KerberosSettings;
 import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.Settings;
+import io.ozone.common.text.TextFile;
 import io.ozone.om.OmSettings;
 import io.ozone.server.ConsoleResponse;
 import io.ozone.server.DurableFiles;
@@ -88,12 +89,12 @@ final class PageAccess {
 
     private static byte[] password(Path file) {
         try {
-            if (!Files.exists(file) || Files.readString(file).isBlank()) {
+            if (!Files.exists(file) || TextFile.read(file).isBlank()) {
                 byte[] random = new byte[16];
                 new SecureRandom().nextBytes(random);
                 DurableFiles.replaceSecret(file, (HexFormat.of().formatHex(random) + "\n").getBytes(UTF_8));
             }
-            return Files.readString(file).strip().getBytes(UTF_8);
+            return TextFile.read(file).strip().getBytes(UTF_8);
         } catch (IOException e) {
             throw ErrorCode.CONFIGURATION.failure("%s can't be used: %s", file, IoReason.of(e));
         }

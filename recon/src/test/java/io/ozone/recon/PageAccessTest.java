@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ozone.common.settings.Settings;
 import io.ozone.server.HttpConsole;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -47,6 +48,15 @@ class PageAccessTest {
 
         assertThat(status(settings, null, "anna@EXAMPLE.COM")).isEqualTo(200);
         assertThat(status(settings, null, "bob@EXAMPLE.COM")).isEqualTo(403);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void aPasswordSavedOnWindowsIsAccepted(Charset charset) throws IOException {
+        Files.writeString(directory.resolve("recon-password"), "\uFEFFsesame\r\n", charset);
+
+        assertThat(status(Settings.of(Map.of("ozone.acl.enabled", "true")), basic("anna:sesame"), null))
+                .isEqualTo(200);
     }
 
     private static String basic(String login) {

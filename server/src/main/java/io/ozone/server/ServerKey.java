@@ -2,12 +2,12 @@ package io.ozone.server;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.text.TextFile;
 import io.ozone.common.tls.Pem;
 import io.ozone.common.tls.RenewableKeys;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -88,7 +88,7 @@ final class ServerKey {
 
     private X509ExtendedKeyManager load() throws IOException, GeneralSecurityException {
         byte[] content = Files.readAllBytes(file);
-        String text = new String(content, StandardCharsets.ISO_8859_1);
+        String text = TextFile.decodeLeniently(content);
         X509ExtendedKeyManager loaded =
                 Pem.isPem(text) ? RenewableKeys.of(Pem.parse(text)) : RenewableKeys.of(fromStore(content), keyPassword);
         boolean hasKey = KEY_KINDS.stream().anyMatch(kind -> loaded.getServerAliases(kind, null) != null);

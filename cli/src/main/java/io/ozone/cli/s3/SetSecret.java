@@ -4,10 +4,8 @@ import io.ozone.cli.DurationText;
 import io.ozone.cli.S3Secrets;
 import io.ozone.client.OzoneClient;
 import io.ozone.common.error.ErrorCode;
-import java.io.BufferedReader;
+import io.ozone.common.text.TextFile;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -45,8 +43,7 @@ final class SetSecret extends SecretAction {
             return;
         }
         if (secret.equals("-")) {
-            String line = new BufferedReader(new InputStreamReader(terminal().in(), StandardCharsets.UTF_8)).readLine();
-            secret = line == null ? "" : line;
+            secret = TextFile.firstLine(terminal().in());
         }
         if (secret.length() < SHORTEST) {
             throw ErrorCode.INVALID_ARGUMENT.failure(

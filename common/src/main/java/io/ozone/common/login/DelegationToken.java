@@ -7,11 +7,11 @@ import io.ozone.common.error.IoReason;
 import io.ozone.common.settings.KerberosSettings;
 import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.Settings;
+import io.ozone.common.text.TextFile;
 import io.ozone.wire.security.DelegationGrant;
 import io.ozone.wire.security.HeldToken;
 import io.ozone.wire.security.Token;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -64,7 +64,7 @@ public final class DelegationToken {
     /** @throws io.ozone.common.error.OzoneException INVALID_ARGUMENT when the file can't be read or holds no token */
     public static DelegationToken read(Path file) {
         try {
-            return parse(file.toString(), Files.readString(file));
+            return parse(file.toString(), TextFile.read(file));
         } catch (IOException e) {
             throw ErrorCode.INVALID_ARGUMENT.failure("The token in %s can't be read: %s", file, IoReason.of(e));
         }

@@ -2,12 +2,10 @@ package io.ozone.common.settings;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
+import io.ozone.common.text.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -84,11 +82,7 @@ public record Environment(Map<String, String> variables) {
             if (bytes.length > LARGEST_SECRET_BYTES) {
                 throw ErrorCode.CONFIGURATION.failure("%s: %s is larger than 64 KB, so it is no secret", source, file);
             }
-            // No text in UTF-8 has the bytes of UTF-16's byte-order mark.
-            boolean wide = bytes.length > 0 && Byte.toUnsignedInt(bytes[0]) >= 0xFE;
-            Charset charset = wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
-            String text = charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-            String secret = (text.startsWith("\uFEFF") ? text.substring(1) : text).strip();
+            String secret = TextFile.decode(bytes).strip();
             if (secret.isEmpty()) {
                 throw ErrorCode.CONFIGURATION.failure("%s: %s is empty", source, file);
             }

@@ -1,13 +1,12 @@
 package io.ozone.common.settings;
 
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.text.TextFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
+import java.io.StringReader;
 import java.net.URI;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -15,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.xml.stream.Location;
@@ -41,10 +39,6 @@ final class SiteFile {
     private static final int MAX_FILES = 1000;
     private static final int MAX_BYTES = 32 << 20;
     private static final Pattern SCHEME = Pattern.compile("[A-Za-z][A-Za-z0-9+.-]+:.*");
-    private static final Map<String, Charset> BYTE_ORDER_MARKS = Map.of(
-            "\u00EF\u00BB\u00BF", StandardCharsets.UTF_8,
-            "\u00FF\u00FE", StandardCharsets.UTF_16LE,
-            "\u00FE\u00FF", StandardCharsets.UTF_16BE);
 
     private final XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
     private final List<Property> properties = new ArrayList<>();
@@ -107,13 +101,8 @@ final class SiteFile {
      * line.
      */
     private XMLStreamReader reader(byte[] content) throws XMLStreamException {
-        String start = new String(content, 0, Math.min(3, content.length), StandardCharsets.ISO_8859_1);
-        for (Map.Entry<String, Charset> mark : BYTE_ORDER_MARKS.entrySet()) {
-            int length = mark.getKey().length();
-            if (start.startsWith(mark.getKey())) {
-                return factory.createXMLStreamReader(new InputStreamReader(
-                        new ByteArrayInputStream(content, length, content.length - length), mark.getValue()));
-            }
+        if (TextFile.hasByteOrderMark(content)) {
+            return factory.createXMLStreamReader(new StringReader(TextFile.decodeLeniently(content)));
         }
         return factory.createXMLStreamReader(new ByteArrayInputStream(content));
     }

@@ -1,2 +1,2 @@
-/** Text for people, in which names that others chose can neither steer a terminal nor forge a line. */
+/** Reads the text files that people edit, and prints names so that they neither steer a terminal nor forge a line. */
 package io.ozone.common.text;

@@ -11,7 +11,6 @@ import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.Units;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -171,6 +170,6 @@ public final class ClientCredentials {
     }
 
     private static Pem parse(Path file) throws IOException, GeneralSecurityException {
-        return Pem.parse(Files.readString(file, StandardCharsets.ISO_8859_1));
+        return Pem.read(file);
     }
 }

@@ -1,8 +1,12 @@
 package io.ozone.common.tls;
 
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.text.TextFile;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
@@ -36,6 +40,10 @@ public record Pem(PrivateKey key, List<X509Certificate> certificates) {
 
     public static boolean isPem(String text) {
         return text.contains("-----BEGIN ");
+    }
+
+    public static Pem read(Path file) throws IOException, GeneralSecurityException {
+        return parse(TextFile.decodeLeniently(Files.readAllBytes(file)));
     }
 
     /** @throws GeneralSecurityException with a message that says what to do */

@@ -82,4 +82,12 @@ class EnvironmentTest {
 
         assertThat(Settings.load(directory, Map.of()).given()).isEqualTo(settings.given());
     }
+
+    /** Backups are encrypted with keys that are derived from such a text. */
+    @Test
+    void lineBreaksInsideASecretAreUnchanged(@TempDir Path home) throws IOException {
+        Path file = Files.writeString(home.resolve("secret"), "one\r\ntwo\r\n");
+
+        assertThat(Environment.readSecret("setting", file)).isEqualTo("one\r\ntwo");
+    }
 }

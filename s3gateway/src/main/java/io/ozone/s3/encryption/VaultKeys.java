@@ -1,5 +1,6 @@
 package io.ozone.s3.encryption;
 
+import io.ozone.common.text.TextFile;
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.error.S3Exception;
 import io.ozone.s3.policy.Json;
@@ -11,7 +12,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Locale;
@@ -101,7 +101,7 @@ final class VaultKeys implements KeyWrapper {
         try {
             HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(vault.mount() + "/" + path))
                     .timeout(vault.timeout())
-                    .header("X-Vault-Token", Files.readString(vault.tokenFile()).strip())
+                    .header("X-Vault-Token", TextFile.read(vault.tokenFile()).strip())
                     .header("X-Vault-Request", "true")
                     .header("Content-Type", "application/json")
                     .POST(HttpRequest.BodyPublishers.ofString(body));

@@ -6,8 +6,6 @@ import io.ozone.common.settings.Settings;
 import io.ozone.common.tls.Pem;
 import io.ozone.scm.ScmSettings;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.List;
@@ -45,7 +43,7 @@ final class ExternalRoot {
 
     private static Pem parse(Path file) {
         try {
-            return Pem.parse(Files.readString(file, StandardCharsets.ISO_8859_1));
+            return Pem.read(file);
         } catch (IOException e) {
             throw ErrorCode.CONFIGURATION.failure("%s can't be read: %s", file, IoReason.of(e));
         } catch (GeneralSecurityException e) {

@@ -1,5 +1,6 @@
 package io.ozone.scm.topology;
 
+import io.ozone.common.text.TextFile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,7 +44,7 @@ record RackScript(Path file, int most) implements RackSource {
         Path output = Files.createTempFile("ozone-racks", ".txt");
         try {
             run(command, output.toFile());
-            String text = Files.readString(output).strip();
+            String text = TextFile.read(output).strip();
             List<String> racks = text.isEmpty() ? List.of() : List.of(text.split("\\s+"));
             if (racks.size() != addresses.size()) {
                 throw new IOException(file + " printed " + racks.size() + " racks for " + addresses.size()

@@ -1,5 +1,6 @@
 package io.ozone.scm.topology;
 
+import io.ozone.common.text.TextFile;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -22,7 +23,7 @@ record RackTable(Path file) implements RackSource {
         }
         Map<String, String> table;
         try {
-            table = parse(Files.readAllLines(file));
+            table = parse(TextFile.read(file).lines().toList());
         } catch (TableException e) {
             throw new IOException(file + ", " + e.getMessage(), e);
         }

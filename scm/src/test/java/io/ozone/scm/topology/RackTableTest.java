@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,6 +15,8 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RackTableTest {
     private static final List<String> BLANKS = List.of(" ", "\t", "  ", " \t ");
@@ -63,6 +66,15 @@ class RackTableTest {
         Path file = Files.writeString(directory.resolve("racks"), "Host1 /a\n127.0.0.1 /b\n");
         assertThat(new RackTable(file).lookUp(List.of("host1", "localhost", "127.0.0.2")))
                 .isEqualTo(Map.of("host1", "/a", "localhost", "/b"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void aTableSavedOnWindowsKeepsItsFirstLine(Charset charset, @TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("racks"), "\uFEFF127.0.0.1\t/a\r\n127.0.0.2 /b\r\n", charset);
+
+        assertThat(new RackTable(file).lookUp(List.of("127.0.0.1", "127.0.0.2")))
+                .isEqualTo(Map.of("127.0.0.1", "/a", "127.0.0.2", "/b"));
     }
 
     private static List<String> lines(Random random, Map<String, String> racks) {

@@ -13,7 +13,6 @@ import io.ozone.wire.security.SignReply;
 import io.ozone.wire.security.SignRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -40,7 +39,7 @@ public record OwnCertificate(Path file, Role role, String name, List<String> hos
 
     static Optional<Pem> read(Path file) {
         try {
-            Pem pem = Pem.parse(Files.readString(file, StandardCharsets.ISO_8859_1));
+            Pem pem = Pem.read(file);
             if (pem.key() == null || pem.certificates().isEmpty()) {
                 throw ErrorCode.CORRUPT.failure(
                         "%s lacks a private key or a certificate: delete it, and the daemon gets a new one", file);
