@@ -13,6 +13,9 @@ public final class ClusterVersion {
     /** The same version adds blocks of several segments, and the rows that resume background tasks. */
     public static final int GROWING_BLOCKS = BACKUPS;
 
+    /** The same version lets a volume with bucket links get a space quota. */
+    public static final int QUOTAS_IGNORE_LINKS = BACKUPS;
+
     public static final int LATEST = BACKUPS;
 
     private static final VersionRange UNREPORTED = VersionRange.newBuilder()

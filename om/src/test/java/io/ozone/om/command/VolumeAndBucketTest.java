@@ -8,11 +8,14 @@ import static io.ozone.om.Commands.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.om.Commands;
 import io.ozone.om.Replica;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
+import io.ozone.raft.Stamp;
 import io.ozone.wire.om.Bucket;
+import io.ozone.wire.om.BucketName;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.RevokeS3SecretCommand;
 import io.ozone.wire.om.SetBucketPropertyCommand;
@@ -198,6 +201,20 @@ class VolumeAndBucketTest {
                 .isEqualTo("bob");
         om.must(revoke);
         assertThat(om.rows(OmTables.S3_SECRETS)).isEmpty();
+    }
+
+    @Test
+    void aLinkNeedsNoSpaceQuotaOnceTheClusterIsFinalized() {
+        om.must(of(volume("vol1")));
+        om.must(of(bucket("vol1", "link")
+                .setSource(BucketName.newBuilder().setVolume("vol2").setBucket("source"))));
+        OmCommand quota =
+                change(SetVolumePropertyCommand.newBuilder().setVolume("vol1").setSpaceQuota(100));
+
+        assertThat(om.applyAt(new Stamp(3, 1_000_002, ClusterVersion.OLDEST), quota)
+                        .getError())
+                .isEqualTo("QUOTA_ERROR");
+        assertThat(om.must(quota).getVolume().getSpaceQuota()).isEqualTo(100);
     }
 
     private static OmCommand secret(String secret, String user) {

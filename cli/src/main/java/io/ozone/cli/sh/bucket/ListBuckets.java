@@ -43,7 +43,8 @@ public final class ListBuckets extends ShellAction {
         Address target = Address.volume(address);
         String more;
         try (OzoneClient client = connect(target);
-                Output.Rows rows = output().rows("name", "owner", "layout", "replication", "keys", "used", "created")) {
+                Output.Rows rows =
+                        output().rows("name", "owner", "layout", "replication", "keys", "used", "created", "source")) {
             more = Listing.walk(
                     options,
                     (behind, limit) -> client.listBuckets(target.volume(), options.prefix(), behind, limit),
@@ -51,11 +52,12 @@ public final class ListBuckets extends ShellAction {
                     bucket -> rows.add(
                             bucket.name(),
                             bucket.owner(),
-                            bucket.layout().name(),
+                            layout(bucket),
                             Show.replication(bucket.replication()),
                             bucket.usedNamespace(),
                             new Size(bucket.usedBytes()),
-                            Show.time(bucket.createdMillis())));
+                            Show.time(bucket.createdMillis()),
+                            source(bucket)));
         }
         if (more != null) {
             note("There are more; continue with --start %s, or use --all.", more);
@@ -65,8 +67,16 @@ public final class ListBuckets extends ShellAction {
     private void listAll(Address root) {
         String more;
         try (OzoneClient client = connect(root);
-                Output.Rows rows =
-                        output().rows("volume", "name", "owner", "layout", "replication", "keys", "used", "created")) {
+                Output.Rows rows = output().rows(
+                                "volume",
+                                "name",
+                                "owner",
+                                "layout",
+                                "replication",
+                                "keys",
+                                "used",
+                                "created",
+                                "source")) {
             AllBuckets buckets = new AllBuckets(
                     client,
                     options,
@@ -74,15 +84,25 @@ public final class ListBuckets extends ShellAction {
                             bucket.volume(),
                             bucket.name(),
                             bucket.owner(),
-                            bucket.layout().name(),
+                            layout(bucket),
                             Show.replication(bucket.replication()),
                             bucket.usedNamespace(),
                             new Size(bucket.usedBytes()),
-                            Show.time(bucket.createdMillis())));
+                            Show.time(bucket.createdMillis()),
+                            source(bucket)));
             more = buckets.walk();
         }
         if (more != null) {
             note("There are more; continue with --start %s, or use --all.", more);
         }
+    }
+
+    /** A link has no layout of its own, and the caller may lack permission to read its source bucket. */
+    private static String layout(BucketInfo bucket) {
+        return bucket.isLink() ? null : bucket.layout().name();
+    }
+
+    private static String source(BucketInfo bucket) {
+        return bucket.isLink() ? bucket.source() : null;
     }
 }

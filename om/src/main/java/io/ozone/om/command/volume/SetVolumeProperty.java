@@ -1,6 +1,7 @@
 package io.ozone.om.command.volume;
 
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Tx;
 import io.ozone.om.state.Namespace;
@@ -22,7 +23,7 @@ public final class SetVolumeProperty {
         Volume old = Namespace.volume(tx, command.getVolume());
         Volume.Builder volume = old.toBuilder().setModifiedMillis(stamp.timeMillis());
         if (command.hasSpaceQuota()) {
-            checkSpaceQuota(tx, old, command.getSpaceQuota());
+            checkSpaceQuota(tx, stamp, old, command.getSpaceQuota());
             volume.setSpaceQuota(command.getSpaceQuota());
         }
         if (command.hasNamespaceQuota()) {
@@ -41,16 +42,17 @@ public final class SetVolumeProperty {
 
     /**
      * Requires a quota of every bucket before the volume gets its first. Later checks need no scan: in a volume with a
-     * quota, every new bucket must have one.
+     * quota, every new bucket must have one. A link takes no space and needs no quota.
      */
-    private static void checkSpaceQuota(Tx tx, Volume volume, long quota) {
+    private static void checkSpaceQuota(Tx tx, Stamp stamp, Volume volume, long quota) {
         Quotas.checkLimit("space quota", quota, volume.getBucketSpaceQuotas());
         if (quota == 0 || volume.getSpaceQuota() > 0) {
             return;
         }
         try (Cursor<String, Bucket> buckets = tx.scan(OmTables.BUCKETS, Rows.bucketsOf(volume.getName()), null)) {
             while (buckets.next()) {
-                if (buckets.value().getSpaceQuota() == 0) {
+                boolean exempt = buckets.value().hasSource() && stamp.version() >= ClusterVersion.QUOTAS_IGNORE_LINKS;
+                if (buckets.value().getSpaceQuota() == 0 && !exempt) {
                     throw new Refusal(
                             ErrorCode.QUOTA_ERROR,
                             "Bucket " + volume.getName() + "/" + buckets.value().getName()
