@@ -7,6 +7,7 @@ import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.common.settings.ServiceNodes;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.Units;
+import io.ozone.common.storage.Space;
 import io.ozone.common.time.Clock;
 import io.ozone.common.tls.Role;
 import io.ozone.recon.api.Api;
@@ -18,7 +19,6 @@ import io.ozone.recon.problem.Problems;
 import io.ozone.recon.watch.CapacityHistory;
 import io.ozone.recon.watch.GroupWatch;
 import io.ozone.recon.watch.ScmWatch;
-import io.ozone.recon.watch.Space;
 import io.ozone.recon.watch.VanishedContainers;
 import io.ozone.server.DaemonThreads;
 import io.ozone.server.GrpcServer;
@@ -153,7 +153,7 @@ public final class Recon implements AutoCloseable {
             // In safe mode datanodes are still missing.
             if (scm.status().obstacle().isEmpty()
                     && !scm.overview().getSafeMode().getOn()) {
-                history.record(Space.of(scm.overview()));
+                history.record(Space.of(scm.overview().getDatanodesList()));
             }
         });
         groups.forEach(group -> tasks.add(group.name(), interval, () -> group.refresh(channels)));
@@ -182,12 +182,23 @@ public final class Recon implements AutoCloseable {
                         ? Double.NaN
                         : (CLOCK.millis() - namespace.status().asOfMillis()) / 1000.0);
         Map.<String, Function<Space, Number>>of(
-                        "capacity", Space::capacity, "used", Space::used, "remaining", Space::remaining)
+                        "capacity",
+                        Space::capacity,
+                        "used",
+                        Space::used,
+                        "remaining",
+                        Space::remaining,
+                        "other",
+                        Space::otherUsed)
                 .forEach((kind, figure) -> metrics.gauge(
                         "ozone.recon.space.bytes",
-                        "Shows the space, in bytes, on the working disks of all datanodes. The kind is capacity, used or"
-                                + " remaining.",
-                        () -> scm.status().overview().map(Space::of).map(figure).orElse(Double.NaN),
+                        "Shows the cluster's space in bytes. The kind is used (blocks), remaining, capacity (their sum)"
+                                + " or other (other files on the same file systems).",
+                        () -> scm.status()
+                                .overview()
+                                .map(overview -> Space.of(overview.getDatanodesList()))
+                                .map(figure)
+                                .orElse(Double.NaN),
                         "kind",
                         kind));
     }

@@ -1,6 +1,7 @@
 package io.ozone.scm;
 
 import io.ozone.common.settings.Settings;
+import io.ozone.common.storage.Space;
 import io.ozone.common.time.Clock;
 import io.ozone.raft.LeaderListener;
 import io.ozone.scm.background.BlockDeletion;
@@ -234,7 +235,8 @@ public final class ScmComponents {
                 services,
                 finalization,
                 () -> tasks.trigger(ScmTasks.DELETION),
-                this::info);
+                this::info,
+                () -> Space.of(nodes.registeredNodes()));
     }
 
     /** Why this SCM allocates no blocks now; empty = it does. */

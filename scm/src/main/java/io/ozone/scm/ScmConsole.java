@@ -4,6 +4,7 @@ import static io.ozone.server.ConsoleTable.marked;
 import static io.ozone.server.ConsoleTable.text;
 
 import io.ozone.common.settings.Units;
+import io.ozone.common.storage.Space;
 import io.ozone.common.time.Clock;
 import io.ozone.scm.node.Nodes;
 import io.ozone.scm.safemode.SafeMode;
@@ -24,7 +25,6 @@ import io.ozone.wire.scm.VolumeReport;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /** The front page of SCM's console: the answers of {@code ozone admin}, with ages in place of times. */
@@ -71,15 +71,12 @@ final class ScmConsole {
     }
 
     private String space() {
-        List<NodeReport> reports =
-                nodes.describe().stream().map(DatanodeInfo::getReport).toList();
-        long used = reports.stream()
-                .mapToLong(report -> sum(report, VolumeReport::getUsed))
-                .sum();
-        long free = reports.stream()
-                .mapToLong(report -> sum(report, VolumeReport::getRemaining))
-                .sum();
-        return Units.formatSize(used) + " used, " + Units.formatSize(free) + " free";
+        Space space = Space.of(nodes.describe());
+        return "%s used, %s free; other files take %s"
+                .formatted(
+                        Units.formatSize(space.used()),
+                        Units.formatSize(space.remaining()),
+                        Units.formatSize(space.otherUsed()));
     }
 
     /** Datanodes that need attention come first. */
@@ -103,9 +100,9 @@ final class ScmConsole {
                         text(address(node.getDatanode())),
                         marked(node.getHealth(), tone(node.getHealth())),
                         text(age(node.getLastHeartbeatMillis()) + " ago"),
-                        text(size(node.getReport(), VolumeReport::getUsed)),
-                        text(size(node.getReport(), VolumeReport::getRemaining)),
-                        text(size(node.getReport(), VolumeReport::getCapacity)),
+                        text(Units.formatSize(Space.of(node).used())),
+                        text(Units.formatSize(Space.of(node).remaining())),
+                        text(Units.formatSize(Space.of(node).capacity())),
                         disks(node.getReport()),
                         text(node.getDatanode().getUuid())));
         return table;
@@ -174,14 +171,6 @@ final class ScmConsole {
 
     private String age(long millis) {
         return Ages.of(Duration.ofMillis(clock.millis() - millis));
-    }
-
-    private static String size(NodeReport report, ToLongFunction<VolumeReport> what) {
-        return Units.formatSize(sum(report, what));
-    }
-
-    private static long sum(NodeReport report, ToLongFunction<VolumeReport> what) {
-        return report.getVolumesList().stream().mapToLong(what).sum();
     }
 
     private static String address(Datanode datanode) {

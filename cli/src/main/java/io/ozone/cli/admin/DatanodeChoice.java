@@ -1,6 +1,7 @@
 package io.ozone.cli.admin;
 
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.storage.Space;
 import io.ozone.wire.scm.DatanodeInfo;
 import io.ozone.wire.scm.ListDatanodesRequest;
 import io.ozone.wire.scm.NodeHealth;
@@ -84,7 +85,7 @@ final class DatanodeChoice {
         }
         if (order.mostUsed || order.leastUsed) {
             Comparator<DatanodeInfo> emptiest =
-                    Comparator.comparingDouble(info -> Usage.of(info).usedShare());
+                    Comparator.comparingDouble(info -> Space.of(info).usedShare());
             chosen = chosen.sorted(order.mostUsed ? emptiest.reversed() : emptiest);
         }
         List<DatanodeInfo> found = (count == null ? chosen : chosen.limit(Math.max(0, count))).toList();
@@ -93,20 +94,5 @@ final class DatanodeChoice {
                     "No datanode fits '%s'; 'ozone admin datanode list' shows all", named);
         }
         return found;
-    }
-
-    /** Bytes of all disks of a datanode. */
-    record Usage(long capacity, long used, long remaining) {
-        static Usage of(DatanodeInfo info) {
-            List<VolumeReport> volumes = info.getReport().getVolumesList();
-            return new Usage(
-                    volumes.stream().mapToLong(VolumeReport::getCapacity).sum(),
-                    volumes.stream().mapToLong(VolumeReport::getUsed).sum(),
-                    volumes.stream().mapToLong(VolumeReport::getRemaining).sum());
-        }
-
-        double usedShare() {
-            return capacity == 0 ? 0 : (double) used / capacity;
-        }
     }
 }

@@ -2,6 +2,7 @@ package io.ozone.cli.admin;
 
 import io.ozone.cli.Output;
 import io.ozone.cli.Size;
+import io.ozone.common.storage.Space;
 import io.ozone.wire.scm.DatanodeInfo;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -10,8 +11,8 @@ import picocli.CommandLine.Mixin;
         description = {
             "Show how full the disks of datanodes are.",
             "",
-            "USED is the space in use on the disks' file systems, including the files of other programs."
-                    + " REMAINING is the space that Ozone can still use."
+            "USED is the size of Ozone's blocks, without the other files on the same file systems."
+                    + " REMAINING is the space that Ozone can still use. CAPACITY is their sum."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  ozone admin datanode usageinfo -m -c 3", "  ozone admin datanode usageinfo --address host7"})
@@ -21,10 +22,10 @@ final class DatanodeUsage extends ScmAction {
 
     @Override
     void run(Calls scm) {
-        try (Output.Rows rows =
-                output().rows("uuid", "address", "capacity", "used", "usedPercent", "remaining", "containers")) {
+        try (Output.Rows rows = output().rows(
+                        "uuid", "address", "capacity", "used", "usedPercent", "remaining", "containers", "otherUsed")) {
             for (DatanodeInfo info : choice.from(scm)) {
-                DatanodeChoice.Usage usage = DatanodeChoice.Usage.of(info);
+                Space usage = Space.of(info);
                 rows.add(
                         info.getDatanode().getUuid(),
                         Wire.host(info.getDatanode()),
@@ -32,7 +33,8 @@ final class DatanodeUsage extends ScmAction {
                         new Size(usage.used()),
                         Math.round(usage.usedShare() * 1000) / 10.0,
                         new Size(usage.remaining()),
-                        info.getContainers());
+                        info.getContainers(),
+                        new Size(usage.otherUsed()));
             }
         }
     }

@@ -2,6 +2,7 @@ package io.ozone.cli.admin;
 
 import io.ozone.cli.Output;
 import io.ozone.cli.Size;
+import io.ozone.common.storage.Space;
 import io.ozone.wire.scm.DatanodeInfo;
 import io.ozone.wire.scm.OperationalState;
 import io.ozone.wire.scm.VolumeReport;
@@ -36,7 +37,7 @@ final class ListDatanodes extends ScmAction {
                         "diskProblems")) {
             for (DatanodeInfo info : choice.from(scm)) {
                 List<VolumeReport> volumes = info.getReport().getVolumesList();
-                DatanodeChoice.Usage usage = DatanodeChoice.Usage.of(info);
+                Space usage = Space.of(info);
                 rows.add(
                         info.getDatanode().getUuid(),
                         Wire.host(info.getDatanode()),

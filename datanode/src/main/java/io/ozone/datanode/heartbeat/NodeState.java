@@ -10,11 +10,13 @@ import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.Volumes;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.scm.Heartbeat;
+import io.ozone.wire.scm.NodeReport;
 import io.ozone.wire.scm.PipelineFailure;
 import io.ozone.wire.scm.PipelineReport;
 import io.ozone.wire.scm.RegisterRequest;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -89,7 +91,7 @@ public final class NodeState {
                 .setVersions(ClusterVersion.report(volumes.version()))
                 .setProcess(process)
                 .setUptimeMillis(TimeUnit.NANOSECONDS.toMillis(Clock.SYSTEM.nanos() - startedNanos))
-                .setNode(volumes.report())
+                .setNode(nodeReport())
                 .setHighestLocalId(containers.all().stream()
                         .mapToLong(container -> container.stats().getHighestLocalId())
                         .max()
@@ -109,7 +111,7 @@ public final class NodeState {
                 .addAllCloseContainers(toClose())
                 .addAllDeletedTransactions(batch.transactions());
         if (withNode) {
-            heartbeat.setNode(volumes.report());
+            heartbeat.setNode(nodeReport());
         }
         for (long id : batch.containers()) {
             containers
@@ -133,5 +135,16 @@ public final class NodeState {
                 .map(Container::id)
                 .limit(MAX_CLOSE_REQUESTS)
                 .toList();
+    }
+
+    private NodeReport nodeReport() {
+        Map<String, Long> blockBytes = containers.all().stream()
+                .collect(Collectors.groupingBy(
+                        container -> container.volume().storageId(),
+                        Collectors.summingLong(container -> container.stats().getUsedBytes())));
+        NodeReport.Builder report = volumes.report().toBuilder();
+        report.getVolumesBuilderList()
+                .forEach(disk -> disk.setBlockBytes(blockBytes.getOrDefault(disk.getStorageId(), 0L)));
+        return report.build();
     }
 }

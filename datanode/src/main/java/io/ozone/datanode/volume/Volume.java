@@ -61,6 +61,7 @@ public final class Volume implements AutoCloseable {
     private final SpaceGuard guard;
     private final Clock clock;
     private final FileStore disk;
+    private final String fileSystemId;
     private final Store store;
     private volatile int recordedVersion;
     private volatile Space space;
@@ -89,6 +90,7 @@ public final class Volume implements AutoCloseable {
         this.guard = guard;
         this.clock = clock;
         this.disk = disk;
+        this.fileSystemId = FileSystemIds.of(home);
         this.store = store;
     }
 
@@ -393,6 +395,7 @@ public final class Volume implements AutoCloseable {
         VolumeReport.Builder report = VolumeReport.newBuilder()
                 .setStorageId(storageId)
                 .setPath(home.toString())
+                .setFileSystemId(fileSystemId)
                 .setCapacity(Math.max(0, now.capacity - guard.reservedBytes()))
                 .setUsed(now.capacity - now.usable)
                 .setRemaining(free())

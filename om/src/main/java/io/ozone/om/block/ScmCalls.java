@@ -11,8 +11,10 @@ import io.ozone.common.tls.Credentials;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.server.DaemonThreads;
 import io.ozone.wire.Block;
+import io.ozone.wire.ClusterSpace;
 import io.ozone.wire.scm.AllocateBlocksReply;
 import io.ozone.wire.scm.AllocateBlocksRequest;
+import io.ozone.wire.scm.ClusterSpaceRequest;
 import io.ozone.wire.scm.ClusterVersionReply;
 import io.ozone.wire.scm.ClusterVersionRequest;
 import io.ozone.wire.scm.DeleteBlocksRequest;
@@ -143,6 +145,11 @@ public final class ScmCalls implements AutoCloseable {
 
     CompletableFuture<LocateContainersReply> locate(LocateContainersRequest request) {
         return async(() -> call(stub -> stub.locateContainers(request)));
+    }
+
+    /** Fails with NOT_READY when SCM does not answer soon, and with NOT_IMPLEMENTED for an earlier release of SCM. */
+    public CompletableFuture<ClusterSpace> space() {
+        return soon(async(() -> call(stub -> stub.getClusterSpace(ClusterSpaceRequest.getDefaultInstance()))));
     }
 
     /** Fails the future with NOT_READY when it is not complete within {@link #SOON}. */

@@ -1,8 +1,8 @@
 package io.ozone.recon.api;
 
+import io.ozone.common.storage.Space;
 import io.ozone.common.time.Clock;
 import io.ozone.recon.watch.ScmWatch;
-import io.ozone.recon.watch.Space;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.Pipeline;
 import io.ozone.wire.scm.DatanodeInfo;

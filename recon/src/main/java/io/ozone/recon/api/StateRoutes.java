@@ -1,5 +1,6 @@
 package io.ozone.recon.api;
 
+import io.ozone.common.storage.Space;
 import io.ozone.common.time.Clock;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.om.state.DeletionHolds;
@@ -11,7 +12,6 @@ import io.ozone.recon.watch.CapacityHistory;
 import io.ozone.recon.watch.DaemonVersions;
 import io.ozone.recon.watch.GroupWatch;
 import io.ozone.recon.watch.ScmWatch;
-import io.ozone.recon.watch.Space;
 import io.ozone.wire.scm.ContainerHealth;
 import io.ozone.wire.scm.NodeHealth;
 import io.ozone.wire.scm.ScmOverview;
@@ -136,7 +136,7 @@ final class StateRoutes {
                 overview.getDatanodesList().stream()
                         .filter(node -> node.getHealth() == NodeHealth.HEALTHY)
                         .count(),
-                Space.of(overview),
+                Space.of(overview.getDatanodesList()),
                 overview.getContainers().getContainers(),
                 ContainerRoutes.count(overview.getContainers(), ContainerHealth.CONTAINER_MISSING),
                 count(Source.VOLUMES),
@@ -185,7 +185,7 @@ final class StateRoutes {
     record Sample(long time, long capacity, long used, long remaining) {}
 
     private Capacity capacity(Map<String, String> request) {
-        Space now = Space.of(scm.overview());
+        Space now = Space.of(scm.overview().getDatanodesList());
         return new Capacity(
                 now,
                 history.forecast(now),

@@ -1,5 +1,6 @@
 package io.ozone.recon.problem;
 
+import io.ozone.common.storage.Space;
 import io.ozone.common.time.Clock;
 import io.ozone.recon.copy.NamespaceCopy;
 import io.ozone.recon.problem.Problem.Kind;
@@ -7,7 +8,6 @@ import io.ozone.recon.watch.CapacityHistory;
 import io.ozone.recon.watch.DaemonVersions;
 import io.ozone.recon.watch.GroupWatch;
 import io.ozone.recon.watch.ScmWatch;
-import io.ozone.recon.watch.Space;
 import io.ozone.server.Ages;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,7 +73,8 @@ public final class Problems {
                     status.asOfMillis()));
             SpaceProblems.of(
                             overview,
-                            history.forecast(Space.of(overview)).flatMap(CapacityHistory.Forecast::fullAtMillis),
+                            history.forecast(Space.of(overview.getDatanodesList()))
+                                    .flatMap(CapacityHistory.Forecast::fullAtMillis),
                             now)
                     .ifPresent(found::add);
         });

@@ -1,16 +1,15 @@
 package io.ozone.recon.problem;
 
 import io.ozone.common.settings.Units;
+import io.ozone.common.storage.Space;
 import io.ozone.om.state.DeletionHolds;
 import io.ozone.om.state.OmTables;
 import io.ozone.recon.problem.Problem.Kind;
 import io.ozone.recon.sums.NamespaceView;
 import io.ozone.recon.sums.Source;
-import io.ozone.recon.watch.Space;
 import io.ozone.server.Ages;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.Volume;
-import io.ozone.wire.scm.NodeHealth;
 import io.ozone.wire.scm.ScmOverview;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -33,16 +32,19 @@ final class SpaceProblems {
     private SpaceProblems() {}
 
     static Optional<Problem> of(ScmOverview scm, Optional<Long> fullAtMillis, long nowMillis) {
-        Space space = Space.of(scm);
-        if (space.capacity() == 0) {
+        Space space = Space.of(scm.getDatanodesList());
+        if (scm.getDatanodesList().stream()
+                .filter(Space::takesData)
+                .flatMap(node -> node.getReport().getVolumesList().stream())
+                .allMatch(disk -> disk.getFailed() || disk.getCapacity() == 0)) {
             return Optional.empty();
         }
-        String detail =
-                "%s of %s are free".formatted(Units.formatSize(space.remaining()), Units.formatSize(space.capacity()));
-        if (scm.getDatanodesList().stream()
-                .filter(node -> node.getHealth() != NodeHealth.DEAD)
-                .flatMap(node -> node.getReport().getVolumesList().stream())
-                .allMatch(disk -> disk.getReadOnly() || disk.getFailed())) {
+        String detail = "%s are free; blocks take %s, and other files %s"
+                .formatted(
+                        Units.formatSize(space.remaining()),
+                        Units.formatSize(space.used()),
+                        Units.formatSize(space.otherUsed()));
+        if (space.remaining() == 0) {
             return Optional.of(
                     new Problem(Kind.NO_SPACE, "", "All disks are full: writes fail", detail, MAKE_SPACE, "capacity"));
         }
@@ -50,7 +52,7 @@ final class SpaceProblems {
                 .map(full -> Duration.ofMillis(full - nowMillis))
                 .filter(left -> left.compareTo(SOON) < 0)
                 .map(left -> "The cluster will be full in " + Ages.of(left))
-                .or(() -> space.remaining() < LOW_SHARE * space.capacity()
+                .or(() -> space.remaining() < LOW_SHARE * (space.capacity() + space.otherUsed())
                         ? Optional.of("The cluster is nearly full")
                         : Optional.empty())
                 .map(title -> new Problem(Kind.SPACE_LOW, "", title, detail, MAKE_SPACE, "capacity"));

@@ -1,5 +1,6 @@
 package io.ozone.recon.watch;
 
+import io.ozone.common.storage.Space;
 import io.ozone.common.time.Clock;
 import io.ozone.kv.Batch;
 import io.ozone.kv.Codec;
@@ -51,6 +52,7 @@ public final class CapacityHistory implements AutoCloseable {
                             .setTimeMillis(now)
                             .setCapacity(space.capacity())
                             .setUsed(space.used())
+                            .setOtherUsed(space.otherUsed())
                             .setRemaining(space.remaining())
                             .build());
             store.write(batch);
@@ -93,8 +95,9 @@ public final class CapacityHistory implements AutoCloseable {
                         : Optional.empty()));
     }
 
+    /** Other files fill the disks as blocks do. */
     private static double bytesPerDay(CapacitySample earlier, CapacitySample later) {
-        return (double) (later.getUsed() - earlier.getUsed())
+        return (double) (later.getUsed() + later.getOtherUsed() - earlier.getUsed() - earlier.getOtherUsed())
                 * DAY_MILLIS
                 / (later.getTimeMillis() - earlier.getTimeMillis());
     }

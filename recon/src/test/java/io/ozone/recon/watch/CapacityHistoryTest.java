@@ -2,6 +2,7 @@ package io.ozone.recon.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ozone.common.storage.Space;
 import io.ozone.recon.VirtualClock;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,7 +44,8 @@ class CapacityHistoryTest {
         }
     }
 
+    /** Other files take half of the bytes. */
     private static Space used(long bytes) {
-        return new Space(10_000, bytes, 10_000 - bytes);
+        return new Space(10_000 - bytes / 2, bytes - bytes / 2, 10_000 - bytes, bytes / 2);
     }
 }

@@ -4,12 +4,15 @@ import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.common.settings.ScmEndpoints;
+import io.ozone.common.storage.Space;
 import io.ozone.scm.background.BlockDeletion;
 import io.ozone.scm.block.BlockAllocator;
 import io.ozone.scm.block.Locations;
 import io.ozone.scm.safemode.SafeMode;
+import io.ozone.wire.ClusterSpace;
 import io.ozone.wire.scm.AllocateBlocksReply;
 import io.ozone.wire.scm.AllocateBlocksRequest;
+import io.ozone.wire.scm.ClusterSpaceRequest;
 import io.ozone.wire.scm.ClusterVersionReply;
 import io.ozone.wire.scm.ClusterVersionRequest;
 import io.ozone.wire.scm.DeleteBlocksReply;
@@ -34,6 +37,7 @@ public final class BlockService extends ScmBlocksGrpc.ScmBlocksImplBase {
     private final Finalization finalization;
     private final Runnable deleteSoon;
     private final Supplier<ScmInfo> info;
+    private final Supplier<Space> space;
 
     /** @param deleteSoon triggers the background deletion */
     public BlockService(
@@ -45,7 +49,8 @@ public final class BlockService extends ScmBlocksGrpc.ScmBlocksImplBase {
             OmServices services,
             Finalization finalization,
             Runnable deleteSoon,
-            Supplier<ScmInfo> info) {
+            Supplier<ScmInfo> info,
+            Supplier<Space> space) {
         this.finalization = finalization;
         this.gate = gate;
         this.safeMode = safeMode;
@@ -55,6 +60,7 @@ public final class BlockService extends ScmBlocksGrpc.ScmBlocksImplBase {
         this.services = services;
         this.deleteSoon = deleteSoon;
         this.info = info;
+        this.space = space;
     }
 
     @Override
@@ -104,6 +110,14 @@ public final class BlockService extends ScmBlocksGrpc.ScmBlocksImplBase {
         UnaryCalls.answer(observer, () -> {
             gate.require(ScmEndpoints.BLOCK);
             return finalization.describe();
+        });
+    }
+
+    @Override
+    public void getClusterSpace(ClusterSpaceRequest request, StreamObserver<ClusterSpace> observer) {
+        UnaryCalls.answer(observer, () -> {
+            gate.require(ScmEndpoints.BLOCK);
+            return space.get().toMessage();
         });
     }
 

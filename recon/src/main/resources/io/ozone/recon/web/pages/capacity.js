@@ -13,10 +13,11 @@ export async function capacity() {
     tiles(
       ['Used', size(space.used), `of ${size(space.capacity)}`],
       ['Free', size(space.remaining)],
+      ['Other files', size(space.otherUsed)],
       ['Growth a day', forecast ? size(forecast.bytesPerDay) : '–', 'trend of 14 days'],
       ['Full on', ...whenFull(forecast)]),
     h('div.card', chart(points, forecast)),
-    h('p.faint', 'As the file systems of working disks report it: with all copies, and with other files on them.'),
+    h('p.faint', 'Used space is the size of the blocks with all copies. The trend includes other files.'),
     h('h2', 'By day (UTC)'),
     table(d3.pairs(days).reverse().slice(0, 14), 'Recon has not seen a whole day yet.', {
       Day: ([, [name]]) => name,

@@ -6,6 +6,7 @@ import io.ozone.client.BucketOptions;
 import io.ozone.client.OzoneClient;
 import io.ozone.client.PutOptions;
 import io.ozone.client.VolumeOptions;
+import io.ozone.common.storage.Space;
 import io.ozone.common.time.Clock;
 import io.ozone.harness.Invocation;
 import io.ozone.harness.LiveFiles;
@@ -18,7 +19,6 @@ import io.ozone.harness.cluster.Role;
 import io.ozone.harness.cluster.Shape;
 import io.ozone.integration.blocks.BlockNemesis;
 import io.ozone.recon.watch.CapacityHistory;
-import io.ozone.recon.watch.Space;
 import io.ozone.wire.Replication;
 import io.ozone.wire.ReplicationType;
 import io.ozone.wire.om.BucketLayout;
@@ -213,7 +213,8 @@ final class ReconPagesIT {
         try (CapacityHistory history = new CapacityHistory(store, past)) {
             while (hoursAgo.addAndGet(12) <= 240) {
                 long less = hoursAgo.get() * now.remaining() / 2400;
-                history.record(new Space(now.capacity(), now.used() - less, now.remaining() + less));
+                history.record(
+                        new Space(now.capacity() + less, now.used(), now.remaining() + less, now.otherUsed() - less));
             }
         }
     }
