@@ -117,18 +117,20 @@ final class BucketRoutes {
         return new Buckets(
                 total,
                 Api.lastKey(page.keySet()),
-                page.values().stream().map(BucketRoutes::entry).toList());
+                page.values().stream().map(bucket -> entry(view, bucket)).toList());
     }
 
-    private static BucketEntry entry(Bucket bucket) {
+    /** A link shows no usage, so that the entries add up to the totals. */
+    private static BucketEntry entry(NamespaceView view, Bucket bucket) {
+        Bucket target = view.followLinks(bucket);
         Optional<BucketName> source =
                 Optional.of(bucket).filter(Bucket::hasSource).map(Bucket::getSource);
         return new BucketEntry(
                 bucket.getVolume(),
                 bucket.getName(),
                 bucket.getOwner(),
-                bucket.getLayout().name(),
-                bucket.getVersioning() == Versioning.ENABLED,
+                target.getLayout().name(),
+                target.getVersioning() == Versioning.ENABLED,
                 bucket.getCreatedMillis(),
                 bucket.getModifiedMillis(),
                 quota(bucket.getSpaceQuota()),

@@ -7,6 +7,7 @@ import io.ozone.om.state.DeletionHolds;
 import io.ozone.recon.copy.NamespaceCopy;
 import io.ozone.recon.problem.Problem;
 import io.ozone.recon.problem.Problems;
+import io.ozone.recon.sums.NamespaceView;
 import io.ozone.recon.sums.Source;
 import io.ozone.recon.watch.CapacityHistory;
 import io.ozone.recon.watch.DaemonVersions;
@@ -141,7 +142,7 @@ final class StateRoutes {
                 ContainerRoutes.count(overview.getContainers(), ContainerHealth.CONTAINER_MISSING),
                 count(Source.VOLUMES),
                 count(Source.BUCKETS),
-                count(Source.KEYS),
+                namespace.tryRead(NamespaceView::keyCount),
                 count(Source.DELETED_KEYS),
                 count(Source.DELETED_DIRECTORIES));
     }

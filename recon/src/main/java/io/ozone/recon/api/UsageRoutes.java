@@ -40,7 +40,7 @@ final class UsageRoutes {
                         "/namespace/summary",
                         "What a path is, and how much is below it",
                         Summary.class,
-                        request -> namespace.read(view -> summary(view, PATH.in(request))),
+                        request -> namespace.read(view -> summary(view, view.followLinks(PATH.in(request)))),
                         PATH),
                 usageAt("/namespace/usage"),
                 usageAt("/namespace/du"),
@@ -48,13 +48,13 @@ final class UsageRoutes {
                         "/namespace/quota",
                         "Space quota of a volume or bucket, and its use",
                         Quota.class,
-                        request -> namespace.read(view -> quota(view, PATH.in(request))),
+                        request -> namespace.read(view -> quota(view, view.followLinks(PATH.in(request)))),
                         PATH),
                 Route.of(
                         "/namespace/dist",
                         "Numbers of keys under 1 KB, under 2 KB, under 4 KB and so on",
                         Distribution.class,
-                        request -> namespace.read(view -> distribution(view, PATH.in(request))),
+                        request -> namespace.read(view -> distribution(view, view.followLinks(PATH.in(request)))),
                         PATH));
     }
 
@@ -136,7 +136,7 @@ final class UsageRoutes {
     record SubPath(String path, long size, long sizeWithReplica, long keys, boolean isKey) {}
 
     private static Usage usage(NamespaceView view, Map<String, String> request) {
-        String path = PATH.in(request);
+        String path = view.followLinks(PATH.in(request));
         Directory directory = view.directory(path).orElse(null);
         if (directory == null) {
             return view.key(path)

@@ -4,10 +4,14 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Table;
+import io.ozone.om.state.BucketLinks;
 import io.ozone.om.state.OmTables;
+import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
 import io.ozone.om.tree.Directories;
 import io.ozone.om.tree.TreeReader;
+import io.ozone.wire.om.Bucket;
+import io.ozone.wire.om.BucketName;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.recon.Amount;
 import io.ozone.wire.recon.CopyProgress;
@@ -22,7 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** Reads OM's rows and their sums as of one log entry. No method costs more in a larger namespace. */
+/** Reads OM's rows and their sums as of one log entry. No method costs more when there are more keys. */
 public final class NamespaceView {
     private final Reader rows;
 
@@ -78,6 +82,17 @@ public final class NamespaceView {
 
     public Amount total(Source source) {
         return total(source.name());
+    }
+
+    /** Returns the number of keys as OM counts them for quotas and on its console. Reads the row of each bucket. */
+    public long keyCount() {
+        long keys = 0;
+        try (Cursor<String, Bucket> buckets = rows.scan(OmTables.BUCKETS, null, null)) {
+            while (buckets.next()) {
+                keys += buckets.value().getUsedNamespace();
+            }
+        }
+        return keys;
     }
 
     /** The minute of the oldest open key, upload or deletion. */
@@ -140,6 +155,34 @@ public final class NamespaceView {
             id = directory.getParent();
         }
         return Optional.of("/" + String.join("/", names));
+    }
+
+    /** Returns the bucket at the end of the links. A link without such a bucket is returned itself. */
+    public Bucket followLinks(Bucket bucket) {
+        if (!bucket.hasSource()) {
+            return bucket;
+        }
+        try {
+            BucketName source = BucketLinks.source(rows, bucket.getVolume(), bucket.getName());
+            return rows.get(OmTables.BUCKETS, Rows.bucket(source.getVolume(), source.getBucket()))
+                    .orElse(bucket);
+        } catch (Refusal loop) {
+            return bucket;
+        }
+    }
+
+    /** Replaces a link in the path with its source bucket. */
+    public String followLinks(String path) {
+        String[] names = path.replaceFirst("^/+", "").split("/", 3);
+        if (names.length < 2) {
+            return path;
+        }
+        String below = names.length == 2 ? "" : "/" + names[2];
+        return rows.get(OmTables.BUCKETS, Rows.bucket(names[0], names[1]))
+                .filter(Bucket::hasSource)
+                .map(this::followLinks)
+                .map(source -> Rows.bucket(source.getVolume(), source.getName()) + below)
+                .orElse(path);
     }
 
     public Directory root() {

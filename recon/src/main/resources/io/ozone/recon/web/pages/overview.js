@@ -33,5 +33,5 @@ function cluster(state) {
     ['Containers', number(state.containers), '', 'containers'],
     ['Pipelines', number(state.pipelines), '', 'pipelines'],
     ['Buckets', number(state.buckets), '', 'buckets'],
-    ['Keys', number(state.keys), '', 'usage']);
+    ['Keys', number(state.keys), 'with versions and directories', 'usage']);
 }
