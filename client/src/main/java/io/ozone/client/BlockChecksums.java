@@ -47,11 +47,22 @@ final class BlockChecksums {
     }
 
     private List<DataChecksum> at(BlockLocation block) {
-        return Schemes.isStriped(block.getPipeline().getReplication())
-                ? ofCells(block)
-                : row(block, 0, block.getBlock().getLength()).getChunksList().stream()
-                        .map(BlockChecksums::stored)
-                        .toList();
+        return Schemes.isStriped(block.getPipeline().getReplication()) ? ofCells(block) : ofChunks(block);
+    }
+
+    /** The stored block is longer after its file was truncated. */
+    private List<DataChecksum> ofChunks(BlockLocation block) {
+        List<DataChecksum> chunks = new ArrayList<>();
+        for (ChunkRow chunk : row(block, 0, block.getBlock().getLength()).getChunksList()) {
+            long rest = block.getBlock().getLength() - chunk.getOffset();
+            if (rest > 0) {
+                chunks.add(
+                        rest >= chunk.getExtent().getLength()
+                                ? stored(chunk)
+                                : computed(block, chunk.getOffset(), (int) rest, chunk.getChecksum()));
+            }
+        }
+        return chunks;
     }
 
     private static DataChecksum stored(ChunkRow chunk) {
@@ -127,7 +138,7 @@ final class BlockChecksums {
                                 .setReplicaIndex(index)
                                 .build())
                         .getBlock();
-                if (row.getLength() == length) {
+                if (row.getLength() == length || (index == 0 && row.getLength() > length)) {
                     return row;
                 }
                 failure = ErrorCode.BLOCK_NOT_COMMITTED.failure(

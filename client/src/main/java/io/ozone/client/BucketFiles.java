@@ -1,7 +1,13 @@
 package io.ozone.client;
 
+import io.ozone.common.checksum.KeyEtags;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.wire.BlockLocation;
+import io.ozone.wire.om.AppendFileCommand;
 import io.ozone.wire.om.CheckFileQuery;
+import io.ozone.wire.om.ConcatFilesCommand;
 import io.ozone.wire.om.CreateDirectoryCommand;
 import io.ozone.wire.om.DeletePathCommand;
 import io.ozone.wire.om.DirectoryList;
@@ -9,13 +15,17 @@ import io.ozone.wire.om.FileCreation;
 import io.ozone.wire.om.GetPathQuery;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.ListDirectoryQuery;
+import io.ozone.wire.om.Modes;
 import io.ozone.wire.om.OmAnswer;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmQuery;
 import io.ozone.wire.om.RecoverLeaseCommand;
 import io.ozone.wire.om.RenamePathCommand;
 import io.ozone.wire.om.SetPathTimeCommand;
+import io.ozone.wire.om.TruncateFileCommand;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.LongFunction;
 
 /**
  * The files and directories of a bucket with the layout FILE_SYSTEM_OPTIMIZED. Thread-safe.
@@ -26,16 +36,49 @@ import java.util.List;
  * <p>Renaming and deleting a directory takes the same time for any number of files in it.
  */
 public final class BucketFiles {
+    private static final int RECOVERY_ATTEMPTS = 10;
+
     private final OmCalls om;
     private final Datanodes datanodes;
     private final String volume;
     private final String bucket;
+    private final Optional<Modes> modes;
 
     BucketFiles(OmCalls om, Datanodes datanodes, String volume, String bucket) {
+        this(om, datanodes, volume, bucket, Optional.empty());
+    }
+
+    private BucketFiles(OmCalls om, Datanodes datanodes, String volume, String bucket, Optional<Modes> modes) {
+        this.modes = modes;
         this.om = om;
         this.datanodes = datanodes;
         this.volume = volume;
         this.bucket = bucket;
+    }
+
+    /** Whether a call has failed because OM is of an earlier release, or its upgrade is not finalized. */
+    public static boolean needsUpgrade(OzoneException failure) {
+        return failure.code() == ErrorCode.NOT_IMPLEMENTED || failure.code() == ErrorCode.NOT_FINALIZED;
+    }
+
+    /**
+     * The same files, of which new ones get a mode.
+     *
+     * @param own of a new file or directory, such as {@code 0644}
+     * @param parents of the missing directories above it
+     */
+    public BucketFiles withModes(int own, int parents) {
+        return new BucketFiles(
+                om,
+                datanodes,
+                volume,
+                bucket,
+                Optional.of(Modes.newBuilder().setOwn(own).setParents(parents).build()));
+    }
+
+    /** The owner, group, mode and extended attributes of a file or directory. */
+    public PathAttributes attributes(String path) {
+        return new PathAttributes(om, volume, bucket, path);
     }
 
     /** @throws io.ozone.common.error.OzoneException KEY_NOT_FOUND */
@@ -96,33 +139,93 @@ public final class BucketFiles {
     }
 
     private Key submitDirectory(String path) {
-        return om.submit(OmCommand.newBuilder()
-                        .setCreateDirectory(CreateDirectoryCommand.newBuilder()
-                                .setVolume(volume)
-                                .setBucket(bucket)
-                                .setPath(path)))
-                .getKey();
+        CreateDirectoryCommand.Builder command = CreateDirectoryCommand.newBuilder()
+                .setVolume(volume)
+                .setBucket(bucket)
+                .setPath(path);
+        modes.ifPresent(command::setModes);
+        return om.submit(OmCommand.newBuilder().setCreateDirectory(command)).getKey();
     }
 
     /**
      * Starts to write a file, which appears when the stream is closed; see {@link OzoneBucket#put(String, PutOptions)}.
-     * Closing it fails when its directory was renamed or deleted meanwhile, even if another directory has that path
+     * Closing it fails when its directory was deleted meanwhile, even if another directory has that path
      * now. It also fails when a writer that began later has synced or closed the file (ATOMIC_WRITE_CONFLICT),
      * and when a file of this path was deleted or renamed meanwhile (SESSION_NOT_FOUND).
      *
      * @param createParents creates missing directories now; else the parent directory must exist (KEY_NOT_FOUND)
-     * @param replace else there must be no such file (KEY_ALREADY_EXISTS)
+     * @param replace else there must be no such file, and no live writer of it (KEY_ALREADY_EXISTS)
      * @throws io.ozone.common.error.OzoneException also NOT_A_FILE when it is a directory, NOT_A_DIRECTORY
      */
     public KeyOutputStream create(String path, PutOptions options, boolean createParents, boolean replace) {
-        FileCreation file = begin(path, createParents, replace);
         PutOptions chosen = datanodes.writeOptions().replication().apply(options, om, volume, bucket);
-        return new KeyOutputStream(KeySession.openFile(om, volume, bucket, path, chosen, file), datanodes);
+        if (!datanodes.fileLeases().isSupported(om)) {
+            return new KeyOutputStream(
+                    KeySession.openFile(om, volume, bucket, path, chosen, begin(path, createParents, replace)),
+                    datanodes);
+        }
+        FileCreation.Builder file =
+                FileCreation.newBuilder().setCreateParents(createParents).setReplace(replace);
+        modes.ifPresent(file::setModes);
+        return withLease(lease -> KeySession.openFile(
+                om, volume, bucket, path, chosen, file.setLease(lease).build()));
+    }
+
+    /**
+     * Continues a file at its end, in a new block.
+     *
+     * @throws OzoneException KEY_NOT_FOUND; INVALID_STATE while it has a live writer
+     */
+    public KeyOutputStream append(String path) {
+        if (!datanodes.fileLeases().isSupported(om)) {
+            ClusterVersion.requireActive("An append", ClusterVersion.FILE_LEASES, ClusterVersion.OLDEST);
+        }
+        return withLease(lease -> KeySession.append(
+                om,
+                AppendFileCommand.newBuilder()
+                        .setVolume(volume)
+                        .setBucket(bucket)
+                        .setPath(path)
+                        .setLease(lease)
+                        .build()));
+    }
+
+    private KeyOutputStream withLease(LongFunction<KeySession> open) {
+        LeaseRenewer leases = datanodes.fileLeases();
+        long lease = leases.acquire(om);
+        try {
+            KeySession session = open.apply(lease);
+            leases.watch(lease, session);
+            return new KeyOutputStream(session, datanodes);
+        } catch (RuntimeException | Error e) {
+            leases.release(lease);
+            throw e;
+        }
+    }
+
+    /** Fails as {@link #append} does, and with INVALID_RANGE when the file is shorter. */
+    public void truncate(String path, long length) {
+        om.submit(OmCommand.newBuilder()
+                .setTruncateFile(TruncateFileCommand.newBuilder()
+                        .setVolume(volume)
+                        .setBucket(bucket)
+                        .setPath(path)
+                        .setLength(length)));
+    }
+
+    /** Moves the bytes of up to 1,000 closed files to the end of a file, and deletes those files, in one step. */
+    public void concat(String path, List<String> sources) {
+        om.submit(OmCommand.newBuilder()
+                .setConcatFiles(ConcatFilesCommand.newBuilder()
+                        .setVolume(volume)
+                        .setBucket(bucket)
+                        .setPath(path)
+                        .addAllSourcePath(sources)));
     }
 
     /**
      * As {@link OzoneBucket#createUpload}, for a file. Creates missing directories now. The upload's completion fails
-     * in the same cases as the close of a stream of {@link #create}.
+     * in the same cases as the close of a stream of {@link #create}, and when its directory was renamed.
      */
     public BegunUpload createUpload(String path, UploadOptions options) {
         long directoryId = begin(path, true, true).getDirectoryId();
@@ -201,13 +304,29 @@ public final class BucketFiles {
      * @throws io.ozone.common.error.OzoneException KEY_NOT_FOUND, NOT_A_FILE
      */
     public FileEntry recoverLease(String path) {
-        Key closed = om.submit(OmCommand.newBuilder()
-                        .setRecoverLease(RecoverLeaseCommand.newBuilder()
-                                .setVolume(volume)
-                                .setBucket(bucket)
-                                .setPath(path)))
-                .getKey();
-        return entry(nameOf(path), closed);
+        return recoverLease(path, false);
+    }
+
+    /** @param force also when the datanodes can't prove the file's length, which can lose synced bytes */
+    public FileEntry recoverLease(String path, boolean force) {
+        RecoverLeaseCommand.Builder command = RecoverLeaseCommand.newBuilder()
+                .setVolume(volume)
+                .setBucket(bucket)
+                .setPath(path)
+                .setForce(force);
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return entry(
+                        nameOf(path),
+                        om.submit(OmCommand.newBuilder().setRecoverLease(command))
+                                .getKey());
+            } catch (OzoneException e) {
+                // The writer has begun another block meanwhile.
+                if (e.code() != ErrorCode.ATOMIC_WRITE_CONFLICT || attempt == RECOVERY_ATTEMPTS) {
+                    throw e;
+                }
+            }
+        }
     }
 
     private static String nameOf(String path) {
@@ -225,12 +344,16 @@ public final class BucketFiles {
                 found.getDirectoryId() != 0,
                 found.getLength(),
                 found.getCreatedMillis(),
-                found.getModifiedMillis(),
+                found.getAttributes().getEntriesMillis() == 0
+                        ? found.getModifiedMillis()
+                        : found.getAttributes().getEntriesMillis(),
                 found.getOwner(),
                 found.getReplication(),
-                found.getEtag(),
+                KeyEtags.of(found),
                 found.getUpdateId(),
                 found.getWriter() != 0,
-                locations);
+                locations,
+                found.getAttributes(),
+                found.hasEncryption());
     }
 }

@@ -2,6 +2,7 @@ package io.ozone.client;
 
 import io.ozone.wire.Replication;
 import io.ozone.wire.om.BucketLayout;
+import io.ozone.wire.om.FileAttributes;
 import io.ozone.wire.om.Versioning;
 
 /**
@@ -15,6 +16,7 @@ import io.ozone.wire.om.Versioning;
  * @param objectLock whether versions can be locked against removal
  * @param source for a link, the address of the bucket that it stands for, as volume/bucket; else empty. All but name,
  *     owner and times is that bucket's
+ * @param attributes of its directory in a file system
  */
 public record BucketInfo(
         String volume,
@@ -30,7 +32,41 @@ public record BucketInfo(
         long usedNamespace,
         Versioning versioning,
         boolean objectLock,
-        String source) {
+        String source,
+        FileAttributes attributes) {
+    public BucketInfo(
+            String volume,
+            String name,
+            String owner,
+            long createdMillis,
+            long modifiedMillis,
+            BucketLayout layout,
+            Replication replication,
+            long spaceQuota,
+            long namespaceQuota,
+            long usedBytes,
+            long usedNamespace,
+            Versioning versioning,
+            boolean objectLock,
+            String source) {
+        this(
+                volume,
+                name,
+                owner,
+                createdMillis,
+                modifiedMillis,
+                layout,
+                replication,
+                spaceQuota,
+                namespaceQuota,
+                usedBytes,
+                usedNamespace,
+                versioning,
+                objectLock,
+                source,
+                FileAttributes.getDefaultInstance());
+    }
+
     public BucketInfo(
             String volume,
             String name,

@@ -52,6 +52,7 @@ final class Datanodes {
     private final WriteMemory memory;
     private final StripeLoans loans;
     private final LeasedBlocks leased;
+    private final LeaseRenewer fileLeases = new LeaseRenewer();
 
     /** Address of the leader by pipeline id. */
     private final Cache<String, String> leaders =
@@ -101,6 +102,10 @@ final class Datanodes {
 
     ReadOptions readOptions() {
         return readOptions;
+    }
+
+    LeaseRenewer fileLeases() {
+        return fileLeases;
     }
 
     LeasedBlocks leased() {
@@ -282,6 +287,7 @@ final class Datanodes {
 
     /** Closes the connections to the lanes. The channels belong to the caller. */
     void close() {
+        fileLeases.close();
         lanes.close();
     }
 }

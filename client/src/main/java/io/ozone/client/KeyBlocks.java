@@ -25,7 +25,7 @@ final class KeyBlocks {
     private final WriteMemory memory;
 
     private final List<Block> committed = new ArrayList<>();
-    /** The index of the first block that has changed since {@link #takeChanged}. */
+    /** The index of the first block that has changed since OM was last told. */
     private int firstChanged;
     /** For each block, the number of the last segment that was begun in it, unless that is the first. */
     private final Map<BlockId, Integer> lastBegun = new HashMap<>();
@@ -140,16 +140,16 @@ final class KeyBlocks {
         firstChanged = Math.min(firstChanged, last);
     }
 
-    /** The committed blocks that are new or have grown since the last call. The last one may grow further. */
-    List<Block> takeChanged() {
-        List<Block> changed = from(firstChanged, continuation.isPresent());
-        firstChanged = committed.size();
-        return changed;
+    /** Makes the committed blocks readable. The last one may grow further. */
+    void sync(boolean createOnly) {
+        if (session.sync(from(firstChanged, continuation.isPresent()), createOnly)) {
+            firstChanged = committed.size();
+        }
     }
 
-    /** All committed blocks, when the key is complete. */
-    List<Block> all() {
-        return from(0, false);
+    /** What the commit names, when the key is complete. */
+    List<Block> toCommit() {
+        return from(session.commitsChanges() ? firstChanged : 0, false);
     }
 
     private List<Block> from(int first, boolean lastMayGrow) {

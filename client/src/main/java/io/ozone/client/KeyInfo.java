@@ -13,7 +13,7 @@ import java.util.Optional;
  * A key at the time of the call that returned it.
  *
  * @param length bytes
- * @param etag as given at the commit; empty when none was
+ * @param etag as given at the commit; else one that changes with the bytes, and is not their MD5
  * @param generation grows with every write of the key; see {@link PutOptions#condition}
  * @param versionId empty = its bucket never kept versions, or it comes from a listing of keys
  * @param metadata sorted by name

@@ -4,6 +4,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.wire.Block;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.Pipeline;
+import io.ozone.wire.om.Key;
 import io.ozone.wire.om.LookupKeyQuery;
 import io.ozone.wire.om.OmQuery;
 import java.util.ArrayList;
@@ -44,7 +45,7 @@ final class KeyLookup {
                         .build());
             }
             locations.addAll(locations(first));
-            if (addPages(locations, first.getUnlocatedBytes())) {
+            if (addPages(first.getKey(), locations, first.getUnlocatedBytes())) {
                 // The last block of a synced file may have grown since the first page.
                 long length = Math.max(first.getKey().getLength(), length(locations));
                 return key(
@@ -61,13 +62,16 @@ final class KeyLookup {
     }
 
     /** Pages overlap by one block. Returns false when that block shows that the key was replaced. */
-    private boolean addPages(List<BlockLocation> locations, long bytes) {
+    private boolean addPages(Key key, List<BlockLocation> locations, long bytes) {
         long end = length(locations) + bytes;
         for (long located = end - bytes; located < end; located = length(locations)) {
             Block last = locations.get(locations.size() - 1).getBlock();
-            List<BlockLocation> page = locations(ask(query.toBuilder()
-                    .setRange(ReadRange.of(located - 1, end - located + 1).toWire())));
-            if (page.size() < 2 || !page.get(0).getBlock().equals(last)) {
+            var answer = ask(query.toBuilder()
+                    .setRange(ReadRange.of(located - 1, end - located + 1).toWire()));
+            List<BlockLocation> page = locations(answer);
+            if (answer.getKey().getReopenedId() != key.getReopenedId()
+                    || page.size() < 2
+                    || !page.get(0).getBlock().equals(last)) {
                 return false;
             }
             locations.addAll(page.subList(1, page.size()));

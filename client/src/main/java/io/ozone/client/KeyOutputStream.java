@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongConsumer;
 
 /**
  * Writes one key, or one part of a multipart upload. Several threads may use the stream.
@@ -58,6 +59,8 @@ public final class KeyOutputStream extends OutputStream {
     private int chunkLength;
 
     private long length;
+    /** Bytes that the last sync has covered; -1 = there was none. */
+    private long syncedLength = -1;
     /** Bytes reserved in {@link #memory} for the buffer. */
     private long bufferMemory;
     /** What the stream owes to {@link #loans}. Like the blocks, it belongs to a running sync. */
@@ -204,6 +207,22 @@ public final class KeyOutputStream extends OutputStream {
         }
     }
 
+    /** Bytes that the file had when it was opened for appending; else 0. */
+    public long start() {
+        return session.start();
+    }
+
+    /** Runs an action with {@link KeySession#claim}, while no sync can make the file visible. */
+    void withClaim(LongConsumer action) {
+        lock.lock();
+        try {
+            runningSync.join();
+            action.accept(closed ? 0 : session.claim());
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Bytes of memory that the stream holds. */
     public long kept() {
         lock.lock();
@@ -229,7 +248,8 @@ public final class KeyOutputStream extends OutputStream {
 
     /**
      * Makes the bytes written so far durable, and readable as the file's content. Only for files that {@link
-     * BucketFiles#create} returns. With an erasure code, a call ends a block as {@link #sealBlock} does.
+     * BucketFiles} returns. Calls that wait for the same sync share the next one.
+     * With an erasure code, a call ends a block as {@link #sealBlock} does.
      */
     public void sync() throws IOException {
         sync(false);
@@ -241,14 +261,20 @@ public final class KeyOutputStream extends OutputStream {
     }
 
     private void sync(boolean createOnly) throws IOException {
+        long wanted = length();
         syncs.lock();
         try {
             attempt(() -> {
+                if (wanted <= syncedLength) {
+                    return;
+                }
+                long covered = length;
                 Filled last = takeBuffer();
                 whileOthersWrite(() -> {
                     seal(last);
-                    session.sync(blocks.takeChanged(), createOnly);
+                    blocks.sync(createOnly);
                 });
+                syncedLength = covered;
             });
         } finally {
             syncs.unlock();
@@ -286,7 +312,7 @@ public final class KeyOutputStream extends OutputStream {
             session.knowLength(length);
         }
         seal(takeBuffer());
-        info = session.commit(blocks.all(), etag, metadata);
+        info = session.commit(blocks.toCommit(), etag, metadata);
         closed = true;
         release();
     }

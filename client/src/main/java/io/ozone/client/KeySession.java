@@ -4,15 +4,18 @@ import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.wire.Block;
+import io.ozone.wire.BlockId;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.datanode.WriteRequest;
 import io.ozone.wire.om.AbortKeyCommand;
 import io.ozone.wire.om.AllocateBlockCommand;
+import io.ozone.wire.om.AppendFileCommand;
 import io.ozone.wire.om.CommitKeyCommand;
 import io.ozone.wire.om.Condition;
 import io.ozone.wire.om.CreateKeyCommand;
 import io.ozone.wire.om.Encryption;
 import io.ozone.wire.om.FileCreation;
+import io.ozone.wire.om.GrowingWriter;
 import io.ozone.wire.om.KeyLock;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
@@ -22,6 +25,7 @@ import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -56,6 +60,20 @@ final class KeySession {
     private Runnable leaseFailed = () -> {};
     /** The file can be read already. */
     private boolean synced;
+    /** The block that may grow without commands; the default instance = none. */
+    private volatile BlockId growing = BlockId.getDefaultInstance();
+    /** The bytes and the last block of this session that OM knows. */
+    private long toldLength;
+
+    private Block toldEnd = Block.getDefaultInstance();
+    /** The last block as of the last successful sync. */
+    private Block syncedEnd = Block.getDefaultInstance();
+    /** The key's whole length, for the allocation of its first block; else 0. */
+    private long knownLength;
+
+    private boolean tookBlock;
+
+    private Runnable ended = () -> {};
 
     private KeySession(OmCalls om, CreateKeyCommand creation, PutOptions options) {
         this.om = om;
@@ -77,7 +95,62 @@ final class KeySession {
                 ? options
                 : options.withCondition(
                         options.condition().toBuilder().setAbsent(true).build());
-        return begin(om, creation(volume, bucket, path, whole).setFile(file), whole, true);
+        boolean leased = file.getLease() != 0;
+        return begin(om, creation(volume, bucket, path, whole).setFile(file).setNoData(leased), whole, !leased);
+    }
+
+    static KeySession append(OmCalls om, AppendFileCommand command) {
+        KeySession session = begin(
+                om,
+                creation(command.getVolume(), command.getBucket(), command.getPath(), PutOptions.DEFAULT)
+                        .setFile(FileCreation.newBuilder().setLease(command.getLease())),
+                PutOptions.DEFAULT,
+                true);
+        session.opened(om.submit(OmCommand.newBuilder().setAppendFile(command)).getOpenedKey());
+        session.synced = true;
+        return session;
+    }
+
+    /** @param action runs after the commit or abort */
+    void onEnd(Runnable action) {
+        ended = action;
+    }
+
+    /** Bytes that the file had before this session. */
+    long start() {
+        return opened == null ? 0 : opened.getLength();
+    }
+
+    /** The session's number while it claims a file that is not visible yet; else 0. */
+    long claim() {
+        return hasLease() && !synced ? opened.getSession() : 0;
+    }
+
+    /** Whether the commit names only the blocks that have changed, as a sync does. */
+    boolean commitsChanges() {
+        return hasLease() && synced;
+    }
+
+    /** For any thread. Empty unless the file grows without commands. */
+    Optional<GrowingWriter> asGrowingWriter() {
+        return growing.getLocalId() == 0
+                ? Optional.empty()
+                : Optional.of(GrowingWriter.newBuilder()
+                        .setVolume(volume)
+                        .setBucket(bucket)
+                        .setKey(key)
+                        .setSession(opened.getSession())
+                        .setLease(creation.getFile().getLease())
+                        .build());
+    }
+
+    /** For any thread. The next sync goes to OM. */
+    void stopGrowing() {
+        growing = BlockId.getDefaultInstance();
+    }
+
+    private boolean hasLease() {
+        return creation.getFile().getLease() != 0;
     }
 
     private static CreateKeyCommand.Builder creation(String volume, String bucket, String key, PutOptions options) {
@@ -196,7 +269,9 @@ final class KeySession {
 
     /** Tells the key's whole length before its first block is taken, so that OM can keep a short one out of stripes. */
     void knowLength(long length) {
-        if (opened != null && !synced && length < opened.getLeastStripedLength()) {
+        if (hasLease()) {
+            knownLength = synced || tookBlock ? 0 : length;
+        } else if (opened != null && !synced && length < opened.getLeastStripedLength()) {
             abort();
             creation = creation.toBuilder().setFirstSession(opened.getSession()).build();
             opened = null;
@@ -212,6 +287,7 @@ final class KeySession {
      */
     BlockLocation nextBlock(boolean reuseFailed) {
         BlockLocation block = anyBlock(reuseFailed);
+        tookBlock = true;
         // The reply to a repeated call names the replicas that there are by then.
         while (Schemes.isStriped(block.getPipeline().getReplication())
                 && block.getPipeline().getId().isEmpty()) {
@@ -267,24 +343,50 @@ final class KeySession {
     /**
      * Makes the written blocks readable, while the session goes on. Only for files.
      *
-     * @param written the blocks that have grown or begun since the last call
+     * @param written the blocks that have grown or begun since OM was last told
      * @param createOnly whether the first sync must not replace a file
+     * @return whether OM was told; else the datanodes' acknowledgement was enough
      */
-    void sync(List<Block> written, boolean createOnly) {
+    boolean sync(List<Block> written, boolean createOnly) {
+        boolean needsOm = written.size() != 1 || !written.get(0).getId().equals(growing);
+        if (needsOm) {
+            submitSync(written, createOnly);
+        }
+        if (!written.isEmpty()) {
+            syncedEnd = written.get(written.size() - 1);
+        }
+        return needsOm;
+    }
+
+    private void submitSync(List<Block> written, boolean createOnly) {
         if (opened == null) {
             open();
         }
         Condition condition =
                 createOnly && !synced ? condition().toBuilder().setAbsent(true).build() : condition();
-        om.submit(OmCommand.newBuilder()
+        OmReply reply = om.submit(OmCommand.newBuilder()
                 .setSyncFile(SyncFileCommand.newBuilder()
                         .setVolume(volume)
                         .setBucket(bucket)
                         .setKey(key)
                         .setSession(opened.getSession())
                         .addAllBlocks(written)
+                        .setLength(lengthWith(written))
+                        .setGrowth(hasLease() ? opened.getBlockSize() : 0)
                         .setCondition(condition)));
+        growing = reply.getKey().getGrowing().getId();
+        toldLength = lengthWith(written) - start();
+        toldEnd = written.isEmpty() ? toldEnd : written.get(written.size() - 1);
         synced = true;
+    }
+
+    private long lengthWith(List<Block> changed) {
+        boolean grown = !changed.isEmpty() && changed.get(0).getId().equals(toldEnd.getId());
+        return start() + toldLength - (grown ? toldEnd.getLength() : 0) + sum(changed);
+    }
+
+    private static long sum(List<Block> blocks) {
+        return blocks.stream().mapToLong(Block::getLength).sum();
     }
 
     /** Once the file is there, the session replaces what is its own. */
@@ -301,7 +403,7 @@ final class KeySession {
                 .setVolume(volume)
                 .setBucket(bucket)
                 .setKey(key)
-                .setLength(written.stream().mapToLong(Block::getLength).sum())
+                .setLength(commitsChanges() ? lengthWith(written) : sum(written))
                 .addAllBlocks(written)
                 .setEtag(etag == null ? options.etag() : etag)
                 .setCondition(condition())
@@ -320,11 +422,14 @@ final class KeySession {
             opened(reply.getOpenedKey());
         }
         command.setSession(opened.getSession());
-        return Rows.key(volume, bucket, key, om.submit(OmCommand.newBuilder().setCommitKey(command)));
+        OmReply reply = om.submit(OmCommand.newBuilder().setCommitKey(command));
+        ended.run();
+        return Rows.key(volume, bucket, key, reply);
     }
 
     /** Ends the session, so that OM deletes its blocks now. Sessions of clients that vanish expire at OM. */
     void abort() {
+        ended.run();
         if (opened == null) {
             return;
         }
@@ -336,7 +441,8 @@ final class KeySession {
                             .setVolume(volume)
                             .setBucket(bucket)
                             .setKey(key)
-                            .setSession(opened.getSession())));
+                            .setSession(opened.getSession())
+                            .setEnd(syncedEnd)));
         } catch (OzoneException e) {
             LOG.debug("The write session of key '{}' is left to expire: {}", key, e.getMessage());
         } finally {
@@ -353,6 +459,7 @@ final class KeySession {
                         .setBucket(bucket)
                         .setKey(key)
                         .setSession(opened.getSession())
+                        .setLength(knownLength)
                         .addAllExcludePipelines(failedPipelines)
                         .addAllExcludeDatanodes(failedDatanodes)
                         .addAllExcludeContainers(failedContainers));

@@ -13,6 +13,7 @@ import io.ozone.common.settings.Setting;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.tls.ClientCredentials;
 import io.ozone.common.tls.Credentials;
+import io.ozone.wire.ClusterSpace;
 import io.ozone.wire.KeyValue;
 import io.ozone.wire.om.AclObject;
 import io.ozone.wire.om.BucketAccess;
@@ -32,6 +33,7 @@ import io.ozone.wire.om.GetBucketConfigurationQuery;
 import io.ozone.wire.om.GetEncryptionKeyQuery;
 import io.ozone.wire.om.GetReadOnlyQuery;
 import io.ozone.wire.om.GetS3SecretQuery;
+import io.ozone.wire.om.GetSpaceQuery;
 import io.ozone.wire.om.InfoBucketQuery;
 import io.ozone.wire.om.InfoVolumeQuery;
 import io.ozone.wire.om.ListBucketsQuery;
@@ -377,6 +379,17 @@ public final class OzoneClient implements AutoCloseable {
             command.setVersioning(change.versioning());
         }
         om.submit(OmCommand.newBuilder().setSetBucketProperty(command));
+    }
+
+    /** The bytes of all datanodes together, before replication divides them. */
+    public ClusterSpace space() {
+        return om.query(OmQuery.newBuilder().setGetSpace(GetSpaceQuery.getDefaultInstance()))
+                .getSpace();
+    }
+
+    /** The group and mode that the volume has as a directory. */
+    public PathAttributes volumeAttributes(String volume) {
+        return new PathAttributes(om, volume, "", "");
     }
 
     public void deleteBucket(String volume, String bucket) {

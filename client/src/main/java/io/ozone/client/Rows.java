@@ -1,5 +1,6 @@
 package io.ozone.client;
 
+import io.ozone.common.checksum.KeyEtags;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.KeyValue;
 import io.ozone.wire.om.Bucket;
@@ -29,7 +30,8 @@ final class Rows {
                 row.getSpaceQuota(),
                 row.getNamespaceQuota(),
                 row.getUsedNamespace(),
-                row.getObjectId());
+                row.getObjectId(),
+                row.getAttributes());
     }
 
     static BucketInfo bucket(Bucket row) {
@@ -49,7 +51,8 @@ final class Rows {
                 row.getObjectLock(),
                 row.hasSource()
                         ? row.getSource().getVolume() + "/" + row.getSource().getBucket()
-                        : "");
+                        : "",
+                row.getAttributes());
     }
 
     /** A key of a listing. */
@@ -97,7 +100,7 @@ final class Rows {
                 row.getLength(),
                 row.getCreatedMillis(),
                 row.getModifiedMillis(),
-                row.getEtag(),
+                row.getPartNumber() > 0 ? row.getEtag() : KeyEtags.of(row),
                 row.getReplication(),
                 row.getUpdateId(),
                 versionId,

@@ -127,7 +127,7 @@ final class SegmentWriter {
             notifyWaiting(named);
         }
         switch (failure.code()) {
-            case PERMISSION_DENIED, NOT_IMPLEMENTED -> throw named;
+            case PERMISSION_DENIED, NOT_IMPLEMENTED, SESSION_NOT_FOUND -> throw named;
             case BLOCK_TOKEN_EXPIRED -> retryOnNewBlock(named);
             case CONTAINER_NOT_OPEN, CONTAINER_NOT_FOUND, CONTAINER_UNHEALTHY -> {
                 session.excludeContainer(segment.block().getContainerId());

@@ -69,8 +69,9 @@ public final class OmRestore {
                     replica,
                     nowMillis,
                     OmCommand.newBuilder()
-                            .setDeleteOpenKeys(
-                                    DeleteOpenKeysCommand.newBuilder().addAllRows(rows)));
+                            .setDeleteOpenKeys(DeleteOpenKeysCommand.newBuilder()
+                                    .addAllRows(rows)
+                                    .setLeaveGrowing(true)));
         }
         for (List<Long> leases : Lists.partition(keys(replica, OmTables.BLOCK_LEASES), ROWS_IN_COMMAND)) {
             submit(

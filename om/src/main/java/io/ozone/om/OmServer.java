@@ -4,6 +4,7 @@ import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.rpc.Channels;
 import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
@@ -28,9 +29,12 @@ import io.ozone.om.secret.StoredSecrets;
 import io.ozone.om.security.Authorizer;
 import io.ozone.om.service.Admission;
 import io.ozone.om.service.BackupService;
+import io.ozone.om.service.BlockEnds;
 import io.ozone.om.service.BlockLocator;
 import io.ozone.om.service.BlockTokens;
 import io.ozone.om.service.CallThreads;
+import io.ozone.om.service.FileLeases;
+import io.ozone.om.service.FileRecovery;
 import io.ozone.om.service.KeyAdmission;
 import io.ozone.om.service.Limits;
 import io.ozone.om.service.NotificationTargets;
@@ -250,13 +254,18 @@ public final class OmServer implements AutoCloseable {
                     ? new StoredSecrets(security.sealingKeys(), Clock.SYSTEM)
                     : StoredSecrets.plain(Clock.SYSTEM);
 
+            BlockTokens tokens = blockTokens(settings, security);
+            BlockEnds ends = new BlockEnds(locations, parts.add(new Channels(security.credentials())), tokens);
+            FileLeases leases = new FileLeases(settings.get(OmSettings.FILE_LEASE), System::nanoTime, node::term);
+            FileRecovery recovery = new FileRecovery(node, ends, leases);
             OmService service = new OmService(
                     node,
                     new Admission(authorizer, names, limits, keys, targets),
                     authorizer,
                     new OmQueries(settings.get(OmSettings.LIST_MAX_SIZE), services::list),
-                    new BlockLocator(locations),
-                    blockTokens(settings, security),
+                    new BlockLocator(locations, ends),
+                    recovery,
+                    tokens,
                     secrets,
                     addresses,
                     listThreads,
@@ -292,13 +301,16 @@ public final class OmServer implements AutoCloseable {
             // Background work, which the leader does.
             Proposals proposals = new Proposals(node);
             tasks = parts.add(new PeriodicTasks("om", TASK_THREADS, Clock.SYSTEM, metrics));
-            new OmTasks(tasks, node, group, clock, scm, proposals, targets).schedule(settings, metrics);
+            new OmTasks(tasks, node, group, clock, scm, proposals, targets).schedule(settings, recovery, metrics);
             tasks.add(STORE_SIZE, Duration.ofMinutes(1), callThreads::update);
             tasks.trigger(STORE_SIZE);
             tasks.add(SERVICE_CLAIM, CLAIM_INTERVAL, claim::renew);
             tasks.add(CLUSTER_VERSION, VERSION_INTERVAL, this::followVersion);
-            onLeading = this::claimSoon;
-            claimSoon();
+            onLeading = () -> {
+                leases.renew(List.of());
+                claimSoon();
+            };
+            onLeading.run();
             security.schedule(tasks, metrics);
             if (security.isOn()) {
                 tasks.add(

@@ -298,11 +298,16 @@ public final class OmSettings {
             10_000,
             "One cleanup command removes at most this many expired write sessions.");
 
+    public static final Setting<Duration> FILE_LEASE = Setting.duration(
+            "ozone.om.lease.soft.limit",
+            "60s",
+            "The writer of a file counts as dead after this time without renewing its lease. Other clients can then"
+                    + " create the file, append to it or truncate it.");
     public static final Setting<Duration> OPEN_KEY_EXPIRE = Setting.duration(
             "ozone.om.open.key.expire.threshold",
             "7d",
             "A write session (open key) expires after this time without a sync or a new block. OM then deletes"
-                    + " the data that was not synced.");
+                    + " the data that was not synced. The session of a file stays while its writer renews its lease.");
 
     public static final Setting<Duration> UPLOAD_CLEANUP_INTERVAL = Setting.duration(
             "ozone.om.open.mpu.cleanup.service.interval",
@@ -501,6 +506,7 @@ public final class OmSettings {
             LONGEST_HOLD,
             OPEN_KEY_CLEANUP_INTERVAL,
             OPEN_KEY_CLEANUP_LIMIT,
+            FILE_LEASE,
             OPEN_KEY_EXPIRE,
             BLOCK_LEASE_EXPIRE,
             LEAST_STRIPED,

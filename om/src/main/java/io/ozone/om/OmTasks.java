@@ -17,6 +17,7 @@ import io.ozone.om.background.TrashEmptier;
 import io.ozone.om.background.UploadCleanup;
 import io.ozone.om.block.ScmCalls;
 import io.ozone.om.notification.NotificationCleanup;
+import io.ozone.om.service.FileRecovery;
 import io.ozone.om.service.NotificationTargets;
 import io.ozone.raft.GroupCalls;
 import io.ozone.raft.GroupClock;
@@ -78,7 +79,7 @@ final class OmTasks {
         this.targets = targets;
     }
 
-    void schedule(Settings settings, Metrics metrics) {
+    void schedule(Settings settings, FileRecovery recovery, Metrics metrics) {
         GroupTime time = new GroupTime(
                 Clock.SYSTEM, () -> group.majorityConfirmsTime(Clock.SYSTEM, node.peers(), CLOCK_TOLERANCE));
         KeyDeletion deletion = new KeyDeletion(
@@ -99,6 +100,7 @@ final class OmTasks {
                 new TaskRuns(proposals, time, OPEN_KEY_CLEANUP, settings.get(OmSettings.OPEN_KEY_CLEANUP_INTERVAL)),
                 runs -> new OpenKeyCleanup(
                         proposals,
+                        recovery,
                         time,
                         settings.get(OmSettings.OPEN_KEY_EXPIRE),
                         settings.get(OmSettings.OPEN_KEY_CLEANUP_LIMIT),

@@ -2,6 +2,7 @@ package io.ozone.om;
 
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;
+import io.ozone.common.rpc.Channels;
 import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
@@ -10,7 +11,9 @@ import io.ozone.kv.Reader;
 import io.ozone.om.block.ContainerLocations;
 import io.ozone.om.block.ScmCalls;
 import io.ozone.om.query.OmQueries;
+import io.ozone.om.service.BlockEnds;
 import io.ozone.om.service.BlockLocator;
+import io.ozone.om.service.BlockTokens;
 import io.ozone.om.service.ReadOnlyService;
 import io.ozone.server.DaemonThreads;
 import io.ozone.server.GrpcServer;
@@ -52,16 +55,18 @@ public final class ReadOnlyOm implements AutoCloseable {
                     ScmEndpoints.BLOCK.ofOrLocal(settings),
                     settings.get(OmSettings.SCM_DEADLINE),
                     security.credentials()));
+            ContainerLocations locations = new ContainerLocations(
+                    scm, settings.get(OmSettings.LOCATION_CACHE_SIZE), settings.get(OmSettings.LOCATION_CACHE_TTL));
+            BlockTokens tokens = OmServer.blockTokens(settings, security);
             ReadOnlyService service = new ReadOnlyService(
                     rows,
                     new OmQueries(
                             settings.get(OmSettings.LIST_MAX_SIZE),
                             () -> Services.newBuilder().setClusterId(clusterId).build()),
-                    new BlockLocator(new ContainerLocations(
-                            scm,
-                            settings.get(OmSettings.LOCATION_CACHE_SIZE),
-                            settings.get(OmSettings.LOCATION_CACHE_TTL))),
-                    OmServer.blockTokens(settings, security));
+                    new BlockLocator(
+                            locations,
+                            new BlockEnds(locations, parts.add(new Channels(security.credentials())), tokens)),
+                    tokens);
             ExecutorService threads = DaemonThreads.pool("backup-calls", THREADS);
             parts.add(threads::shutdownNow);
             // The backup's ACLs may have been revoked since, so they grant nothing. Nor does it know which tokens were

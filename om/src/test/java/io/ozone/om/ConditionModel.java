@@ -30,7 +30,6 @@ final class ConditionModel {
             ErrorCode.NO_SUCH_VERSION.name(),
             ErrorCode.KEY_ALREADY_EXISTS.name(),
             ErrorCode.ETAG_MISMATCH.name(),
-            ErrorCode.ETAG_NOT_AVAILABLE.name(),
             ErrorCode.ETAG_MATCH.name(),
             ErrorCode.TIME_MISMATCH.name(),
             ErrorCode.SIZE_MISMATCH.name(),
@@ -69,7 +68,9 @@ final class ConditionModel {
                                     rows,
                                     commit.getVolume(),
                                     commit.getBucket(),
-                                    SyncedFiles.nameOf(open, commit.getKey()))));
+                                    rows.get(OmTables.BUCKETS, Rows.bucketOf(row))
+                                            .map(bucket -> SyncedFiles.currentName(rows, bucket, open, commit.getKey()))
+                                            .orElse(commit.getKey()))));
         } else if (command.hasCompleteMultipartUpload()) {
             CompleteMultipartUploadCommand complete = command.getCompleteMultipartUpload();
             String row =

@@ -22,8 +22,12 @@ import org.junit.jupiter.api.Test;
 
 /** Sends every command and query for a key of Alice: as Mallory, who has no rights, and as a gateway. */
 class EveryRuleTest extends OneOmTest {
-    private static final Set<QueryCase> FOR_ALL =
-            EnumSet.of(QueryCase.GET_READ_ONLY, QueryCase.SERVICE_LIST, QueryCase.LIST_VOLUMES);
+    private static final Set<QueryCase> FOR_ALL = EnumSet.of(
+            QueryCase.GET_READ_ONLY,
+            QueryCase.SERVICE_LIST,
+            QueryCase.LIST_VOLUMES,
+            QueryCase.RENEW_LEASES,
+            QueryCase.GET_SPACE);
 
     private long session;
 

@@ -8,6 +8,7 @@ import io.ozone.common.version.ClusterVersion;
 import io.ozone.server.GrpcServer;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.BlockLocation;
+import io.ozone.wire.ClusterSpace;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.Pipeline;
@@ -15,6 +16,7 @@ import io.ozone.wire.PipelineState;
 import io.ozone.wire.Replication;
 import io.ozone.wire.scm.AllocateBlocksReply;
 import io.ozone.wire.scm.AllocateBlocksRequest;
+import io.ozone.wire.scm.ClusterSpaceRequest;
 import io.ozone.wire.scm.ClusterVersionReply;
 import io.ozone.wire.scm.ClusterVersionRequest;
 import io.ozone.wire.scm.ContainerLocation;
@@ -167,5 +169,10 @@ public final class FakeScm extends ScmBlocksImplBase implements AutoCloseable {
     public void close() {
         server.close();
         threads.shutdownNow();
+    }
+
+    @Override
+    public void getClusterSpace(ClusterSpaceRequest request, StreamObserver<ClusterSpace> observer) {
+        Rpc.reply(observer, ClusterSpace.getDefaultInstance());
     }
 }

@@ -2,19 +2,23 @@ package io.ozone.om;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterables;
 import io.ozone.common.block.Segments;
 import io.ozone.kv.Applied;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Tx;
 import io.ozone.om.command.OmStateMachine;
+import io.ozone.om.command.key.SyncedFiles;
 import io.ozone.om.state.Invariants;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
+import io.ozone.om.tree.DeletedDirectories;
 import io.ozone.om.tree.TreeReader;
 import io.ozone.raft.Stamp;
 import io.ozone.simulation.MemoryStore;
 import io.ozone.wire.Block;
 import io.ozone.wire.BlockId;
+import io.ozone.wire.om.AppendFileCommand;
 import io.ozone.wire.om.BucketLayout;
 import io.ozone.wire.om.DeleteOpenKeysCommand;
 import io.ozone.wire.om.DeletePathCommand;
@@ -22,6 +26,7 @@ import io.ozone.wire.om.FileCreation;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
+import io.ozone.wire.om.PurgeDirectoriesCommand;
 import io.ozone.wire.om.RecoverLeaseCommand;
 import io.ozone.wire.om.RenamePathCommand;
 import java.util.ArrayList;
@@ -49,7 +54,7 @@ class GrowingFilesSimulation {
     private static final List<Action> ACTIONS = List.of(Action.values());
     private static final String V = "vol1";
     private static final String B = "tree";
-    private static final List<String> PATHS = List.of("a", "b", "c", "d", "e", "f", "g", "h");
+    private static final List<String> PATHS = List.of("a", "b", "c", "x/d/a", "x/d/b", "y/d/a", "y/d/b");
 
     private enum Action {
         SYNC,
@@ -59,6 +64,8 @@ class GrowingFilesSimulation {
         RECOVER,
         RENAME_PATH,
         RENAME_KEY,
+        RENAME_DIRECTORY,
+        DELETE_DIRECTORY,
         OVERWRITE,
         DELETE_PATH,
         DELETE_KEY
@@ -86,6 +93,14 @@ class GrowingFilesSimulation {
         final List<Block> blocks = new ArrayList<>();
         int firstChanged;
         boolean lastMayGrow;
+        boolean hasLease;
+        boolean isVisible;
+        /** Blocks of the file before an append. */
+        List<Block> earlier = List.of();
+        /** As of the last successful sync. */
+        List<Block> synced = List.of();
+
+        BlockId growing;
 
         Writer(String path, long session) {
             this.path = path;
@@ -108,6 +123,11 @@ class GrowingFilesSimulation {
         private final MemoryStore store = new MemoryStore();
         private final List<Writer> writers = new ArrayList<>();
         private final Set<BlockId> written = new HashSet<>();
+        /** How far the datanodes have each block. */
+        private final Map<BlockId, Block> stored = new HashMap<>();
+        /** Synced bytes, by the object id of their file. */
+        private final Map<Long, Long> promised = new HashMap<>();
+
         private final Random random;
         private final Set<Action> covered;
         private long index;
@@ -123,7 +143,7 @@ class GrowingFilesSimulation {
             must(Commands.of(Commands.bucket(V, B).setLayout(BucketLayout.FILE_SYSTEM_OPTIMIZED)));
             for (int step = 0; step < STEPS; step++) {
                 if (writers.size() < 3) {
-                    writers.add(open(anyPath()));
+                    writers.add(appendOrOpen(anyPath()));
                 }
                 Writer writer = writers.get(random.nextInt(writers.size()));
                 for (int left = random.nextInt(4); left > 0; left--) {
@@ -136,12 +156,21 @@ class GrowingFilesSimulation {
                         .orElse(writer.path);
                 boolean growing = file(path).getWriter() == writer.session
                         && file(path).getBlocksList().stream().anyMatch(block -> block.getLaterSegments() > 0);
+                if (action == Action.SYNC
+                        && writer.firstChanged == writer.blocks.size() - 1
+                        && writer.blocks.get(writer.firstChanged).getId().equals(writer.growing)) {
+                    // Only the datanodes hear of it. They refuse it when the file was taken from the writer.
+                    if (file(path).getWriter() == writer.session) {
+                        acknowledge(writer, path);
+                    }
+                    continue;
+                }
                 OmReply reply = apply(command(action, writer, path));
                 if (growing && !state.failed(reply)) {
                     covered.add(action);
                 }
                 if (action == Action.SYNC || action == Action.COMMIT) {
-                    checkWrite(writer, path, reply, growing);
+                    checkWrite(writer, reply, growing && (writer.hasLease || !path.contains("/")));
                 }
                 // A writer continues until OM refuses it, also after its session or file was deleted.
                 if (action == Action.COMMIT || (action == Action.SYNC && state.failed(reply))) {
@@ -154,41 +183,104 @@ class GrowingFilesSimulation {
                     expiry.addRows(sessions.key());
                 }
             }
+            PATHS.forEach(path -> expiry.addEnds(endOf(path)));
             must(OmCommand.newBuilder().setDeleteOpenKeys(expiry).build());
+            while (DeletedDirectories.next(store.reader(), "") != null) {
+                must(OmCommand.newBuilder()
+                        .setPurgeDirectories(
+                                PurgeDirectoriesCommand.newBuilder().setLimit(100))
+                        .build());
+            }
+            try (var claims = store.reader().scan(OmTables.FILE_CLAIMS, null, null);
+                    var links = store.reader().scan(OmTables.DIRECTORY_LINKS, null, null)) {
+                assertThat(claims.next()).as("a claim is left").isFalse();
+                while (links.next()) {
+                    assertThat(store.reader().get(OmTables.KEYS, links.value()).map(Key::getDirectoryId))
+                            .contains(links.key());
+                }
+            }
             liveSegments().forEach(written::remove);
             assertThat(written.stream().filter(isFreed().negate()))
                     .as("leaked segments")
                     .isEmpty();
         }
 
-        private void checkWrite(Writer writer, String path, OmReply reply, boolean growing) {
+        private void checkWrite(Writer writer, OmReply reply, boolean growing) {
             if (state.failed(reply)) {
                 assertThat(growing)
                         .as("the file's own writer is refused: %s", reply.getMessage())
                         .isFalse();
                 return;
             }
+            String path = PATHS.stream()
+                    .filter(name -> file(name).getUpdateId() == index)
+                    .findAny()
+                    .orElseThrow();
             assertThat(file(path).getBlocksList())
-                    .isEqualTo(writer.blocks.stream()
+                    .isEqualTo(Stream.concat(writer.earlier.stream(), writer.blocks.stream())
                             .map(block -> block.toBuilder().clearOpenEnded().build())
                             .toList());
-            assertThat(file(path).getLength())
-                    .isEqualTo(
-                            writer.blocks.stream().mapToLong(Block::getLength).sum());
+            writer.growing = reply.getKey().getGrowing().getId();
+            writer.isVisible = true;
+            acknowledge(writer, path);
+        }
+
+        private void acknowledge(Writer writer, String path) {
+            writer.synced = List.copyOf(writer.blocks);
+            promised.put(
+                    file(path).getObjectId(),
+                    Stream.concat(writer.earlier.stream(), writer.blocks.stream())
+                            .mapToLong(Block::getLength)
+                            .sum());
+        }
+
+        private Block endOf(String path) {
+            return stored.getOrDefault(
+                    file(path).getGrowing().getId(), file(path).getGrowing());
+        }
+
+        /** As readers see it. */
+        private Key visible(String path) {
+            return SyncedFiles.grown(file(path), endOf(path));
         }
 
         private OmCommand command(Action action, Writer writer, String path) {
             OmCommand.Builder command = OmCommand.newBuilder();
             return switch (action) {
-                case SYNC -> Commands.sync(V, B, writer.path, writer.session, writer.takeChanged());
+                case SYNC ->
+                    command.setSyncFile(
+                                    Commands.sync(V, B, writer.path, writer.session, writer.takeChanged())
+                                            .getSyncFile()
+                                            .toBuilder()
+                                            .setGrowth(1))
+                            .build();
                 case COMMIT -> commit(writer);
-                case ABORT -> Commands.abort(V, B, writer.path, writer.session);
+                case ABORT ->
+                    command.setAbortKey(Commands.abort(V, B, writer.path, writer.session).getAbortKey().toBuilder()
+                                    .setEnd(Iterables.getLast(writer.synced, Block.getDefaultInstance())))
+                            .build();
+                case RENAME_DIRECTORY ->
+                    command.setRenamePath(RenamePathCommand.newBuilder()
+                                    .setVolume(V)
+                                    .setBucket(B)
+                                    .setFromPath(path.startsWith("x") ? "x" : "y")
+                                    .setToPath(path.startsWith("x") ? "y" : "x"))
+                            .build();
+                case DELETE_DIRECTORY ->
+                    command.setDeletePath(DeletePathCommand.newBuilder()
+                                    .setVolume(V)
+                                    .setBucket(B)
+                                    .setPath(random.nextBoolean() ? "x" : "y")
+                                    .setRecursive(true))
+                            .build();
                 case EXPIRE ->
                     command.setDeleteOpenKeys(DeleteOpenKeysCommand.newBuilder()
-                                    .addRows(Rows.openKey(V, B, writer.path, writer.session)))
+                                    .addRows(Rows.openKey(V, B, writer.path, writer.session))
+                                    .addEnds(endOf(random.nextBoolean() ? path : anyPath())))
                             .build();
                 case RECOVER ->
                     command.setRecoverLease(RecoverLeaseCommand.newBuilder()
+                                    .setEnd(endOf(random.nextBoolean() ? path : anyPath()))
                                     .setVolume(V)
                                     .setBucket(B)
                                     .setPath(path))
@@ -217,13 +309,47 @@ class GrowingFilesSimulation {
         }
 
         private static OmCommand commit(Writer writer) {
-            return Commands.of(Commands.commit(V, B, writer.path, writer.session, writer.blocks.toArray(Block[]::new)));
+            return Commands.of(Commands.commit(
+                            V,
+                            B,
+                            writer.path,
+                            writer.session,
+                            writer.blocks.stream()
+                                    .skip(writer.hasLease && writer.isVisible ? writer.firstChanged : 0)
+                                    .toArray(Block[]::new))
+                    .setLength(Stream.concat(writer.earlier.stream(), writer.blocks.stream())
+                            .mapToLong(Block::getLength)
+                            .sum()));
         }
 
         private Writer open(String path) {
-            OmReply reply = must(Commands.of(
-                    Commands.open(V, B, path).setFile(FileCreation.newBuilder().setReplace(true))));
-            return new Writer(path, reply.getOpenedKey().getSession());
+            int lease = random.nextInt(3);
+            OmReply reply = must(Commands.of(Commands.open(V, B, path)
+                    .setFile(FileCreation.newBuilder()
+                            .setReplace(true)
+                            .setCreateParents(true)
+                            .setLease(lease))));
+            Writer writer = new Writer(path, reply.getOpenedKey().getSession());
+            writer.hasLease = lease != 0;
+            return writer;
+        }
+
+        private Writer appendOrOpen(String path) {
+            OmReply reply = apply(OmCommand.newBuilder()
+                    .setAppendFile(AppendFileCommand.newBuilder()
+                            .setVolume(V)
+                            .setBucket(B)
+                            .setPath(path)
+                            .setLease(1))
+                    .build());
+            if (state.failed(reply)) {
+                return open(path);
+            }
+            Writer writer = new Writer(path, reply.getOpenedKey().getSession());
+            writer.hasLease = true;
+            writer.isVisible = true;
+            writer.earlier = file(path).getBlocksList();
+            return writer;
         }
 
         /** A segment that fails may be stored nevertheless. Its block grows no further. */
@@ -235,6 +361,12 @@ class GrowingFilesSimulation {
                 Block.Builder block = writer.blocks.get(last).toBuilder();
                 int number = block.getLaterSegments() + 1;
                 written.add(Segments.id(block.getId(), number));
+                stored.put(
+                        block.getId(),
+                        block.clone()
+                                .setLaterSegments(number)
+                                .setLength(block.getLength() + length)
+                                .build());
                 if (fails) {
                     block.setOpenEnded(true);
                 } else {
@@ -274,6 +406,11 @@ class GrowingFilesSimulation {
             assertThat(liveSegments().filter(isFreed()))
                     .as("live segments that are freed after %s", command)
                     .isEmpty();
+            for (String path : PATHS) {
+                assertThat(visible(path).getLength())
+                        .as("synced bytes of %s after %s", path, command)
+                        .isGreaterThanOrEqualTo(promised.getOrDefault(file(path).getObjectId(), 0L));
+            }
             assertThat(Invariants.violations(store.reader()))
                     .as("invariants after %s", command)
                     .isEmpty();
@@ -297,7 +434,7 @@ class GrowingFilesSimulation {
 
         private Stream<BlockId> liveSegments() {
             return PATHS.stream()
-                    .flatMap(path -> file(path).getBlocksList().stream())
+                    .flatMap(path -> visible(path).getBlocksList().stream())
                     .flatMap(Segments::of);
         }
 

@@ -412,7 +412,8 @@ class LifecycleExpiryTest extends OneOmTest {
 
     private void cleanUp() throws InterruptedException {
         GroupTime time = new GroupTime(clock, () -> clockIsTrusted);
-        new OpenKeyCleanup(new Proposals(log), time, Duration.ofDays(7), 10, cleanupRuns()).run();
+        new OpenKeyCleanup(new Proposals(log), NoDatanodes.recovery(log), time, Duration.ofDays(7), 10, cleanupRuns())
+                .run();
         new UploadCleanup(new Proposals(log), time, Duration.ofDays(30), cleanupRuns()).run();
     }
 

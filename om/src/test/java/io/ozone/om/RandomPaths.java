@@ -1,7 +1,10 @@
 package io.ozone.om;
 
 import io.ozone.wire.Block;
+import io.ozone.wire.om.AppendFileCommand;
+import io.ozone.wire.om.AttributeChange;
 import io.ozone.wire.om.BucketLayout;
+import io.ozone.wire.om.ConcatFilesCommand;
 import io.ozone.wire.om.CreateDirectoryCommand;
 import io.ozone.wire.om.DeletePathCommand;
 import io.ozone.wire.om.FileCreation;
@@ -9,7 +12,9 @@ import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.PurgeDirectoriesCommand;
 import io.ozone.wire.om.RecoverLeaseCommand;
 import io.ozone.wire.om.RenamePathCommand;
+import io.ozone.wire.om.SetAttributesCommand;
 import io.ozone.wire.om.SetPathTimeCommand;
+import io.ozone.wire.om.TruncateFileCommand;
 import java.util.Random;
 import java.util.function.Supplier;
 
@@ -28,7 +33,7 @@ final class RandomPaths {
 
     OmCommand next() {
         OmCommand.Builder command = OmCommand.newBuilder();
-        return switch (random.nextInt(26)) {
+        return switch (random.nextInt(32)) {
             case 0, 1 -> Commands.of(Commands.bucket(VOLUME, BUCKET).setLayout(BucketLayout.FILE_SYSTEM_OPTIMIZED));
             case 2 -> Commands.deleteBucket(VOLUME, BUCKET);
             case 3, 4, 5 ->
@@ -76,9 +81,38 @@ final class RandomPaths {
                                 .setBucket(BUCKET)
                                 .setPath(path()))
                         .build();
+            case 22 ->
+                command.setAppendFile(AppendFileCommand.newBuilder()
+                                .setVolume(VOLUME)
+                                .setBucket(BUCKET)
+                                .setPath(path())
+                                .setLease(1))
+                        .build();
+            case 23 ->
+                command.setTruncateFile(TruncateFileCommand.newBuilder()
+                                .setVolume(VOLUME)
+                                .setBucket(BUCKET)
+                                .setPath(path())
+                                .setLength(random.nextInt(2)))
+                        .build();
+            case 24, 25, 26 ->
+                command.setConcatFiles(ConcatFilesCommand.newBuilder()
+                                .setVolume(VOLUME)
+                                .setBucket(BUCKET)
+                                .setPath("d0")
+                                .addSourcePath("d1"))
+                        .build();
+            case 27 ->
+                command.setSetAttributes(SetAttributesCommand.newBuilder()
+                                .setVolume(VOLUME)
+                                .setBucket(BUCKET)
+                                .setPath(path())
+                                .setChange(AttributeChange.newBuilder().setMode(0700)))
+                        .build();
             default ->
                 Commands.of(Commands.open(VOLUME, BUCKET, path(), newBlock.get())
                         .setFile(FileCreation.newBuilder()
+                                .setLease(random.nextInt(2))
                                 .setCreateParents(random.nextInt(4) > 0)
                                 .setReplace(random.nextBoolean())));
         };

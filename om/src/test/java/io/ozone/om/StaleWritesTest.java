@@ -201,7 +201,13 @@ class StaleWritesTest extends OneOmTest {
             }
         };
 
-        new OpenKeyCleanup(new Proposals(log), new GroupTime(stopped, () -> true), Duration.ZERO, 1, cleanupRuns())
+        new OpenKeyCleanup(
+                        new Proposals(log),
+                        NoDatanodes.recovery(log),
+                        new GroupTime(stopped, () -> true),
+                        Duration.ZERO,
+                        1,
+                        cleanupRuns())
                 .run();
 
         assertThat(log.submitted).hasSize(1);

@@ -20,12 +20,14 @@ import io.ozone.wire.om.DeletedBlocks;
 import io.ozone.wire.om.DeletedDirectory;
 import io.ozone.wire.om.DeletionHold;
 import io.ozone.wire.om.EncryptionKey;
+import io.ozone.wire.om.FileClaim;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.Notification;
 import io.ozone.wire.om.NotificationTarget;
 import io.ozone.wire.om.Part;
 import io.ozone.wire.om.Prefix;
 import io.ozone.wire.om.S3Secret;
+import io.ozone.wire.om.TaskProgress;
 import io.ozone.wire.om.Upload;
 import io.ozone.wire.om.UserVolumes;
 import io.ozone.wire.om.Volume;
@@ -99,6 +101,9 @@ final class RowForm {
             Map.entry("block_data", BlockRow.getDefaultInstance()),
             Map.entry("open_chunks", ChunkRow.getDefaultInstance()),
             Map.entry("metadata", ContainerStats.getDefaultInstance()),
+            Map.entry("fileClaimTable", FileClaim.getDefaultInstance()),
+            Map.entry("fences", AppliedIndex.getDefaultInstance()),
+            Map.entry("taskTable", TaskProgress.getDefaultInstance()),
             Map.entry("applied", AppliedIndex.getDefaultInstance()),
             Map.entry("delete_txns", ReclaimRow.getDefaultInstance()),
             Map.entry("omServices", OmServiceRow.getDefaultInstance()),

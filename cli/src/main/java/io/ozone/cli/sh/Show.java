@@ -44,6 +44,9 @@ public final class Show {
         fields.put("namespaceQuota", count(bucket.namespaceQuota()));
         fields.put("used", new Size(bucket.usedBytes()));
         fields.put("keys", bucket.usedNamespace());
+        if (bucket.attributes().getEnforced()) {
+            fields.put("enforcesModes", true);
+        }
         if (bucket.isLink()) {
             fields.put("source", bucket.source());
         }

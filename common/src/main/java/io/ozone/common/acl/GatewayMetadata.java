@@ -11,4 +11,9 @@ public final class GatewayMetadata {
     public static final Set<String> NAMES = Set.of(ACL, OWNER);
 
     private GatewayMetadata() {}
+
+    /** Whether the entry describes the object's bytes, and is wrong after they have changed. */
+    public static boolean isChecksum(String name) {
+        return name.startsWith("x-amz-checksum-");
+    }
 }

@@ -16,6 +16,9 @@ public final class ClusterVersion {
     /** The same version lets a volume with bucket links get a space quota. */
     public static final int QUOTAS_IGNORE_LINKS = BACKUPS;
 
+    /** The same version adds leases, appends and attributes of files. */
+    public static final int FILE_LEASES = BACKUPS;
+
     public static final int LATEST = BACKUPS;
 
     private static final VersionRange UNREPORTED = VersionRange.newBuilder()

@@ -11,6 +11,7 @@ import io.ozone.wire.datanode.ChunkRow;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** The rows of one block's segments in a replica. A missing segment fails only the reads that need it. */
@@ -67,6 +68,49 @@ public final class SegmentRows {
                     next.number(), this, next.start(), segment.end());
         }
         return next;
+    }
+
+    /** The block with all further segments that follow without a gap. */
+    public Block grown() {
+        Block.Builder grown = block.toBuilder();
+        forEachAfter(require(block.getLaterSegments()), Segments.MAX - 1, next -> {
+            grown.setLaterSegments(next.number())
+                    .setLength(next.end())
+                    .setBcsid(Math.max(grown.getBcsid(), next.row().getBcsid()));
+            return true;
+        });
+        // A deletion may have taken the later rows meanwhile.
+        require(block.getLaterSegments());
+        return grown.build();
+    }
+
+    /** Shows the block's next segments, up to a gap or until the visitor returns false. */
+    public void forEachAfter(Segment segment, Predicate<Segment> visitor) {
+        forEachAfter(segment, block.getLaterSegments(), visitor);
+    }
+
+    private void forEachAfter(Segment segment, int lastNumber, Predicate<Segment> visitor) {
+        if (segment.number() == lastNumber) {
+            return;
+        }
+        long blockId = block.getId().getLocalId();
+        try (Cursor<RowKey, BlockRow> rows = container
+                .volume()
+                .store()
+                .scanRange(
+                        VolumeTables.BLOCKS,
+                        RowKey.of(container.id(), Segments.id(blockId, segment.number() + 1)),
+                        RowKey.of(container.id(), Segments.id(blockId, lastNumber) + 1))) {
+            Segment last = segment;
+            while (rows.next() && Segments.numberOf(rows.key().part(1)) == last.number() + 1) {
+                Segment next = segment(last.number() + 1, rows.value());
+                if (next.start() != last.end() || !visitor.test(next)) {
+                    break;
+                }
+                last = next;
+            }
+        }
+        container.requirePresent();
     }
 
     /** One row with the chunks of all segments. */

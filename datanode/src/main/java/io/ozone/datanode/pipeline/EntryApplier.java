@@ -6,12 +6,14 @@ import io.ozone.datanode.container.BlockChanges;
 import io.ozone.datanode.container.BlockDeletion;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
+import io.ozone.datanode.container.Fences;
 import io.ozone.datanode.container.Provenance;
 import io.ozone.datanode.container.ReplicaEvent;
 import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.VolumeTables;
 import io.ozone.datanode.volume.Volumes;
 import io.ozone.kv.Store;
+import io.ozone.wire.BlockId;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.ErrorDetail;
 import io.ozone.wire.datanode.AppliedIndex;
@@ -110,6 +112,13 @@ final class EntryApplier {
                 return applyClose(entry.getCloseContainer(), at);
             case DELETE_BLOCKS:
                 return applyDelete(entry.getDeleteBlocks(), at);
+            case BARRIER:
+                BlockId fenced = entry.getBarrier().getFenced();
+                containers
+                        .find(fenced.getContainerId())
+                        .filter(Container::isOpen)
+                        .ifPresent(container -> Fences.add(container, fenced.getLocalId(), at));
+                return Message.EMPTY;
             default:
                 throw ErrorCode.CORRUPT.failure(
                         "entry %d has a type that this release does not support", at.getIndex());
@@ -151,8 +160,14 @@ final class EntryApplier {
             }
             applied = recordedAtStart.get(container.volume());
         }
+        // Read first, because an entry that fails is applied again.
+        boolean fenced = Fences.stop(container, chunk.getBlock().getLocalId());
         try {
             long index = BlockChanges.addChunk(container, chunk, pipelineId, at.getIndex(), applied);
+            if (fenced) {
+                return Replies.error(ErrorCode.SESSION_NOT_FOUND.failure(
+                        "The file can't be written further: another client has recovered its lease"));
+            }
             if (chunk.getEndOfBlock() && damagedChunks.affects(chunk.getBlock())) {
                 // The writer still has the bytes, and writes them to another block.
                 return Replies.error(ErrorCode.CONTAINER_UNHEALTHY.failure(

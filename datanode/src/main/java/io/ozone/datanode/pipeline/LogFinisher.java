@@ -264,6 +264,11 @@ final class LogFinisher {
             return true;
         }
         LogEntry body = bodyOf(entry);
+        if (body.hasBarrier()) {
+            // Nothing is acknowledged any more.
+            state.skipUnderRaft(entry);
+            return true;
+        }
         if (body.hasCloseContainer()) {
             // The entry may never have been committed, and a later leader may have written more blocks. So the replica
             // only becomes quasi-closed. As on the other members, it takes no later chunks.

@@ -21,6 +21,7 @@ import io.ozone.server.ServerSettings;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.ErrorDetail;
 import io.ozone.wire.Pipeline;
+import io.ozone.wire.datanode.BarrierEntry;
 import io.ozone.wire.datanode.DeleteBlocksEntry;
 import io.ozone.wire.datanode.WriteRequest;
 import io.ozone.wire.scm.PipelineReport;
@@ -341,8 +342,7 @@ public final class Pipelines implements AutoCloseable {
                                 index, request.getPipelineId(), request.getReplicaIndex());
             }
             long containerId = request.getBlock().getContainerId();
-            Container container = stateMachines
-                    .get(request.getPipelineId())
+            Container container = stateMachine(request.getPipelineId())
                     .containerOf(containerId, index)
                     .orElseThrow(() -> ErrorCode.CONTAINER_NOT_OPEN.failure(
                             "Container %d is closed; write to a block of an open one", containerId));
@@ -368,11 +368,11 @@ public final class Pipelines implements AutoCloseable {
      * Before an erasure-coded container is closed: a member without a shard of it gets an empty replica, which says so.
      */
     public void ensureShards(String pipelineId, long containerId) {
-        int index = leads(pipelineId) && !stateMachines.get(pipelineId).isHalted()
+        int index = leads(pipelineId) && !stateMachine(pipelineId).isHalted()
                 ? Members.replicaIndex(leader(pipelineId))
                 : 0;
         if (index > 0) {
-            stateMachines.get(pipelineId).containerOf(containerId, index);
+            stateMachine(pipelineId).containerOf(containerId, index);
         }
     }
 
@@ -381,6 +381,27 @@ public final class Pipelines implements AutoCloseable {
         // A member of an earlier release would create no replica, and then accept chunks that the others refuse.
         boolean create = containers.clusterVersion() >= ClusterVersion.BACKUPS;
         return propose(leader(pipelineId), pipelineId, Proposal.close(containerId, create, clock.millis()));
+    }
+
+    /** Completes when the open replica has all writes that were acknowledged before. Fails on a follower. */
+    public CompletableFuture<Void> barrier(Container container, BarrierEntry barrier) {
+        ClusterVersion.requireActive(
+                "A growing file",
+                ClusterVersion.FILE_LEASES,
+                Math.max(containers.clusterVersion(), container.volume().recordedVersion()));
+        String pipelineId = container.pipelineId();
+        return propose(leader(pipelineId), pipelineId, Proposal.barrier(barrier, clock.millis()))
+                .thenRun(() -> {
+                    if (stateMachine(pipelineId).snapshot().isDropped(container.id())) {
+                        throw ErrorCode.CONTAINER_NOT_OPEN.failure("Container %d gets no entries here", container.id());
+                    }
+                });
+    }
+
+    private PipelineStateMachine stateMachine(String pipelineId) {
+        return Optional.ofNullable(stateMachines.get(pipelineId))
+                .orElseThrow(() ->
+                        ErrorCode.PIPELINE_NOT_FOUND.failure("Datanode %s has left pipeline '%s'", selfId, pipelineId));
     }
 
     /** Deletes blocks of an open container on all members. Fails on a follower. */

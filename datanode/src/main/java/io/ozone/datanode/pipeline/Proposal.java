@@ -3,6 +3,7 @@ package io.ozone.datanode.pipeline;
 import io.ozone.common.block.Segments;
 import io.ozone.common.lane.SharedBuffer;
 import io.ozone.datanode.container.Container;
+import io.ozone.wire.datanode.BarrierEntry;
 import io.ozone.wire.datanode.CloseContainerEntry;
 import io.ozone.wire.datanode.DeleteBlocksEntry;
 import io.ozone.wire.datanode.Extent;
@@ -73,6 +74,17 @@ final class Proposal implements Message {
                         .setCloseContainer(CloseContainerEntry.newBuilder()
                                 .setContainerId(containerId)
                                 .setCreate(create))
+                        .build(),
+                null,
+                0,
+                null);
+    }
+
+    static Proposal barrier(BarrierEntry barrier, long timeMillis) {
+        return new Proposal(
+                LogEntry.newBuilder()
+                        .setTimeMillis(timeMillis)
+                        .setBarrier(barrier)
                         .build(),
                 null,
                 0,

@@ -16,6 +16,7 @@ import io.ozone.common.token.SecretKeys;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.datanode.DamageReport;
 import io.ozone.wire.datanode.EchoRequest;
+import io.ozone.wire.datanode.FindEndRequest;
 import io.ozone.wire.datanode.FindLaneRequest;
 import io.ozone.wire.datanode.GetBlockRequest;
 import io.ozone.wire.datanode.ReadRequest;
@@ -81,6 +82,8 @@ public final class BlockTokenCheck implements ServerInterceptor {
             require(request.getToken(), request.getBlock().getId(), false);
         } else if (message instanceof GetBlockRequest request) {
             require(request.getToken(), request.getBlock().getId(), false);
+        } else if (message instanceof FindEndRequest request) {
+            require(request.getToken(), request.getBlock().getId(), request.getFence());
         } else if (message instanceof DamageReport request) {
             require(request.getToken(), request.getBlock(), false);
         } else if (!(message instanceof EchoRequest || message instanceof FindLaneRequest)) {

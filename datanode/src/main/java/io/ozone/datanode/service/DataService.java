@@ -18,12 +18,15 @@ import io.ozone.wire.datanode.DamageReportReply;
 import io.ozone.wire.datanode.DatanodeDataGrpc;
 import io.ozone.wire.datanode.EchoReply;
 import io.ozone.wire.datanode.EchoRequest;
+import io.ozone.wire.datanode.FindEndReply;
+import io.ozone.wire.datanode.FindEndRequest;
 import io.ozone.wire.datanode.GetBlockReply;
 import io.ozone.wire.datanode.GetBlockRequest;
 import io.ozone.wire.datanode.ReadReply;
 import io.ozone.wire.datanode.ReadRequest;
 import io.ozone.wire.datanode.WriteReply;
 import io.ozone.wire.datanode.WriteRequest;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 
 /**
@@ -38,7 +41,7 @@ public final class DataService extends DatanodeDataGrpc.DatanodeDataImplBase {
     private volatile Backend backend;
 
     /** @param writer null while the pipelines start */
-    private record Backend(Containers containers, ChunkWriter writer, LongConsumer suspects) {}
+    private record Backend(Containers containers, Pipelines pipelines, ChunkWriter writer, LongConsumer suspects) {}
 
     /**
      * @param pendingBytes chunk bytes that may wait for replication at a time
@@ -51,12 +54,12 @@ public final class DataService extends DatanodeDataGrpc.DatanodeDataImplBase {
 
     /** Serves reads of the containers that are found, while the others are loaded. */
     public void serveReads(Containers containers) {
-        backend = new Backend(containers, null, suspect -> {});
+        backend = new Backend(containers, null, null, suspect -> {});
     }
 
     /** @param suspects takes the containers of which clients have received bad data */
     public void serve(Containers containers, Pipelines pipelines, LongConsumer suspects) {
-        backend = new Backend(containers, new ChunkWriter(pipelines, budget, delay), suspects);
+        backend = new Backend(containers, pipelines, new ChunkWriter(pipelines, budget, delay), suspects);
     }
 
     public boolean isServing() {
@@ -93,15 +96,7 @@ public final class DataService extends DatanodeDataGrpc.DatanodeDataImplBase {
                 throw ErrorCode.INVALID_ARGUMENT.failure(
                         "Write takes a whole block; send the chunks of a longer one with WriteStream");
             }
-            // Without a handler, gRPC throws when a reply follows a cancelled call.
-            ((ServerCallStreamObserver<WriteReply>) replies).setOnCancelHandler(() -> {});
-            writer().write(request, () -> {}).whenComplete((reply, failure) -> {
-                if (failure != null) {
-                    Rpc.fail(replies, failure);
-                } else {
-                    Rpc.reply(replies, reply);
-                }
-            });
+            answer(replies, writer().write(request, () -> {}));
         } catch (OzoneException e) {
             Rpc.fail(replies, e);
         }
@@ -143,6 +138,30 @@ public final class DataService extends DatanodeDataGrpc.DatanodeDataImplBase {
         } catch (OzoneException e) {
             Rpc.fail(replies, e);
         }
+    }
+
+    @Override
+    public void findEnd(FindEndRequest request, StreamObserver<FindEndReply> replies) {
+        try {
+            if (!isServing()) {
+                throw ErrorCode.NOT_READY.failure("This datanode is starting");
+            }
+            answer(replies, FindEndCall.answer(container(request.getBlock(), 0), backend().pipelines, request));
+        } catch (OzoneException e) {
+            Rpc.fail(replies, e);
+        }
+    }
+
+    private static <T> void answer(StreamObserver<T> replies, CompletableFuture<T> result) {
+        // Without a handler, gRPC throws when a reply follows a cancelled call.
+        ((ServerCallStreamObserver<T>) replies).setOnCancelHandler(() -> {});
+        var unused = result.whenComplete((reply, failure) -> {
+            if (failure != null) {
+                Rpc.fail(replies, failure);
+            } else {
+                Rpc.reply(replies, reply);
+            }
+        });
     }
 
     @Override

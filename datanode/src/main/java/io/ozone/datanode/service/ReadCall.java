@@ -44,6 +44,7 @@ final class ReadCall {
     private SegmentRows.Segment segment;
     private int chunkIndex;
     private boolean closed;
+    private boolean joinsSegments = true;
 
     private ReadCall(
             Container container,
@@ -113,6 +114,10 @@ final class ReadCall {
         while (position >= segment.end()) {
             enter(block.after(segment));
         }
+        if (joinsSegments && end > segment.end() && ShortSegments.isShort(segment)) {
+            joinsSegments = sendJoined();
+            return;
+        }
         ChunkRow chunk = chunkAt(position - segment.start());
         long chunkStart = segment.start() + chunk.getOffset();
         int length = Math.toIntExact(chunk.getExtent().getLength());
@@ -138,6 +143,24 @@ final class ReadCall {
             throw code.failure("Block %s can't be read at offset %d: %s", block, position, e);
         }
         position = Math.min(end, chunkStart + to);
+    }
+
+    /** Returns false after a failure. The segments are then sent one by one, up to the bad one. */
+    private boolean sendJoined() {
+        ShortSegments run = new ShortSegments(block, segment, Math.min(end, position + RUN_BYTES / 4));
+        container.volume().noticeClient();
+        SharedBuffer data = CallData.allocate(run.length());
+        ReadReply reply;
+        try {
+            reply = run.read(container, data.bytes());
+        } catch (IOException | OzoneException e) {
+            data.release();
+            return false;
+        }
+        CallData.send(client, reply, data);
+        enter(run.last());
+        position = Math.min(end, segment.end());
+        return true;
     }
 
     private void send(ReadReply reply, long at, int length) throws IOException {

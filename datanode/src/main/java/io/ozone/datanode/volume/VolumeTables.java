@@ -41,8 +41,12 @@ public final class VolumeTables {
     public static final Table<RowKey, Extent> FRAGMENTS =
             new Table<>("fragments", RowKey.CODEC, Codec.message(Extent.parser()));
 
-    public static final Schema SCHEMA =
-            new Schema("datanode volume", List.of(BLOCKS, OPEN_CHUNKS, STATS, APPLIED, RECLAIM, FRAGMENTS, DELETED));
+    /** Blocks whose writers get no more acknowledgements, by container and local id. */
+    public static final Table<RowKey, AppliedIndex> FENCES =
+            new Table<>("fences", RowKey.CODEC, Codec.message(AppliedIndex.parser()));
+
+    public static final Schema SCHEMA = new Schema(
+            "datanode volume", List.of(BLOCKS, OPEN_CHUNKS, STATS, APPLIED, RECLAIM, FRAGMENTS, DELETED, FENCES));
 
     private VolumeTables() {}
 

@@ -3,11 +3,13 @@ package io.ozone.filesystem;
 import io.ozone.client.ClientSettings;
 import io.ozone.client.FileEntry;
 import io.ozone.client.KeyInfo;
+import io.ozone.client.KeyOutputStream;
 import io.ozone.client.OzoneClient;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.Settings;
+import io.ozone.wire.om.Modes;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.URI;
@@ -17,8 +19,10 @@ import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.BlockLocation;
 import org.apache.hadoop.fs.BulkDelete;
@@ -29,7 +33,6 @@ import org.apache.hadoop.fs.FSDataInputStream;
 import org.apache.hadoop.fs.FSDataOutputStream;
 import org.apache.hadoop.fs.FileChecksum;
 import org.apache.hadoop.fs.FileStatus;
-import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.LocatedFileStatus;
 import org.apache.hadoop.fs.Options;
 import org.apache.hadoop.fs.Path;
@@ -43,10 +46,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers the calls of Hadoop's programs. What Hadoop leaves open is as in HDFS, with these differences: a file appears
- * when its writer closes or syncs it, permissions are not kept, and files can't be appended to.
+ * Answers the calls of Hadoop's programs. What Hadoop leaves open is as in HDFS, but a file appears only when its
+ * writer closes or syncs it.
  */
-public abstract class ClusterFileSystem extends FileSystem implements Recoverable {
+public abstract class ClusterFileSystem extends AttributeCalls implements Recoverable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterFileSystem.class);
 
     private final String scheme;
@@ -209,7 +212,11 @@ public abstract class ClusterFileSystem extends FileSystem implements Recoverabl
             long wantedBlockSize,
             Progressable progress)
             throws IOException {
-        return create(file, true, overwrite);
+        return create(
+                file,
+                masked(permission, FsPermission.getFileDefault()),
+                true,
+                overwrite ? Set.of(CreateFlag.OVERWRITE) : Set.of());
     }
 
     @Override
@@ -222,19 +229,66 @@ public abstract class ClusterFileSystem extends FileSystem implements Recoverabl
             long wantedBlockSize,
             Progressable progress)
             throws IOException {
-        if (flags.contains(CreateFlag.APPEND)) {
-            throw unchangeable(file);
-        }
-        return create(file, false, flags.contains(CreateFlag.OVERWRITE));
+        return create(file, masked(permission, FsPermission.getFileDefault()), false, flags);
     }
 
-    private FSDataOutputStream create(Path file, boolean createParents, boolean overwrite) throws IOException {
+    @Override
+    public FSDataOutputStream create(
+            Path file,
+            FsPermission permission,
+            EnumSet<CreateFlag> flags,
+            int bufferSize,
+            short replication,
+            long wantedBlockSize,
+            Progressable progress,
+            Options.ChecksumOpt checksums)
+            throws IOException {
+        return create(file, masked(permission, FsPermission.getFileDefault()), true, flags);
+    }
+
+    /** For {@code FileContext}, which has applied its own umask. */
+    @Override
+    @SuppressWarnings("deprecation")
+    protected FSDataOutputStream primitiveCreate(
+            Path file,
+            FsPermission permission,
+            EnumSet<CreateFlag> flags,
+            int bufferSize,
+            short replication,
+            long wantedBlockSize,
+            Progressable progress,
+            Options.ChecksumOpt checksums)
+            throws IOException {
+        CreateFlag.validate(file, exists(file), flags);
+        return create(file, permission, true, flags);
+    }
+
+    private FSDataOutputStream create(Path file, FsPermission permission, boolean createParents, Set<CreateFlag> flags)
+            throws IOException {
+        if (flags.contains(CreateFlag.APPEND) && (!flags.contains(CreateFlag.CREATE) || exists(file))) {
+            return append(file);
+        }
         statistics.incrementWriteOps(1);
-        return call(
-                file,
-                (names, path, at) -> new FSDataOutputStream(
-                        FileOutput.of(path, at, names.createFile(at, createParents, overwrite), openFiles),
-                        statistics));
+        return call(file, (names, path, at) -> {
+            KeyOutputStream stream = names.createFile(
+                    at,
+                    modes(permission, masked(null, FsPermission.getDirDefault())),
+                    createParents,
+                    flags.contains(CreateFlag.OVERWRITE));
+            return new FSDataOutputStream(FileOutput.of(path, at, stream, openFiles), statistics);
+        });
+    }
+
+    private FsPermission masked(FsPermission given, FsPermission otherwise) {
+        return (given == null ? otherwise : given).applyUMask(FsPermission.getUMask(getConf()));
+    }
+
+    /** The owner can always write in the directories that are created on the way. */
+    private static Modes modes(FsPermission own, FsPermission parents) {
+        return Modes.newBuilder()
+                .setOwn(own.toShort())
+                .setParents(parents.toShort() | 0300)
+                .build();
     }
 
     /**
@@ -254,22 +308,34 @@ public abstract class ClusterFileSystem extends FileSystem implements Recoverabl
     }
 
     @Override
-    public FSDataOutputStream append(Path file, int bufferSize, Progressable progress) {
-        throw unchangeable(file);
+    public FSDataOutputStream append(Path file, int bufferSize, Progressable progress) throws IOException {
+        statistics.incrementWriteOps(1);
+        return call(file, (names, path, at) -> {
+            KeyOutputStream stream = names.filesWith(at).append(at.path());
+            return new FSDataOutputStream(
+                    FileOutput.of(path, at, stream, openFiles).visible(), statistics, stream.start());
+        });
+    }
+
+    /** Always true: the file has its new length at once. */
+    @Override
+    public boolean truncate(Path file, long length) throws IOException {
+        statistics.incrementWriteOps(1);
+        run(file, (names, at) -> names.filesWith(at).truncate(at.path(), length));
+        return true;
     }
 
     @Override
-    public boolean truncate(Path file, long length) {
-        throw unchangeable(file);
-    }
-
-    @Override
-    public void concat(Path file, Path[] others) {
-        throw unchangeable(file);
-    }
-
-    private static UnsupportedOperationException unchangeable(Path file) {
-        return new UnsupportedOperationException(file + " can't be changed, only replaced: write a new file");
+    public void concat(Path file, Path[] others) throws IOException {
+        statistics.incrementWriteOps(1);
+        List<Location> sources = Stream.of(others).map(this::locate).toList();
+        run(file, (names, at) -> {
+            if (!sources.stream().allMatch(at::isInSameBucketAs)) {
+                throw new IOException("Only files of its own bucket can be concatenated to " + file);
+            }
+            names.filesWith(at)
+                    .concat(at.path(), sources.stream().map(Location::path).toList());
+        });
     }
 
     @Override
@@ -319,17 +385,6 @@ public abstract class ClusterFileSystem extends FileSystem implements Recoverabl
     @Override
     public BulkDelete createBulkDelete(Path base) {
         return FilesDeletion.below(this, makeQualified(base));
-    }
-
-    /** Sets the modification time; volumes, buckets and the root have their own, and no file has an access time. */
-    @Override
-    public void setTimes(Path path, long modifiedMillis, long accessMillis) throws IOException {
-        call(path, (names, qualified, at) -> {
-            if (modifiedMillis >= 0 && at.isInBucket()) {
-                names.setModified(at, modifiedMillis);
-            }
-            return null;
-        });
     }
 
     /** Whether the namespace is read-only, which HDFS calls safe mode. */
@@ -392,14 +447,23 @@ public abstract class ClusterFileSystem extends FileSystem implements Recoverabl
 
     @Override
     public ContentSummary getContentSummary(Path path) throws IOException {
-        return Totals.of(getFileStatus(path), this::list);
+        return Totals.of(
+                getFileStatus(path),
+                this::list,
+                call(path, (names, qualified, at) -> names.space().quotas(at)));
     }
 
     @Override
     public boolean mkdirs(Path directory, FsPermission permission) throws IOException {
+        return primitiveMkdir(directory, masked(permission, FsPermission.getDirDefault()));
+    }
+
+    @Override
+    @SuppressWarnings("deprecation")
+    protected boolean primitiveMkdir(Path directory, FsPermission permission) throws IOException {
         statistics.incrementWriteOps(1);
         return call(directory, (names, path, at) -> {
-            names.createDirectory(at);
+            names.createDirectory(at, modes(permission, permission));
             return true;
         });
     }
@@ -466,12 +530,22 @@ public abstract class ClusterFileSystem extends FileSystem implements Recoverabl
         return 3;
     }
 
+    /** Every answer is current already. */
+    @Override
+    public void msync() {}
+
     @Override
     public boolean hasPathCapability(Path path, String capability) throws IOException {
         return switch (capability.toLowerCase(Locale.ROOT)) {
             case CommonPathCapabilities.ETAGS_AVAILABLE,
                     CommonPathCapabilities.ABORTABLE_STREAM,
                     CommonPathCapabilities.FS_CHECKSUMS,
+                    CommonPathCapabilities.FS_APPEND,
+                    CommonPathCapabilities.FS_CONCAT,
+                    CommonPathCapabilities.FS_TRUNCATE,
+                    CommonPathCapabilities.FS_PERMISSIONS,
+                    CommonPathCapabilities.FS_XATTRS,
+                    CommonPathCapabilities.ETAGS_PRESERVED_IN_RENAME,
                     CommonPathCapabilities.FS_MULTIPART_UPLOADER -> true;
             case CommonPathCapabilities.LEASE_RECOVERABLE -> Recoverable.class.getInterfaces().length > 0;
             default -> super.hasPathCapability(path, capability);
@@ -480,11 +554,7 @@ public abstract class ClusterFileSystem extends FileSystem implements Recoverabl
 
     // ------------------------------------------------------------ calls
 
-    interface Call<T> {
-        /** @param path qualified */
-        T run(Namespace names, Path path, Location at) throws IOException;
-    }
-
+    @Override
     <T> T call(Path given, Call<T> call) throws IOException {
         Namespace open = namespace;
         if (open == null) {

@@ -8,11 +8,12 @@ import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.fs.permission.FsPermission;
 
-/** A file or directory as Hadoop sees it. All have the widest permissions: the cluster checks users by other rules. */
+/** A file or directory as Hadoop sees it. One without a stored mode is open to all. */
 final class EntryStatus extends FileStatus implements EtagSource {
     private static final long serialVersionUID = 1L;
 
     private final String etag;
+    private final String codeName;
     private final long storedBytes;
 
     /** @param blockSize bytes that one task of a job should read */
@@ -23,12 +24,21 @@ final class EntryStatus extends FileStatus implements EtagSource {
                 entry.isDirectory() ? 0 : copies(entry.replication()),
                 entry.isDirectory() ? 0 : blockSize,
                 entry.modifiedMillis(),
-                entry.modifiedMillis(),
-                entry.isDirectory() ? FsPermission.getDirDefault() : FsPermission.getFileDefault(),
+                entry.attributes().hasAccessedMillis()
+                        ? entry.attributes().getAccessedMillis()
+                        : entry.modifiedMillis(),
+                entry.attributes().hasMode()
+                        ? new FsPermission((short) entry.attributes().getMode())
+                        : entry.isDirectory() ? FsPermission.getDirDefault() : FsPermission.getFileDefault(),
                 entry.owner(),
-                entry.owner(),
-                path);
-        this.etag = entry.isDirectory() ? null : etag(entry);
+                groupOf(entry),
+                null,
+                path,
+                false,
+                entry.isEncrypted(),
+                Schemes.isStriped(entry.replication()));
+        this.codeName = isErasureCoded() ? Schemes.name(entry.replication()) : entry.isDirectory() ? "" : "Replicated";
+        this.etag = entry.isDirectory() ? null : entry.etag();
         this.storedBytes = entry.isDirectory() ? 0 : Schemes.storedBytes(entry.length(), entry.replication());
     }
 
@@ -42,9 +52,15 @@ final class EntryStatus extends FileStatus implements EtagSource {
         return storedBytes;
     }
 
-    /** Files have an ETag only if their writer gave one; the generation changes with each write just as well. */
-    private static String etag(FileEntry entry) {
-        return entry.etag().isEmpty() ? Long.toHexString(entry.generation()) : entry.etag();
+    /** As {@code -ls -e} shows it. */
+    String codeName() {
+        return codeName;
+    }
+
+    static String groupOf(FileEntry entry) {
+        return entry.attributes().getGroup().isEmpty()
+                ? entry.owner()
+                : entry.attributes().getGroup();
     }
 
     @Override

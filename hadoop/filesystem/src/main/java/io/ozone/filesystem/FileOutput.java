@@ -50,7 +50,17 @@ final class FileOutput extends OutputStream implements Abortable, StreamCapabili
         return location;
     }
 
-    /** Whether OM knows the file. */
+    KeyOutputStream stream() {
+        return stream;
+    }
+
+    /** For a file that was opened for appending. */
+    FileOutput visible() {
+        synced = true;
+        return this;
+    }
+
+    /** Whether the file is visible. */
     boolean isSynced() {
         return synced;
     }
@@ -112,7 +122,7 @@ final class FileOutput extends OutputStream implements Abortable, StreamCapabili
         open.remove(this);
     }
 
-    /** As {@link #hsync}: whoever can read a byte will not lose it. */
+    /** As {@link #hsync}: flushed bytes are durable too. */
     @Override
     public void hflush() throws IOException {
         hsync();

@@ -18,6 +18,8 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.wire.Replication;
 import io.ozone.wire.om.BucketLayout;
+import io.ozone.wire.om.FileAttributes;
+import io.ozone.wire.om.Modes;
 import java.io.FileNotFoundException;
 import java.util.List;
 import java.util.Set;
@@ -44,7 +46,7 @@ final class Namespace {
 
     FileEntry get(Location at) {
         if (at.isRoot()) {
-            return directory("", "", 0, 0);
+            return directory("", "", 0, 0, FileAttributes.getDefaultInstance());
         }
         if (at.isVolume()) {
             return find(() -> entry(client.volume(at.volume())));
@@ -91,21 +93,24 @@ final class Namespace {
     }
 
     /** Creates a directory and the missing ones above it. Does nothing when it exists. */
-    void createDirectory(Location at) {
+    void createDirectory(Location at, Modes modes) {
         if (at.isInBucket()) {
-            withBucket(at, () -> files(at).createDirectory(at.path()));
-        } else if (at.isBucket()) {
-            withBucket(at, () -> client.bucketInfo(at.volume(), at.bucket()));
-        } else if (at.isVolume()) {
-            createVolume(at.volume());
+            withBucket(at, () -> files(at, modes).createDirectory(at.path()));
+        } else if (!isStored(at)) {
+            if (at.isBucket()) {
+                withBucket(at, () -> client.bucketInfo(at.volume(), at.bucket()));
+            } else {
+                createVolume(at.volume());
+            }
+            attributes().setMode(at, modes.getOwn());
         }
     }
 
     /** Starts to write a file, which appears when the stream is synced or closed. */
-    KeyOutputStream createFile(Location at, boolean createParents, boolean replace) {
+    KeyOutputStream createFile(Location at, Modes modes, boolean createParents, boolean replace) {
         requireBucket(at, at.isInBucket());
         Supplier<KeyOutputStream> create =
-                () -> files(at).create(at.path(), PutOptions.DEFAULT, createParents, replace);
+                () -> files(at, modes).create(at.path(), PutOptions.DEFAULT, createParents, replace);
         return createParents ? withBucket(at, create) : create.get();
     }
 
@@ -177,6 +182,10 @@ final class Namespace {
         }
         files(from).rename(from.path(), to.path(), replace);
         written.stream().filter(FileOutput::isSynced).forEach(file -> file.renamed(to));
+        openFiles.within(from).stream()
+                .filter(file -> file.location().isBelow(from))
+                .forEach(file -> file.renamed(
+                        to.resolve(file.location().path().substring(from.path().length()))));
     }
 
     private boolean isStored(Location at) {
@@ -189,11 +198,6 @@ final class Namespace {
             }
             throw e;
         }
-    }
-
-    void setModified(Location at, long millis) {
-        requireBucket(at, at.isInBucket());
-        files(at).setModified(at.path(), millis);
     }
 
     /** @param recursive else a directory must be empty */
@@ -308,6 +312,26 @@ final class Namespace {
         }
     }
 
+    Attributes attributes() {
+        return new Attributes(this, client, openFiles);
+    }
+
+    Space space() {
+        return new Space(client);
+    }
+
+    /** The files of the bucket of an existing file. */
+    BucketFiles filesWith(Location file) throws FileNotFoundException {
+        if (!file.isInBucket()) {
+            throw new FileNotFoundException(file + " is no file: files are in buckets");
+        }
+        return files(file);
+    }
+
+    private BucketFiles files(Location at, Modes modes) {
+        return files(at).withModes(modes.getOwn(), modes.getParents());
+    }
+
     private BucketFiles files(Location at) {
         return client.bucket(at.volume(), at.bucket()).files();
     }
@@ -364,25 +388,30 @@ final class Namespace {
     }
 
     private static FileEntry entry(VolumeInfo volume) {
-        return directory(volume.name(), volume.owner(), volume.createdMillis(), volume.modifiedMillis());
+        return directory(
+                volume.name(), volume.owner(), volume.createdMillis(), volume.modifiedMillis(), volume.attributes());
     }
 
     private static FileEntry entry(BucketInfo bucket) {
-        return directory(bucket.name(), bucket.owner(), bucket.createdMillis(), bucket.modifiedMillis());
+        return directory(
+                bucket.name(), bucket.owner(), bucket.createdMillis(), bucket.modifiedMillis(), bucket.attributes());
     }
 
-    private static FileEntry directory(String name, String owner, long createdMillis, long modifiedMillis) {
+    private static FileEntry directory(
+            String name, String owner, long createdMillis, long modifiedMillis, FileAttributes attributes) {
         return new FileEntry(
                 name,
                 true,
                 0,
                 createdMillis,
-                modifiedMillis,
+                attributes.getEntriesMillis() == 0 ? modifiedMillis : attributes.getEntriesMillis(),
                 owner,
                 Replication.getDefaultInstance(),
                 "",
                 0,
                 false,
-                List.of());
+                List.of(),
+                attributes,
+                false);
     }
 }

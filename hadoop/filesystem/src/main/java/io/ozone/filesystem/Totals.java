@@ -23,10 +23,10 @@ final class Totals {
         this.lister = lister;
     }
 
-    static ContentSummary of(FileStatus top, Lister lister) throws IOException {
+    static ContentSummary of(FileStatus top, Lister lister, ContentSummary.Builder quotas) throws IOException {
         Totals totals = new Totals(lister);
         totals.add(top);
-        return new ContentSummary.Builder()
+        return quotas.erasureCodingPolicy(top instanceof EntryStatus entry ? entry.codeName() : "")
                 .length(totals.bytes)
                 .fileCount(totals.files)
                 .directoryCount(totals.directories)

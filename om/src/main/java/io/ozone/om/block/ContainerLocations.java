@@ -2,6 +2,7 @@ package io.ozone.om.block;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.ozone.wire.ClusterSpace;
 import io.ozone.wire.Pipeline;
 import io.ozone.wire.scm.ContainerLocation;
 import io.ozone.wire.scm.LocateContainersReply;
@@ -32,6 +33,7 @@ public final class ContainerLocations {
     private final Cache<Long, Pipeline> known;
     private final Map<Long, CompletableFuture<Void>> requested = new LinkedHashMap<>();
     private boolean calling;
+    private CompletableFuture<ClusterSpace> space;
 
     public ContainerLocations(ScmCalls scm, long maxSize, Duration maxAge) {
         this.scm = scm;
@@ -39,6 +41,14 @@ public final class ContainerLocations {
                 .maximumSize(maxSize)
                 .expireAfterWrite(maxAge)
                 .build();
+    }
+
+    /** Every user may ask, so callers share a running call to SCM. */
+    public synchronized CompletableFuture<ClusterSpace> space() {
+        if (space == null || space.isDone()) {
+            space = scm.space();
+        }
+        return space;
     }
 
     /** The cached pipeline; null when there is none. */

@@ -10,9 +10,11 @@ import io.ozone.om.command.bucket.SetBucketProperty;
 import io.ozone.om.command.key.AbortKey;
 import io.ozone.om.command.key.AbortMultipartUpload;
 import io.ozone.om.command.key.AllocateBlock;
+import io.ozone.om.command.key.AppendFile;
 import io.ozone.om.command.key.BlockLeases;
 import io.ozone.om.command.key.CommitKey;
 import io.ozone.om.command.key.CompleteMultipartUpload;
+import io.ozone.om.command.key.ConcatFiles;
 import io.ozone.om.command.key.CreateKey;
 import io.ozone.om.command.key.CreateMultipartUpload;
 import io.ozone.om.command.key.DeleteKey;
@@ -26,12 +28,14 @@ import io.ozone.om.command.key.SetKeyLock;
 import io.ozone.om.command.key.SetKeyMetadata;
 import io.ozone.om.command.key.SetKeyTags;
 import io.ozone.om.command.key.SyncFile;
+import io.ozone.om.command.key.TruncateFile;
 import io.ozone.om.command.notification.SettleNotifications;
 import io.ozone.om.command.path.CreateDirectory;
 import io.ozone.om.command.path.DeletePath;
 import io.ozone.om.command.path.PurgeDirectories;
 import io.ozone.om.command.path.RecoverLease;
 import io.ozone.om.command.path.RenamePath;
+import io.ozone.om.command.path.SetAttributes;
 import io.ozone.om.command.path.SetPathTime;
 import io.ozone.om.command.secret.CreateEncryptionKey;
 import io.ozone.om.command.secret.RevokeS3Secret;
@@ -103,6 +107,10 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
                     .on(CommandCase.SET_PATH_TIME, OmCommand::getSetPathTime, SetPathTime::apply)
                     .on(CommandCase.SYNC_FILE, OmCommand::getSyncFile, SyncFile::apply)
                     .on(CommandCase.RECOVER_LEASE, OmCommand::getRecoverLease, RecoverLease::apply)
+                    .on(CommandCase.APPEND_FILE, AppendFile::apply)
+                    .on(CommandCase.TRUNCATE_FILE, TruncateFile::apply)
+                    .on(CommandCase.CONCAT_FILES, ConcatFiles::apply)
+                    .on(CommandCase.SET_ATTRIBUTES, SetAttributes::apply)
                     .on(CommandCase.CHANGE_ACL, OmCommand::getChangeAcl, ChangeAcl::apply)
                     .on(CommandCase.SET_READ_ONLY, OmCommand::getSetReadOnly, ReadOnly::apply)
                     .on(CommandCase.PURGE_DIRECTORIES, OmCommand::getPurgeDirectories, PurgeDirectories::apply)
@@ -143,7 +151,10 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
             if (command.getBucketId() != 0) {
                 BucketIds.check(rows, command);
             }
-            return commands.apply(new TreeTx(rows, stamp), stamp, command);
+            TreeTx tree = new TreeTx(rows, stamp);
+            OmReply reply = commands.apply(tree, stamp, command);
+            tree.finish();
+            return reply;
         } catch (Refusal refusal) {
             return OmReply.newBuilder()
                     .setError(refusal.code().name())

@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Cuts a key's row down to what a reader of one range needs, so that the answer does not grow with the key. */
-final class KeyWindow {
+public final class KeyWindow {
     /** With a token and the widest erasure code, a location takes about 2 KB. */
     private static final int PAGE_BLOCKS = 2_000;
 
@@ -42,7 +42,7 @@ final class KeyWindow {
         }
     }
 
-    static void narrow(KeyInfo.Builder info, LookupRange range) {
+    public static void narrow(KeyInfo.Builder info, LookupRange range) {
         if (info.getKey().getBlocksCount() > 1) {
             new KeyWindow(info.getKey(), range).narrow(info);
         }

@@ -62,7 +62,11 @@ final class ListDirectory {
 
     /** Without what listings don't show. */
     private static KeyInfo.Builder entry(String name, Key key, ListDirectoryQuery query) {
-        Key.Builder light = key.toBuilder().clearParts().clearMetadata().clearTags();
+        Key.Builder light = key.toBuilder()
+                .clearParts()
+                .clearExtendedAttributes()
+                .clearMetadata()
+                .clearTags();
         if (!query.getLocations()) {
             light.clearBlocks();
         }

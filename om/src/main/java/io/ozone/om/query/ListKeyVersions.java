@@ -76,7 +76,7 @@ final class ListKeyVersions {
             lastId = Versions.id(version);
             KeyVersion item = KeyVersion.newBuilder()
                     .setName(name)
-                    .setKey(version.toBuilder().clearBlocks().clearParts())
+                    .setKey(version.toBuilder().clearBlocks().clearParts().clearExtendedAttributes())
                     .setVersionId(lastId)
                     .setLatest(rows.isLatest())
                     .build();

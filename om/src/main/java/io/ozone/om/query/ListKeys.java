@@ -60,7 +60,7 @@ final class ListKeys {
         int add(String name, String row, Key key) {
             KeyInfo item = KeyInfo.newBuilder()
                     .setName(name)
-                    .setKey(key.toBuilder().clearBlocks().clearParts())
+                    .setKey(key.toBuilder().clearBlocks().clearParts().clearExtendedAttributes())
                     .build();
             list.addKeys(item);
             last = name;

@@ -2,6 +2,7 @@ package io.ozone.om.query;
 
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
+import io.ozone.om.command.key.SyncedFiles;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
 import io.ozone.wire.om.Key;
@@ -31,16 +32,20 @@ final class ListOpenFiles {
                     break;
                 }
                 last = sessions.key();
-                list.addFiles(file(last, sessions.value()));
+                list.addFiles(file(reader, last, sessions.value()));
             }
         }
         return OmAnswer.newBuilder().setOpenFiles(list).build();
     }
 
-    private static OpenFile file(String row, Key session) {
-        String opened = row.substring(0, row.lastIndexOf('/'));
+    private static OpenFile file(Reader reader, String row, Key session) {
+        String bucketRow = Rows.bucketOf(row);
+        String opened = row.substring(bucketRow.length() + 1, row.lastIndexOf('/'));
+        String name = reader.get(OmTables.BUCKETS, bucketRow)
+                .map(bucket -> SyncedFiles.currentName(reader, bucket, session, opened))
+                .orElse(opened);
         return OpenFile.newBuilder()
-                .setPath(session.getOtherName().isEmpty() ? opened : Rows.bucketOf(row) + "/" + session.getOtherName())
+                .setPath(bucketRow + "/" + name)
                 .setSession(session.getObjectId())
                 .setOwner(session.getOwner())
                 .setCreatedMillis(session.getCreatedMillis())

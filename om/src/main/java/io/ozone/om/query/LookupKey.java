@@ -28,7 +28,8 @@ final class LookupKey {
             Lifecycles.expiration(reader, query.getVolume(), query.getBucket(), query.getKey(), key)
                     .ifPresent(info::setExpiration);
         }
-        if (query.hasRange()) {
+        // The range of a growing file is located when its length is known.
+        if (query.hasRange() && !key.hasGrowing()) {
             KeyWindow.narrow(info, query.getRange());
         }
         return OmAnswer.newBuilder().setKey(info).build();

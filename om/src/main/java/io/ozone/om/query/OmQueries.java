@@ -49,6 +49,8 @@ public final class OmQueries {
         on(QueryCase.GET_PATH, OmQuery::getGetPath, GetPath::answer);
         on(QueryCase.CHECK_FILE, OmQuery::getCheckFile, GetPath::check);
         on(QueryCase.LIST_DIRECTORY, OmQuery::getListDirectory, new ListDirectory(pages)::answer);
+        on(QueryCase.CHECK_WRITE, OmQuery::getCheckWrite, (rows, authorized) -> OmAnswer.getDefaultInstance());
+        on(QueryCase.GET_SPACE, OmQuery::getGetSpace, (rows, forScm) -> OmAnswer.getDefaultInstance());
         on(QueryCase.GET_ACL, OmQuery::getGetAcl, GetAcl::answer);
         on(QueryCase.GET_READ_ONLY, OmQuery::getGetReadOnly, OmQueries::readOnly);
         on(QueryCase.LIST_OPEN_FILES, OmQuery::getListOpenFiles, new ListOpenFiles(pages)::answer);

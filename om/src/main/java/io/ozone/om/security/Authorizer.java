@@ -44,6 +44,10 @@ public final class Authorizer {
         return caller.getGateway();
     }
 
+    public boolean hasAcls() {
+        return options != null;
+    }
+
     /** Whether the caller's rights count. */
     public boolean checksRightsOf(Caller caller) {
         return options != null && !isGateway(caller);
@@ -99,6 +103,11 @@ public final class Authorizer {
         }
         Decision decision = check(subject, rows, rule, inside(command));
         GatewayFields.refuse(rows, inside(command));
+        if (decision.allowsOnlyOwn()) {
+            return command.toBuilder()
+                    .setSetAttributes(command.getSetAttributes().toBuilder().setOnlyOwn(true))
+                    .build();
+        }
         return decision.allowsOnlyNew() ? OnlyNew.of(command) : command;
     }
 

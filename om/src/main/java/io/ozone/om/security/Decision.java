@@ -20,6 +20,7 @@ import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.BucketName;
 import io.ozone.wire.om.CreateKeyCommand;
 import io.ozone.wire.om.Key;
+import io.ozone.wire.om.SetAttributesCommand;
 import io.ozone.wire.om.Upload;
 import io.ozone.wire.om.Volume;
 import java.util.List;
@@ -35,6 +36,7 @@ final class Decision {
     private final Reader rows;
     private final Message message;
     private boolean onlyNew;
+    private boolean onlyOwn;
 
     Decision(AccessOptions options, Subject subject, Reader rows, Message message) {
         this.options = options;
@@ -46,6 +48,11 @@ final class Decision {
     /** Whether the caller was admitted for a key that does not exist, and may not replace one that appears. */
     boolean allowsOnlyNew() {
         return onlyNew;
+    }
+
+    /** Whether the caller was admitted as the owner of a file, which another file may replace meanwhile. */
+    boolean allowsOnlyOwn() {
+        return onlyOwn;
     }
 
     /** @throws Refusal PERMISSION_DENIED, or what the message names does not exist */
@@ -78,6 +85,12 @@ final class Decision {
         }
         if (demand.target() == Target.BUCKET
                 || AclObject.BUCKET_ACL.getValueDescriptor().equals(named)) {
+            if (demand.right() == Right.WRITE_ACL && bucket.getAttributes().getEnforced()) {
+                throw new Refusal(
+                        ErrorCode.PERMISSION_DENIED,
+                        "Bucket " + bucket.getName()
+                                + " enforces modes, so only its owners and administrators may configure it");
+            }
             require(request(bucket, demand.right(), "", new AclPath(rows, volume, bucket).here()));
             return;
         }
@@ -92,6 +105,21 @@ final class Decision {
                     require(bucket, demand, written, path.to(written));
                 }
                 default -> require(bucket, demand, name, path.to(name));
+            }
+            requireModes(bucket, demand, name);
+        }
+    }
+
+    /** After the ACLs, because its refusals tell owners and modes. */
+    private void requireModes(Bucket bucket, Demand demand, String name) {
+        if (bucket.getAttributes().getEnforced()
+                && !(isReading(demand.right()) && options.readers().include(subject))) {
+            ModeCheck modes = new ModeCheck(subject, rows, bucket);
+            switch (demand.target()) {
+                case SESSION, COMMIT ->
+                    modes.requireSession(session(bucket), writtenName(bucket, name), demand.target() == Target.COMMIT);
+                case ATTRIBUTES -> onlyOwn |= modes.requireChange((SetAttributesCommand) message);
+                default -> modes.require(demand, message, name);
             }
         }
     }
@@ -115,6 +143,10 @@ final class Decision {
             case STORED_KEY -> own == null && admitAsNew(bucket, name);
             case SESSION -> isUser(session(bucket).getOwner());
             case COMMIT -> mayCommit(bucket, name, own == null);
+            case ATTRIBUTES -> {
+                onlyOwn = true;
+                yield allows(request(bucket, Right.CREATE, path.place(), path.here()));
+            }
             case UPLOAD -> isOwnUpload(bucket, name, path);
             default -> {
                 if (own == null && namesOneKey(demand) && maySee(bucket, path)) {
@@ -128,11 +160,13 @@ final class Decision {
         }
     }
 
-    /** A part replaces no key, and a session that has synced can replace only its own file. */
+    /** A part replaces no key, and a session that has synced can replace only its own file, unless it appends. */
     private boolean mayCommit(Bucket bucket, String name, boolean absent) {
         Key open = session(bucket);
         return isUser(open.getOwner())
-                && (open.getPartNumber() > 0 || open.getWriter() != 0 || absent && admitAsNew(bucket, name));
+                && (open.getPartNumber() > 0
+                        || open.getWriter() != 0 && open.getReopenedId() == 0
+                        || absent && admitAsNew(bucket, name));
     }
 
     /** With suspended versioning, a new key would replace a null version that lies under a delete marker. */
@@ -151,7 +185,7 @@ final class Decision {
     private String writtenName(Bucket bucket, String opened) {
         long session = (Long) Demand.field(message, "session");
         return rows.get(OmTables.OPEN_KEYS, Rows.openKey(bucket.getVolume(), bucket.getName(), opened, session))
-                .map(open -> SyncedFiles.nameOf(open, opened))
+                .map(open -> SyncedFiles.currentName(rows, bucket, open, opened))
                 .orElse(opened);
     }
 
@@ -199,7 +233,12 @@ final class Decision {
         if (!found.hasSource() || right != Right.READ) {
             return found;
         }
-        BucketName source = BucketLinks.source(rows, found.getVolume(), found.getName());
+        BucketName source;
+        try {
+            source = BucketLinks.source(rows, found.getVolume(), found.getName());
+        } catch (Refusal loop) {
+            return found;
+        }
         return rows.get(OmTables.BUCKETS, Rows.bucket(source.getVolume(), source.getBucket()))
                 .orElse(found);
     }
@@ -214,9 +253,8 @@ final class Decision {
     }
 
     private boolean allows(AccessRequest request) {
-        boolean reading =
-                request.right() == Right.READ || request.right() == Right.LIST || request.right() == Right.READ_ACL;
-        return reading && options.readers().include(subject) || options.rights().allows(request);
+        return isReading(request.right()) && options.readers().include(subject)
+                || options.rights().allows(request);
     }
 
     private void require(AccessRequest request) {
@@ -240,5 +278,9 @@ final class Decision {
         return "Its owner or an administrator can give it: ozone sh "
                 + request.kind().text() + " addacl /" + request.path() + " -a " + who + ":"
                 + request.right().letter();
+    }
+
+    private static boolean isReading(Right right) {
+        return right == Right.READ || right == Right.LIST || right == Right.READ_ACL;
     }
 }

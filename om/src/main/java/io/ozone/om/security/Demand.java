@@ -30,6 +30,8 @@ record Demand(Target target, Right right, List<String> fields, Predicate<Message
         COMMIT,
         /** Nobody needs a right for a multipart upload of their own. */
         UPLOAD,
+        /** Who may create a file in a place may also change the attributes of their own files there. */
+        ATTRIBUTES,
         /** Where the name lies, whether it exists or not. */
         PLACE,
         /** What lies in the directory or prefix of that name. */
@@ -87,6 +89,14 @@ record Demand(Target target, Right right, List<String> fields, Predicate<Message
                 "nothing for one's own write of a new key; else `write` on the key");
     }
 
+    static Demand attributes() {
+        return always(
+                Target.ATTRIBUTES,
+                Right.WRITE,
+                List.of("path"),
+                "`write` on the file or directory, or for one's own `create` where it lies");
+    }
+
     static Demand upload() {
         return always(Target.UPLOAD, Right.WRITE, List.of("key"), "`write` on the key for another user's upload");
     }
@@ -141,6 +151,7 @@ record Demand(Target target, Right right, List<String> fields, Predicate<Message
         return switch (field) {
             case "from_key", "from_path" -> "the old name";
             case "to_key", "to_path" -> "the new name";
+            case "source_path" -> "each source";
             case "keys" -> "each key";
             case "path" -> "the file or directory";
             default -> "the key";

@@ -22,14 +22,17 @@ import static io.ozone.om.security.Demand.volume;
 import com.google.protobuf.Message;
 import io.ozone.om.security.Rule.Who;
 import io.ozone.om.state.KeyLocks;
+import io.ozone.wire.om.CheckWriteQuery;
 import io.ozone.wire.om.KeyLock;
 import io.ozone.wire.om.OmCommand.CommandCase;
 import io.ozone.wire.om.OmQuery.QueryCase;
 import io.ozone.wire.om.RenamePathCommand;
+import io.ozone.wire.om.SetAttributesCommand;
 import io.ozone.wire.om.SetBucketPropertyCommand;
 import io.ozone.wire.om.SetVolumePropertyCommand;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * The permission that each command and query needs, and on which object. {@code docs/reference/access-rules.md} has
@@ -95,6 +98,24 @@ final class Rules {
         on(CommandCase.SET_PATH_TIME, key(WRITE, "path"));
         on(CommandCase.RECOVER_LEASE, key(WRITE, "path"));
 
+        on(CommandCase.APPEND_FILE, key(WRITE, "path"));
+        on(CommandCase.TRUNCATE_FILE, key(WRITE, "path"));
+        on(CommandCase.CONCAT_FILES, key(WRITE, "path"), key(READ, "source_path"), key(DELETE, "source_path"));
+        on(
+                CommandCase.SET_ATTRIBUTES,
+                setting(
+                        Demand.attributes(),
+                        "in a bucket",
+                        set -> !set.getBucket().isEmpty()),
+                setting(volume(WRITE), "for a volume", set -> set.getBucket().isEmpty()),
+                setting(
+                        key(WRITE_ACL, "path"),
+                        "to change its owner",
+                        set -> set.getChange().hasOwner()),
+                setting(
+                        bucket(WRITE_ACL),
+                        "to switch the enforcement of modes",
+                        set -> set.getChange().hasEnforced()));
         on(CommandCase.CHANGE_ACL, named(WRITE_ACL));
         on(CommandCase.SET_S3_SECRET, Who.USER_OF_SECRET);
         on(CommandCase.REVOKE_S3_SECRET, Who.USER_OF_SECRET);
@@ -134,10 +155,23 @@ final class Rules {
         on(QueryCase.GET_PATH, key(READ, "path"));
         on(QueryCase.LIST_DIRECTORY, directory("path"));
         on(QueryCase.CHECK_FILE, stored(WRITE, "path"));
+        on(
+                QueryCase.CHECK_WRITE,
+                checking(key(WRITE, "path"), "for a file", check -> !check.getCreate()),
+                checking(
+                        stored(WRITE, "path"),
+                        "for a directory",
+                        check -> check.getCreate() && !check.getBucket().isEmpty()),
+                checking(
+                        volume(CREATE),
+                        "for a volume",
+                        check -> check.getBucket().isEmpty()));
         on(QueryCase.GET_ACL, named(READ_ACL));
         on(QueryCase.GET_S3_SECRET, Who.USER_OF_SECRET);
         on(QueryCase.GET_ENCRYPTION_KEY, Who.ADMINISTRATORS);
         on(QueryCase.LIST_OPEN_FILES, Who.READING_ADMINISTRATORS);
+        on(QueryCase.RENEW_LEASES, Who.EVERYBODY);
+        on(QueryCase.GET_SPACE, Who.EVERYBODY);
         on(QueryCase.GET_READ_ONLY, Who.EVERYBODY);
         on(QueryCase.SERVICE_LIST, Who.EVERYBODY);
     }
@@ -156,6 +190,14 @@ final class Rules {
 
     private static void on(QueryCase which, Who who) {
         QUERIES.put(which, Rule.of(who));
+    }
+
+    private static Demand setting(Demand demand, String why, Predicate<SetAttributesCommand> onlyIf) {
+        return demand.when(why, message -> onlyIf.test((SetAttributesCommand) message));
+    }
+
+    private static Demand checking(Demand demand, String why, Predicate<CheckWriteQuery> onlyIf) {
+        return demand.when(why, message -> onlyIf.test((CheckWriteQuery) message));
     }
 
     private static Demand replacing(Demand demand) {

@@ -26,7 +26,7 @@ final class AclAdmission {
         ChangeAclCommand request = command.getChangeAcl();
         names.checkVolume(request.getVolume());
         if (request.getObject() != AclObject.VOLUME_ACL) {
-            names.checkBucket(request.getBucket());
+            names.checkBucket(request.getVolume(), request.getBucket());
         }
         if (request.getObject() == AclObject.KEY_ACL || request.getObject() == AclObject.PREFIX_ACL) {
             names.checkKey(request.getName());

@@ -73,6 +73,10 @@ public final class Admission {
             case SET_READ_ONLY -> ready(command);
             case SYNC_FILE -> ready(keys.syncFile(command));
             case RECOVER_LEASE -> ready(paths.recoverLease(command));
+            case APPEND_FILE -> ready(paths.append(command, keys.blockSize()));
+            case TRUNCATE_FILE -> ready(paths.truncate(command));
+            case CONCAT_FILES -> ready(paths.concat(command));
+            case SET_ATTRIBUTES -> ready(paths.setAttributes(command, authorizer.hasAcls()));
             case SET_PATH_TIME -> ready(paths.setTime(command));
             case CREATE_VOLUME -> ready(createVolume(command));
             case SET_VOLUME_PROPERTY -> ready(setVolumeProperty(command));
@@ -140,7 +144,7 @@ public final class Admission {
     private OmCommand createBucket(OmCommand command) {
         CreateBucketCommand request = command.getCreateBucket();
         names.checkVolume(request.getVolume());
-        names.checkBucket(request.getBucket());
+        names.checkBucket(request.getVolume(), request.getBucket());
         if (request.hasReplication()) {
             Replications.check(request.getReplication());
         }
@@ -161,7 +165,7 @@ public final class Admission {
 
     private void checkLink(CreateBucketCommand request) {
         names.checkVolume(request.getSource().getVolume());
-        names.checkBucket(request.getSource().getBucket());
+        names.checkBucket(request.getSource().getVolume(), request.getSource().getBucket());
         if (request.hasReplication()
                 || request.getSpaceQuota() != 0
                 || request.getNamespaceQuota() != 0
@@ -186,7 +190,7 @@ public final class Admission {
     private OmCommand setBucketProperty(OmCommand command) {
         SetBucketPropertyCommand request = command.getSetBucketProperty();
         names.checkVolume(request.getVolume());
-        names.checkBucket(request.getBucket());
+        names.checkBucket(request.getVolume(), request.getBucket());
         if (request.hasOwner()) {
             checkOwner(request.getOwner());
         }
@@ -203,14 +207,14 @@ public final class Admission {
     private OmCommand deleteBucket(OmCommand command) {
         DeleteBucketCommand request = command.getDeleteBucket();
         names.checkVolume(request.getVolume());
-        names.checkBucket(request.getBucket());
+        names.checkBucket(request.getVolume(), request.getBucket());
         return command;
     }
 
     private OmCommand putBucketConfiguration(OmCommand command) {
         PutBucketConfigurationCommand request = command.getPutBucketConfiguration();
         names.checkVolume(request.getVolume());
-        names.checkBucket(request.getBucket());
+        names.checkBucket(request.getVolume(), request.getBucket());
         return ConfigurationAdmission.put(
                 command, configurer(command, request.getVolume(), request.getBucket()), targets);
     }
@@ -218,7 +222,7 @@ public final class Admission {
     private OmCommand deleteBucketConfiguration(OmCommand command) {
         DeleteBucketConfigurationCommand request = command.getDeleteBucketConfiguration();
         names.checkVolume(request.getVolume());
-        names.checkBucket(request.getBucket());
+        names.checkBucket(request.getVolume(), request.getBucket());
         return ConfigurationAdmission.delete(command, configurer(command, request.getVolume(), request.getBucket()));
     }
 
@@ -253,7 +257,7 @@ public final class Admission {
         checkText("owner", owner);
     }
 
-    private static void checkText(String what, String text) {
+    static void checkText(String what, String text) {
         if (text.isEmpty() || text.length() > MAX_TEXT) {
             throw new Refusal(
                     ErrorCode.INVALID_ARGUMENT,

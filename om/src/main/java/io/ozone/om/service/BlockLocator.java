@@ -10,6 +10,7 @@ import io.ozone.wire.om.DirectoryList;
 import io.ozone.wire.om.KeyInfo;
 import io.ozone.wire.om.LookupKeyQuery;
 import io.ozone.wire.om.OmAnswer;
+import io.ozone.wire.om.OmQuery;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.OpenedKey;
 import java.util.ArrayList;
@@ -28,9 +29,27 @@ public final class BlockLocator {
     private static final int MAX_LISTED_LOCATIONS = 5_000;
 
     private final ContainerLocations locations;
+    private final BlockEnds ends;
 
-    public BlockLocator(ContainerLocations locations) {
+    public BlockLocator(ContainerLocations locations, BlockEnds ends) {
         this.locations = locations;
+        this.ends = ends;
+    }
+
+    /** Adds what rows don't have: the lengths of growing files, locations, and free space. */
+    CompletableFuture<OmAnswer> complete(OmQuery query, OmAnswer fromRows) {
+        if (query.hasGetSpace()) {
+            return locations
+                    .space()
+                    .thenApply(space -> OmAnswer.newBuilder().setSpace(space).build());
+        }
+        CompletableFuture<OmAnswer> current = GrowingLengths.add(ends, query, fromRows);
+        if (query.hasLookupKey()) {
+            return current.thenCompose(answer -> withLocations(answer, query.getLookupKey()));
+        }
+        return query.getListDirectory().getLocations()
+                ? current.thenCompose(answer -> withLocations(answer.getDirectory()))
+                : current;
     }
 
     /**

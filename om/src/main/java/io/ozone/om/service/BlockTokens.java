@@ -1,5 +1,6 @@
 package io.ozone.om.service;
 
+import com.google.protobuf.ByteString;
 import io.ozone.common.time.Clock;
 import io.ozone.common.token.Purpose;
 import io.ozone.common.token.SecretKeys;
@@ -57,14 +58,19 @@ public final class BlockTokens {
     }
 
     private void sign(BlockLocation.Builder location, boolean write) {
-        BlockId id = location.getBlock().getId();
-        location.setToken(keys.sign(
-                Purpose.BLOCK,
-                BlockGrant.newBuilder()
-                        .setContainerId(id.getContainerId())
-                        .setLocalId(id.getLocalId())
-                        .setWrite(write)
-                        .setExpiresMillis(clock.millis() + lifetimeMillis)
-                        .build()));
+        location.setToken(of(location.getBlock().getId(), write));
+    }
+
+    ByteString of(BlockId id, boolean write) {
+        return keys == null
+                ? ByteString.EMPTY
+                : keys.sign(
+                        Purpose.BLOCK,
+                        BlockGrant.newBuilder()
+                                .setContainerId(id.getContainerId())
+                                .setLocalId(id.getLocalId())
+                                .setWrite(write)
+                                .setExpiresMillis(clock.millis() + lifetimeMillis)
+                                .build());
     }
 }

@@ -72,6 +72,10 @@ public final class KeyAdmission {
                     "The expected length of a key can't be " + request.getLength() + " bytes");
         }
         Locks.check(request.getLock());
+        PathAdmission.checkModes(request.getFile().getModes());
+        if (request.getFile().getLease() != 0 && !request.getUploadId().isEmpty()) {
+            throw new Refusal(ErrorCode.INVALID_ARGUMENT, "A part of an upload is no file, and has no lease");
+        }
         EncryptionAdmission.check(request);
         Replication replication = replicationOf(request);
         CreateKeyCommand.Builder ready = request.toBuilder()
@@ -103,7 +107,7 @@ public final class KeyAdmission {
     CompletableFuture<Prepared> leaseBlocks(OmCommand command) {
         LeaseBlocksCommand request = command.getLeaseBlocks();
         names.checkVolume(request.getVolume());
-        names.checkBucket(request.getBucket());
+        names.checkBucket(request.getVolume(), request.getBucket());
         if (request.getCount() < 1 || request.getCount() > MAX_LEASED_BLOCKS) {
             throw new Refusal(
                     ErrorCode.INVALID_ARGUMENT,
@@ -133,10 +137,15 @@ public final class KeyAdmission {
         String row = Rows.openKey(request.getVolume(), request.getBucket(), request.getKey(), request.getSession());
         Replication replication =
                 rows.get().get(OmTables.OPEN_KEYS, row).map(Key::getReplication).orElse(replications.serverDefault());
-        return blocks.take(replication, 1, Exclusions.of(request)).thenApply(taken -> {
+        Replication chosen = replications.forLength(replication, request.getLength());
+        AllocateBlockCommand.Builder allocate = request.toBuilder().clearReplication();
+        if (!chosen.equals(replication)) {
+            allocate.setReplication(chosen);
+        }
+        return blocks.take(chosen, 1, Exclusions.of(request)).thenApply(taken -> {
             Block block = one(taken).getBlock();
             OmCommand ready = command.toBuilder()
-                    .setAllocateBlock(request.toBuilder().setBlock(block))
+                    .setAllocateBlock(allocate.setBlock(block))
                     .build();
             return new Prepared(ready, taken);
         });
@@ -162,7 +171,15 @@ public final class KeyAdmission {
         SyncFileCommand request = command.getSyncFile();
         checkNames(request.getVolume(), request.getBucket(), request.getKey());
         checkLengths(request.getKey(), request.getBlocksList());
-        return command;
+        return request.getGrowth() == 0
+                ? command
+                : command.toBuilder()
+                        .setSyncFile(request.toBuilder().setGrowth(blockSize()))
+                        .build();
+    }
+
+    long blockSize() {
+        return blocks.blockSize();
     }
 
     private static void checkLengths(String key, List<Block> blocks) {
@@ -183,6 +200,7 @@ public final class KeyAdmission {
 
     OmCommand abortKey(OmCommand command) {
         AbortKeyCommand request = command.getAbortKey();
+        checkLengths(request.getKey(), List.of(request.getEnd()));
         checkNames(request.getVolume(), request.getBucket(), request.getKey());
         return command;
     }
@@ -239,7 +257,7 @@ public final class KeyAdmission {
     OmCommand deleteKeys(OmCommand command) {
         DeleteKeysCommand request = command.getDeleteKeys();
         names.checkVolume(request.getVolume());
-        names.checkBucket(request.getBucket());
+        names.checkBucket(request.getVolume(), request.getBucket());
         int count = request.getKeysCount() + request.getVersionsCount();
         if (count > MAX_DELETED_KEYS) {
             throw new Refusal(
@@ -263,7 +281,7 @@ public final class KeyAdmission {
 
     void checkNames(String volume, String bucket, String key) {
         names.checkVolume(volume);
-        names.checkBucket(bucket);
+        names.checkBucket(volume, bucket);
         names.checkKey(key);
     }
 

@@ -50,6 +50,7 @@ public final class OmService extends OzoneManagerImplBase {
     private final Authorizer authorizer;
     private final OmQueries queries;
     private final BlockLocator blockLocator;
+    private final FileRecovery recovery;
     private final BlockTokens blockTokens;
     private final StoredSecrets secrets;
     private final Map<String, String> addressOfPeer;
@@ -68,6 +69,7 @@ public final class OmService extends OzoneManagerImplBase {
             Authorizer authorizer,
             OmQueries queries,
             BlockLocator blockLocator,
+            FileRecovery recovery,
             BlockTokens blockTokens,
             StoredSecrets secrets,
             Map<String, String> addressOfPeer,
@@ -76,10 +78,11 @@ public final class OmService extends OzoneManagerImplBase {
         this.node = node;
 
         this.admission = admission;
-        this.staleWrites = new StaleWrites(node, listThreads);
+        this.staleWrites = new StaleWrites(node, recovery, listThreads);
         this.authorizer = authorizer;
         this.queries = queries;
         this.blockLocator = blockLocator;
+        this.recovery = recovery;
         this.blockTokens = blockTokens;
         this.secrets = secrets;
         this.addressOfPeer = addressOfPeer;
@@ -180,10 +183,16 @@ public final class OmService extends OzoneManagerImplBase {
                 throw OzoneException.notLeader(
                         "This OM is not the leader", node.leaderId().orElse(null));
             }
+            if (command.hasAppendFile()
+                    || command.hasTruncateFile()
+                    || command.hasConcatFiles()
+                    || command.hasSetAttributes()) {
+                Since.require(command, node.version());
+            }
             OmCommand followed = BucketLinks.follow(node.store().reader(), command);
             return authorizer.checksRightsOf(command.getCaller())
                     ? runWithRights(followed)
-                    : admission.prepare(followed).thenCompose(this::replicate);
+                    : admission.prepare(followed).thenCompose(prepared -> replicate(prepared, () -> {}));
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -199,7 +208,12 @@ public final class OmService extends OzoneManagerImplBase {
                 // A deposed leader lacks the latest sessions and rights, so it must not refuse for good.
                 return node.readBarrier().thenCompose(leads -> refuse(command, refusal));
             }
-            return admission.prepare(permitted).thenCompose(this::replicate);
+            return admission
+                    .prepare(permitted)
+                    .thenCompose(prepared -> replicate(
+                            prepared,
+                            () -> authorizer.checkRights(
+                                    subject, new RememberedRows(node.store().reader()), command)));
         });
     }
 
@@ -214,7 +228,7 @@ public final class OmService extends OzoneManagerImplBase {
                 .orElseThrow(() -> refusal);
     }
 
-    private CompletableFuture<OmReply> replicate(Prepared prepared) {
+    private CompletableFuture<OmReply> replicate(Prepared prepared, Runnable checkRights) {
         OmCommand command = secrets.seal(prepared.command());
         if (command.getBucketId() != 0 && node.version() < ClusterVersion.BACKUPS) {
             // Apply does not check it yet. This check can miss only a bucket that is replaced at this very moment.
@@ -224,14 +238,18 @@ public final class OmService extends OzoneManagerImplBase {
                 return refuse(command, refusal);
             }
         }
-        return append(command, prepared);
-    }
-
-    private CompletableFuture<OmReply> append(OmCommand command, Prepared prepared) {
-        return staleWrites.submit(command).thenCompose(reply -> replyOrFailure(reply, prepared.blocks()));
+        return recovery.prepare(command)
+                .thenCompose(ready -> staleWrites.submit(ready, checkRights))
+                .thenCompose(reply -> replyOrFailure(reply, prepared.blocks()));
     }
 
     private CompletableFuture<OmReply> replyOrFailure(OmReply reply, List<BlockLocation> blocks) {
+        if (reply.getKey().getExtendedAttributesCount() > 0) {
+            // The right to change a file is not the right to read it.
+            reply = reply.toBuilder()
+                    .setKey(reply.getKey().toBuilder().clearExtendedAttributes())
+                    .build();
+        }
         return reply.getError().isEmpty()
                 ? blockLocator.withLocations(reply, blocks)
                 : CompletableFuture.failedFuture(failureOf(reply));
@@ -259,18 +277,16 @@ public final class OmService extends OzoneManagerImplBase {
         try {
             CompletableFuture<Void> barrier =
                     query.getAllowFollower() ? node.followerReadBarrier() : node.readBarrier();
+            if (query.hasRenewLeases()) {
+                return barrier.thenApplyAsync(nothing -> recovery.renew(query.getRenewLeases()), listThreads);
+            }
             CompletableFuture<OmAnswer> read = queries.needsSnapshot(query)
                     ? barrier.thenApplyAsync(nothing -> answerAtOneMoment(query, subject), listThreads)
                     : barrier.thenApply(nothing -> answer(node.store().reader(), query, subject));
             if (query.hasCheckFile()) {
                 return read.thenApply(answer -> staleWrites.beginFile(query, answer));
             }
-            if (query.hasLookupKey()) {
-                return read.thenCompose(answer -> blockLocator.withLocations(answer, query.getLookupKey()));
-            }
-            return query.getListDirectory().getLocations()
-                    ? read.thenCompose(answer -> blockLocator.withLocations(answer.getDirectory()))
-                    : read;
+            return read.thenCompose(answer -> blockLocator.complete(query, answer));
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }

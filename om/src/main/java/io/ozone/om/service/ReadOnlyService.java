@@ -52,12 +52,6 @@ public final class ReadOnlyService extends OzoneManagerGrpc.OzoneManagerImplBase
         if (!queries.serves(query) || query.hasGetS3Secret() || query.hasGetEncryptionKey()) {
             throw ErrorCode.NOT_IMPLEMENTED.failure("An opened backup does not answer %s", query.getQueryCase());
         }
-        OmAnswer answer = queries.answer(rows, query);
-        if (query.hasLookupKey()) {
-            return locator.withLocations(answer, query.getLookupKey());
-        }
-        return query.getListDirectory().getLocations()
-                ? locator.withLocations(answer.getDirectory())
-                : CompletableFuture.completedFuture(answer);
+        return locator.complete(query, queries.answer(rows, query));
     }
 }

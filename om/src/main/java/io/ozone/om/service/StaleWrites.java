@@ -4,6 +4,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.version.Since;
 import io.ozone.kv.Reader;
+import io.ozone.om.command.key.SyncedFiles;
 import io.ozone.om.state.BucketLinks;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
@@ -35,6 +36,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /**
  * Submits a client's command to the log only while what the command was based on still holds:
@@ -56,11 +58,13 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class StaleWrites {
     private final CommandLog<OmCommand, OmReply> node;
+    private final FileRecovery recovery;
     private final NameLocks locks;
     private final FileStarts starts = new FileStarts();
     private final AtomicLong lastOrder = new AtomicLong();
 
-    StaleWrites(CommandLog<OmCommand, OmReply> node, Executor threads) {
+    StaleWrites(CommandLog<OmCommand, OmReply> node, FileRecovery recovery, Executor threads) {
+        this.recovery = recovery;
         this.node = node;
         this.locks = new NameLocks(threads);
     }
@@ -93,21 +97,42 @@ final class StaleWrites {
         return checked.toBuilder().setWriterOrder(order).build();
     }
 
-    /** Fails with a {@link Refusal} when the command is stale. */
-    CompletableFuture<OmReply> submit(OmCommand admitted) {
+    /**
+     * Fails with a {@link Refusal} when the command is stale.
+     *
+     * @param checkRights is repeated under the locks where modes count, since those change with the file of a name
+     */
+    CompletableFuture<OmReply> submit(OmCommand admitted, Runnable checkRights) {
         OmCommand command = withFence(withWriterOrder(withStart(admitted)));
         Write write = describe(command);
         if (write == null) {
             return append(command);
         }
+        Optional<Bucket> tree = write.findBucket(node.store().reader()).filter(Directories::areIn);
+        if (tree.isPresent() && tree.get().getAttributes().getEnforced()) {
+            write.checkRights = checkRights;
+        }
+        return tree.isEmpty() || write.opensOnly
+                ? submit(command, write, tree.isPresent())
+                : recovery.watching(
+                        tree.get(),
+                        Stream.concat(Stream.of(write.key), write.vacates.stream()),
+                        () -> submit(command, write, true));
+    }
+
+    private CompletableFuture<OmReply> submit(OmCommand command, Write write, boolean inTree) {
         // A leader has applied all commands of earlier terms, so their locks protect nothing.
         long term = node.term();
-        return locks.run(namesToLock(term, write), () -> {
+        return locks.run(namesToLock(term, write, inTree), () -> {
             if (!node.isLeader() || node.term() != term) {
                 throw OzoneException.notLeader(
                         "The leader has changed", node.leaderId().orElse(null));
             }
             try {
+                if (write.hasLease && !write.key.equals(describe(command).key)) {
+                    throw ErrorCode.BUSY.failure("A directory above '%s' was just renamed", write.key);
+                }
+                write.checkRights.run();
                 check(write);
             } catch (Refusal refusal) {
                 // The first attempt of a repeated call may itself have changed the key.
@@ -128,10 +153,7 @@ final class StaleWrites {
                 Since.strip(command, node.version()));
     }
 
-    private Map<String, Boolean> namesToLock(long term, Write write) {
-        boolean inTree = write.findBucket(node.store().reader())
-                .filter(Directories::areIn)
-                .isPresent();
+    private static Map<String, Boolean> namesToLock(long term, Write write, boolean inTree) {
         String prefix = term + Rows.key(write.volume, write.bucket, "");
         Map<String, Boolean> names = new HashMap<>();
         names.put(prefix + write.key, write.isExclusive());
@@ -156,7 +178,7 @@ final class StaleWrites {
 
     private static OmCommand withFence(OmCommand command) {
         return switch (command.getCommandCase()) {
-            case DELETE_KEY, DELETE_KEYS, DELETE_PATH, RENAME_KEY, RENAME_PATH ->
+            case DELETE_KEY, DELETE_KEYS, DELETE_PATH, RENAME_KEY, RENAME_PATH, CONCAT_FILES ->
                 command.toBuilder().setFenceWriters(true).build();
             default -> command;
         };
@@ -171,7 +193,7 @@ final class StaleWrites {
                 node.term(),
                 command.getCaller().getClientId(),
                 Rows.key(create.getVolume(), create.getBucket(), create.getKey()));
-        if (create.getFile().getWriterOrder() != 0) {
+        if (create.getFile().getWriterOrder() != 0 || create.getFile().getLease() != 0) {
             starts.forget(writer);
             return command;
         }
@@ -255,6 +277,20 @@ final class StaleWrites {
                 yield ofRename(
                         new Write(rename.getVolume(), rename.getBucket(), rename.getToPath()), rename.getFromPath());
             }
+            case APPEND_FILE -> {
+                var append = command.getAppendFile();
+                yield ofReopening(new Write(append.getVolume(), append.getBucket(), append.getPath()), List.of());
+            }
+            case TRUNCATE_FILE -> {
+                var truncate = command.getTruncateFile();
+                yield ofReopening(new Write(truncate.getVolume(), truncate.getBucket(), truncate.getPath()), List.of());
+            }
+            case CONCAT_FILES -> {
+                var concat = command.getConcatFiles();
+                yield ofReopening(
+                        new Write(concat.getVolume(), concat.getBucket(), concat.getPath()),
+                        concat.getSourcePathList());
+            }
             case DELETE_PATH -> {
                 var delete = command.getDeletePath();
                 yield ofDeletion(delete.getVolume(), delete.getBucket(), List.of(delete.getPath()));
@@ -270,8 +306,12 @@ final class StaleWrites {
     }
 
     private static Write ofRename(Write target, String from) {
+        return ofReopening(target, List.of(from));
+    }
+
+    private static Write ofReopening(Write target, List<String> sources) {
         target.storesFile = true;
-        target.vacates = List.of(from);
+        target.vacates = sources;
         return target;
     }
 
@@ -304,14 +344,21 @@ final class StaleWrites {
 
     private Write ofSession(Write write, long session) {
         Reader rows = node.store().reader();
-        if (write.findBucket(rows).filter(Directories::areIn).isPresent()) {
-            // A part replaces no key, and apply checks a session that has synced against its own file.
-            rows.get(OmTables.OPEN_KEYS, Rows.openKey(write.volume, write.bucket, write.key, session))
-                    .filter(open -> open.getPartNumber() == 0 && open.getWriter() == 0)
-                    .ifPresent(open -> {
-                        write.storesFile = open.getDirectoryId() != 0;
-                        write.order = WriterOrder.of(open);
-                    });
+        Bucket tree = write.findBucket(rows).filter(Directories::areIn).orElse(null);
+        Key open = tree == null
+                ? null
+                : rows.get(OmTables.OPEN_KEYS, Rows.openKey(write.volume, write.bucket, write.key, session))
+                        .orElse(null);
+        // A part replaces no key.
+        if (open == null || open.getPartNumber() > 0) {
+            return write;
+        }
+        write.hasLease = open.getLease() != 0;
+        write.key = SyncedFiles.currentName(rows, tree, open, write.key);
+        // Apply checks a session that has synced against its own file.
+        if (open.getWriter() == 0) {
+            write.storesFile = open.getDirectoryId() != 0;
+            write.order = WriterOrder.of(open);
         }
         return write;
     }
@@ -350,7 +397,7 @@ final class StaleWrites {
         if (current != null) {
             checkOrder(write, current);
         }
-        if (write.storesFile && VacatedNames.orderOf(rows, bucket, write.key) >= write.order) {
+        if (write.storesFile && !write.hasLease && VacatedNames.orderOf(rows, bucket, write.key) >= write.order) {
             throw new Refusal(
                     ErrorCode.SESSION_NOT_FOUND,
                     "File '" + write.key + "' can't be stored: it was renamed or deleted while it was written. Create"
@@ -394,7 +441,7 @@ final class StaleWrites {
 
     private static void checkGeneration(Write write, Key current) {
         boolean absent = current == null || current.getDeleteMarker();
-        if (absent ? write.baseGeneration > 0 : write.baseGeneration != current.getUpdateId()) {
+        if (absent ? write.baseGeneration > 0 : write.baseGeneration != current.getUpdateId() || current.hasGrowing()) {
             throw new Refusal(
                     ErrorCode.ATOMIC_WRITE_CONFLICT,
                     "Key " + write.key + " was written or deleted after this request had read it, so nothing was"
@@ -415,7 +462,9 @@ final class StaleWrites {
     private static final class Write {
         final String volume;
         final String bucket;
-        final String key;
+        String key;
+        boolean hasLease;
+        Runnable checkRights = () -> {};
         final String versionId;
 
         long directoryId;

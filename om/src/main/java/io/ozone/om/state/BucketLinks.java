@@ -47,7 +47,8 @@ public final class BucketLinks {
                 : whole.toBuilder().setField(which, followed).build();
     }
 
-    private static Message follow(Reader reader, Message named) {
+    /** For any message with a volume and a bucket. */
+    public static Message follow(Reader reader, Message named) {
         FieldDescriptor volume = named.getDescriptorForType().findFieldByName("volume");
         FieldDescriptor bucket = named.getDescriptorForType().findFieldByName("bucket");
         if (volume == null || bucket == null) {

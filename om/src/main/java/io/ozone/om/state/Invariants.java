@@ -108,8 +108,11 @@ public final class Invariants {
             require(row.equals(Rows.bucket(bucket.getVolume(), bucket.getName())), "bucket row %s names another", row);
             require(volumes.containsKey(bucket.getVolume()), "bucket %s has no volume", row);
             require(bucket.getUsedBytes() >= 0 && bucket.getUsedNamespace() >= 0, "bucket %s uses less than 0", row);
+            // Files that grow without commands can exceed it.
             require(
-                    bucket.getSpaceQuota() == 0 || bucket.getUsedBytes() <= bucket.getSpaceQuota(),
+                    Directories.areIn(bucket)
+                            || bucket.getSpaceQuota() == 0
+                            || bucket.getUsedBytes() <= bucket.getSpaceQuota(),
                     "bucket %s is above its space quota",
                     row);
             require(
@@ -242,6 +245,13 @@ public final class Invariants {
         require(buckets.containsKey(bucket) || orphan, "key %s has no bucket", row);
         long length = lengthOf(key.getBlocksList());
         require(length == key.getLength(), "key %s has length %s but %s bytes", row, key.getLength(), length);
+        require(
+                !key.hasGrowing()
+                        || (key.getWriter() != 0
+                                && key.getBlocksCount() > 0
+                                && key.getBlocks(key.getBlocksCount() - 1).equals(key.getGrowing())),
+                "key %s grows without a writer, or not at its end",
+                row);
         checkRuns(row, key);
         checkTags(row, key.getTagsList());
         if (!orphan) {

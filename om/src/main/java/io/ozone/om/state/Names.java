@@ -1,6 +1,7 @@
 package io.ozone.om.state;
 
 import io.ozone.common.error.ErrorCode;
+import java.util.regex.Pattern;
 
 /**
  * The valid names of volumes, buckets and keys.
@@ -15,6 +16,8 @@ import io.ozone.common.error.ErrorCode;
 public final class Names {
     public static final int KEY_MAX_BYTES = 1024;
 
+    private static final String HOMES = "user";
+    private static final Pattern USER = Pattern.compile("[\\p{L}\\p{N}_][\\p{L}\\p{M}\\p{N}_.@$-]{0,62}");
     private static final int MIN_LENGTH = 2;
     private static final int MAX_LENGTH = 63;
     private static final int MAX_BYTES_OF_CHAR = 3;
@@ -30,6 +33,13 @@ public final class Names {
         String fault = fault(name);
         if (fault != null) {
             throw new Refusal(ErrorCode.INVALID_VOLUME_NAME, "Volume name '" + name + "' " + fault);
+        }
+    }
+
+    /** Home directories are the buckets of one volume, and have the names of their users. */
+    public void checkBucket(String volume, String name) {
+        if (!volume.equals(HOMES) || !USER.matcher(name).matches()) {
+            checkBucket(name);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.ozone.om.state;
 
+import io.ozone.common.checksum.KeyEtags;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.Tx;
 import io.ozone.raft.Stamp;
 import io.ozone.wire.Caller;
@@ -47,7 +49,10 @@ public final class Notifications {
                                 .setRuleId(rule.getId())
                                 .setKey(name)
                                 .setSize(key.getLength())
-                                .setEtag(key.getEtag())
+                                .setEtag(
+                                        stamp.version() >= ClusterVersion.FILE_LEASES
+                                                ? KeyEtags.of(key)
+                                                : key.getEtag())
                                 .setVersionId(Versions.idIn(bucket, key)));
                 return;
             }

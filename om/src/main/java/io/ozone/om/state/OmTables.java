@@ -11,6 +11,7 @@ import io.ozone.wire.om.DeletedBlocks;
 import io.ozone.wire.om.DeletedDirectory;
 import io.ozone.wire.om.DeletionHold;
 import io.ozone.wire.om.EncryptionKey;
+import io.ozone.wire.om.FileClaim;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.Notification;
 import io.ozone.wire.om.NotificationTarget;
@@ -75,6 +76,13 @@ public final class OmTables {
     /** /volume/bucket/directory id → a deleted directory whose content is still to be deleted. */
     public static final Table<String, DeletedDirectory> DELETED_DIRECTORIES =
             new Table<>("deletedDirectoryTable", Codec.TEXT, Codec.message(DeletedDirectory.parser()));
+
+    /** Id of a directory in or below which a file was written → its row in {@link #KEYS}. */
+    public static final Table<Long, String> DIRECTORY_LINKS = new Table<>("directoryLinkTable", Codec.LONG, Codec.TEXT);
+
+    /** The row that a file will have in {@link #KEYS} → the sessions that are creating it. */
+    public static final Table<String, FileClaim> FILE_CLAIMS =
+            new Table<>("fileClaimTable", Codec.TEXT, Codec.message(FileClaim.parser()));
 
     /** /target/sequence number → an event that was not delivered yet; see {@link Notifications}. */
     public static final Table<String, Notification> NOTIFICATIONS =
@@ -152,6 +160,8 @@ public final class OmTables {
                     PREFIXES,
                     DELETION_HOLDS,
                     TASKS,
+                    DIRECTORY_LINKS,
+                    FILE_CLAIMS,
                     META));
 
     private OmTables() {}

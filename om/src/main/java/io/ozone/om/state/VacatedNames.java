@@ -3,6 +3,8 @@ package io.ozone.om.state;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Tx;
 import io.ozone.om.tree.Directories;
+import io.ozone.om.tree.FileClaims;
+import io.ozone.om.tree.TreeTx;
 import io.ozone.raft.Stamp;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.OmCommand;
@@ -11,7 +13,7 @@ import java.util.UUID;
 
 /**
  * Remembers when clients deleted a file or directory or renamed it away, so that a writer that began earlier does not
- * bring it back.
+ * bring it back. Writers with leases have {@link FileClaims} instead.
  *
  * <p>The records lie in a fixed number of slots, chosen by the name's hash, so they need no cleanup. A record lasts
  * until another name takes its slot: with a probability of 96% for 10,000 further deletions and renames. A stale writer
@@ -25,6 +27,7 @@ public final class VacatedNames {
     /** Records that the command has taken the file away from this name. A directory's name ends with a slash. */
     public static void add(Tx tx, Stamp stamp, OmCommand command, Bucket bucket, String name) {
         if (command.getFenceWriters() && Directories.areIn(bucket)) {
+            FileClaims.cancel(TreeTx.of(tx).stored(), bucket, name);
             Slot slot = Slot.of(bucket, name);
             tx.put(OmTables.META, slot.hashRow(), slot.hash());
             tx.put(OmTables.META, slot.indexRow(), stamp.index());

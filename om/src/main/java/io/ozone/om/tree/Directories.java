@@ -3,7 +3,6 @@ package io.ozone.om.tree;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
-import io.ozone.kv.Tx;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
@@ -70,24 +69,6 @@ public final class Directories {
         return directory.hasChildren()
                 ? directory.getChildren() == 0
                 : isEmpty(stored, bucketRow, directory.getDirectoryId());
-    }
-
-    /**
-     * Notes that something was put into a directory or taken out.
-     *
-     * @param row of the directory; empty = the bucket itself, which is not counted
-     * @return the directory; null = the bucket itself
-     */
-    public static Key count(Tx stored, String row, int more) {
-        Key directory = row.isEmpty() ? null : stored.get(OmTables.KEYS, row).orElseThrow();
-        if (directory == null || !directory.hasChildren()) {
-            return directory;
-        }
-        Key counted = directory.toBuilder()
-                .setChildren(directory.getChildren() + more)
-                .build();
-        stored.put(OmTables.KEYS, row, counted);
-        return counted;
     }
 
     private static boolean isEmpty(Reader stored, String bucketRow, long directory) {

@@ -22,6 +22,14 @@ public final class FileChecks {
         if (there != null && !file.getReplace()) {
             throw new Refusal(ErrorCode.KEY_ALREADY_EXISTS, "There is already a file '" + path + "'");
         }
+        if (file.getLease() != 0
+                && !file.getReplace()
+                && !FileClaims.find(stored, bucket, path).isEmpty()) {
+            throw new Refusal(
+                    ErrorCode.KEY_ALREADY_EXISTS,
+                    "Another writer is creating the file '" + path
+                            + "'. If it has died, wait for its lease to expire, or delete the file");
+        }
         if (!file.getCreateParents()) {
             return PathEntry.requireParent(stored, bucket, path);
         }

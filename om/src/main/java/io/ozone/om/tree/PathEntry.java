@@ -78,14 +78,14 @@ public record PathEntry(String row, String path, Key key) {
         return path.substring(0, Math.max(0, path.lastIndexOf('/')));
     }
 
-    private static Key rootOf(Bucket bucket) {
-        return Key.newBuilder()
+    public static Key rootOf(Bucket bucket) {
+        Key.Builder root = Key.newBuilder()
                 .setObjectId(bucket.getObjectId())
                 .setDirectoryId(Directories.root(bucket))
                 .setCreatedMillis(bucket.getCreatedMillis())
                 .setModifiedMillis(bucket.getModifiedMillis())
-                .setOwner(bucket.getOwner())
-                .build();
+                .setOwner(bucket.getOwner());
+        return (bucket.hasAttributes() ? root.setAttributes(bucket.getAttributes()) : root).build();
     }
 
     private static void requireDirectories(Bucket bucket) {

@@ -1,6 +1,7 @@
 package io.ozone.om.tree;
 
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.Table;
 import io.ozone.kv.Tx;
 import io.ozone.om.state.OmTables;
@@ -8,6 +9,7 @@ import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
 import io.ozone.raft.Stamp;
 import io.ozone.wire.om.Bucket;
+import io.ozone.wire.om.FileAttributes;
 import io.ozone.wire.om.Key;
 
 /**
@@ -21,11 +23,14 @@ public final class TreeTx extends TreeReader implements Tx {
     private final Tx tx;
     private final Stamp stamp;
     private int created;
+    /** The row of the bucket whose own directory has changed; empty = none. */
+    private String changedRoot = "";
+
     private boolean prunes = true;
 
     public TreeTx(Tx tx, Stamp stamp) {
         super(tx);
-        this.tx = tx;
+        this.tx = new DirectoryLinks.Cleaning(tx);
         this.stamp = stamp;
     }
 
@@ -80,13 +85,74 @@ public final class TreeTx extends TreeReader implements Tx {
         String path = name.endsWith("/") ? name.substring(0, name.length() - 1) : name;
         for (String above = PathEntry.parentOf(path); !above.isEmpty(); above = PathEntry.parentOf(above)) {
             String row = Directories.find(tx, bucketRow, Directories.root(tree), above + "/");
-            Key directory = Directories.count(tx, row, -1);
-            if (!prunes || !directory.getImplicit() || !directory.hasChildren() || directory.getChildren() > 0) {
+            Key directory = count(bucketRow, row, -1);
+            if (!prunes
+                    || !directory.getImplicit()
+                    || !directory.hasChildren()
+                    || directory.getChildren() > 0
+                    || FileClaims.areIn(tx, bucketRow, directory)) {
                 return;
             }
             tx.delete(OmTables.KEYS, row);
         }
-        // The bucket itself has no row.
+        count(bucketRow, "", -1);
+    }
+
+    /**
+     * Notes that something was put into a directory, replaced or taken out.
+     *
+     * @param row of the directory; empty = the bucket itself, which is not counted
+     * @return the directory; null = the bucket itself
+     */
+    public Key count(String bucketRow, String row, int more) {
+        boolean hasTimes = stamp.version() >= ClusterVersion.FILE_LEASES;
+        if (row.isEmpty()) {
+            changedRoot = hasTimes ? bucketRow : "";
+            return null;
+        }
+        Key.Builder directory = tx.get(OmTables.KEYS, row).orElseThrow().toBuilder();
+        if (directory.hasChildren()) {
+            directory.setChildren(directory.getChildren() + more);
+        }
+        if (hasTimes) {
+            directory.getAttributesBuilder().setEntriesMillis(stamp.timeMillis());
+        }
+        Key counted = directory.build();
+        tx.put(OmTables.KEYS, row, counted);
+        return counted;
+    }
+
+    /** After the command, because commands write the bucket's row from copies that they have read earlier. */
+    public void finish() {
+        if (!changedRoot.isEmpty()) {
+            Bucket.Builder bucket = tx.get(OmTables.BUCKETS, changedRoot).orElseThrow().toBuilder();
+            bucket.getAttributesBuilder().setEntriesMillis(stamp.timeMillis());
+            tx.put(OmTables.BUCKETS, changedRoot, bucket.build());
+        }
+    }
+
+    /** Writers of keys know no attributes. They must neither make a private file public, nor lock its owner out. */
+    private static Key withAttributesOf(Bucket tree, Key old, Key key) {
+        return key.toBuilder()
+                .setAttributes(old.getAttributes())
+                .addAllExtendedAttributes(old.getExtendedAttributesList())
+                .setOwner((tree.getAttributes().getEnforced() ? old : key).getOwner())
+                .build();
+    }
+
+    /** A new entry gets the group of its directory, as in HDFS. Where modes are enforced, each gets a mode. */
+    private Key withDefaults(Bucket tree, String above, String name, Key key) {
+        FileAttributes parent = above.isEmpty()
+                ? tree.getAttributes()
+                : tx.get(OmTables.KEYS, above).orElseThrow().getAttributes();
+        Key.Builder entry = key.toBuilder();
+        if (key.getAttributes().getGroup().isEmpty() && !parent.getGroup().isEmpty()) {
+            entry.getAttributesBuilder().setGroup(parent.getGroup());
+        }
+        if (!key.getAttributes().hasMode() && tree.getAttributes().getEnforced()) {
+            entry.getAttributesBuilder().setMode(name.endsWith("/") ? 0755 : 0644);
+        }
+        return entry.build();
     }
 
     /** A command that sets the modification time to its own time writes the key again. */
@@ -108,9 +174,9 @@ public final class TreeTx extends TreeReader implements Tx {
             Key there = tx.get(OmTables.KEYS, row).orElse(null);
             if (there == null) {
                 requireFree(bucketRow, directory, above, part, name);
-                there = implicit(newId(), key.getOwner());
+                there = withDefaults(tree, above, part, implicit(newId(), key.getOwner()));
                 tx.put(OmTables.KEYS, row, there);
-                Directories.count(tx, above, 1);
+                count(bucketRow, above, 1);
             }
             directory = there.getDirectoryId();
             above = row;
@@ -120,7 +186,12 @@ public final class TreeTx extends TreeReader implements Tx {
         Key old = tx.get(OmTables.KEYS, row).orElse(null);
         if (old == null) {
             requireFree(bucketRow, directory, above, last, name);
-            Directories.count(tx, above, 1);
+        }
+        if (old == null || old.getObjectId() != key.getObjectId()) {
+            count(bucketRow, above, old == null ? 1 : 0);
+            key = old != null && old.hasAttributes() && !key.hasAttributes()
+                    ? withAttributesOf(tree, old, key)
+                    : withDefaults(tree, above, last, key);
         }
         if (!last.endsWith("/")) {
             tx.put(OmTables.KEYS, row, key);
@@ -138,6 +209,10 @@ public final class TreeTx extends TreeReader implements Tx {
     /** The children keep their count, and their age, which counts from the directory's rename. */
     private static Key withChildrenOf(Key old, Key directory) {
         Key.Builder changed = directory.toBuilder().setRenamedMillis(old.getRenamedMillis());
+        if (old.hasAttributes()) {
+            changed.setAttributes(old.getAttributes());
+        }
+        changed.clearExtendedAttributes().addAllExtendedAttributes(old.getExtendedAttributesList());
         return (old.hasChildren() ? changed.setChildren(old.getChildren()) : changed.clearChildren()).build();
     }
 
@@ -189,7 +264,7 @@ public final class TreeTx extends TreeReader implements Tx {
             throw new Refusal(ErrorCode.NOT_A_FILE, "'" + whole + "' is a directory, not a file");
         }
         tx.delete(OmTables.KEYS, row);
-        Directories.count(tx, above, -1);
+        count(bucketRow, above, -1);
     }
 
     /** An id that is higher than those of all buckets and directories so far. */

@@ -237,7 +237,8 @@ class KeyTest {
         om.must(of(commit(V, B, "key", session).setCondition(ifEtag("e1"))));
         session = om.open(V, B, "key");
         assertThat(om.refused(of(commit(V, B, "key", session).setCondition(ifEtag("e1")))))
-                .isEqualTo(ErrorCode.ETAG_NOT_AVAILABLE);
+                .isEqualTo(ErrorCode.ETAG_MISMATCH);
+        om.must(of(commit(V, B, "key", session).setCondition(ifEtag("d41d8cd98f00b204e9800998ecf8427e"))));
     }
 
     @Test

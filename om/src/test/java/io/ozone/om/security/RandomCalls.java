@@ -12,8 +12,10 @@ import io.ozone.om.state.Versions;
 import io.ozone.wire.KeyValue;
 import io.ozone.wire.om.AclEntry;
 import io.ozone.wire.om.AclType;
+import io.ozone.wire.om.AttributeChange;
 import io.ozone.wire.om.BucketConfigurationKind;
 import io.ozone.wire.om.CreateBucketCommand;
+import io.ozone.wire.om.SetAttributesCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -91,10 +93,11 @@ final class RandomCalls {
                     random.nextInt(message instanceof CreateBucketCommand.Builder ? 2 : 20) == 0 ? "other" : bucket;
                 case "key", "path", "from_key", "from_path", "name", "keys" ->
                     field.getJavaType() == FieldDescriptor.JavaType.STRING ? name : null;
-                case "to_key", "to_path" -> name();
+                case "to_key", "to_path", "source_path" -> name();
                 case "prefix" -> name.substring(0, random.nextInt(name.length() + 1));
                 case "start_after", "key_marker" -> random.nextInt(4) == 0 ? name() : null;
-                case "session" -> session;
+                case "session" ->
+                    message instanceof SetAttributesCommand.Builder && random.nextInt(4) > 0 ? 0L : session;
                 case "upload_id" -> upload;
                 case "part_number" -> upload.isEmpty() ? 0 : 1;
                 case "parts" -> Commands.part(1, Commands.md5(1));
@@ -114,7 +117,15 @@ final class RandomCalls {
                 case "versions", "commit" -> random.nextBoolean() ? fill(message.newBuilderForField(field)) : null;
                 case "file" ->
                     bucket.equals("tree") && random.nextBoolean() ? fill(message.newBuilderForField(field)) : null;
-                case "object", "change" -> pick(field.getEnumType().getValues());
+                case "object", "change" ->
+                    field.getJavaType() == FieldDescriptor.JavaType.ENUM
+                            ? pick(field.getEnumType().getValues())
+                            : pick(List.of(
+                                            AttributeChange.newBuilder().setMode(0700),
+                                            AttributeChange.newBuilder().setOwner("robot")))
+                                    .build();
+                case "lease" ->
+                    field.getType() == FieldDescriptor.Type.FIXED64 && random.nextInt(4) > 0 ? (Object) 1L : null;
                 case "kind" -> BucketConfigurationKind.TAGGING.getValueDescriptor();
                 default ->
                     field.getJavaType() == FieldDescriptor.JavaType.BOOLEAN ? (Object) random.nextBoolean() : null;

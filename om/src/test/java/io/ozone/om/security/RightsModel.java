@@ -11,6 +11,7 @@ import io.ozone.om.state.Rows;
 import io.ozone.om.tree.Directories;
 import io.ozone.wire.om.AclEntry;
 import io.ozone.wire.om.Bucket;
+import io.ozone.wire.om.FileAttributes;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.S3Secret;
 import io.ozone.wire.om.Upload;
@@ -30,8 +31,13 @@ import java.util.stream.Stream;
  */
 final class RightsModel {
     /** Rows that follow from other changes. */
-    private static final Set<Table<?, ?>> DERIVED =
-            Set.of(OmTables.DELETED, OmTables.DELETED_DIRECTORIES, OmTables.META, OmTables.USERS);
+    private static final Set<Table<?, ?>> DERIVED = Set.of(
+            OmTables.DELETED,
+            OmTables.DELETED_DIRECTORIES,
+            OmTables.META,
+            OmTables.USERS,
+            OmTables.FILE_CLAIMS,
+            OmTables.DIRECTORY_LINKS);
 
     private final String user;
     /** By table and row. Keys are under their whole names, also implicit directories. */
@@ -221,6 +227,31 @@ final class RightsModel {
                             && containers(name).stream()
                                     .anyMatch(above -> above.endsWith("/") && has(Right.DELETE, above));
         }
+        if (old.getObjectId() == now.getObjectId()
+                && !old.getOwner().equals(now.getOwner())
+                && old.getDirectoryId() == now.getDirectoryId()) {
+            return has(Right.WRITE_ACL, name);
+        }
+        if (old.getOwner().equals(user)
+                && hasWhere(Right.CREATE, name)
+                && now.equals(old.toBuilder()
+                        .setUpdateId(now.getUpdateId())
+                        .setAttributes(now.getAttributes())
+                        .clearImplicit()
+                        .setReplication(now.getReplication())
+                        .build())) {
+            return true;
+        }
+        if (rows(OmTables.OPEN_KEYS).values().stream()
+                        .anyMatch(open -> open.getObjectId() == old.getWriter()
+                                && open.getOwner().equals(user))
+                && now.equals(old.toBuilder()
+                        .clearWriter()
+                        .clearOtherName()
+                        .clearLease()
+                        .build())) {
+            return true;
+        }
         boolean ownFile = old.getWriter() != 0 && old.getOwner().equals(user);
         if (old.getObjectId() == now.getObjectId() && !old.getAclsList().equals(now.getAclsList())) {
             // A key that is deleted and restored has lost its entries.
@@ -245,7 +276,11 @@ final class RightsModel {
     }
 
     private boolean mayTouchWrite(String name, Key open, RightsModel admitted) {
-        return open == null ? admitted.mayStore(name) : open.getOwner().equals(user) || has(Right.WRITE, name);
+        return open == null
+                ? admitted.mayStore(name)
+                : open.getOwner().equals(user)
+                        || has(Right.WRITE, name)
+                        || (open.getLease() != 0 && has(Right.DELETE, name));
     }
 
     private boolean isPartOfOwnSession(String name) {
@@ -267,7 +302,10 @@ final class RightsModel {
     /** Without what changes with the content of a volume, bucket or directory. */
     private static Object withoutCounts(Object row) {
         if (row instanceof Key key) {
-            return key.toBuilder().clearChildren().build();
+            return key.toBuilder()
+                    .clearChildren()
+                    .setAttributes(key.getAttributes().toBuilder().clearEntriesMillis())
+                    .build();
         }
         if (row instanceof Bucket || row instanceof Volume) {
             Message.Builder rest = ((Message) row).toBuilder();
@@ -275,7 +313,11 @@ final class RightsModel {
                     .filter(field ->
                             field.getName().matches("used_.*|prefix_acls|.*_count|.*_of_buckets|modified_millis"))
                     .forEach(rest::clearField);
-            return rest.build();
+            FileAttributes attributes = (FileAttributes) Demand.field((Message) row, "attributes");
+            return rest.setField(
+                            rest.getDescriptorForType().findFieldByName("attributes"),
+                            attributes.toBuilder().clearEntriesMillis().build())
+                    .build();
         }
         return row;
     }

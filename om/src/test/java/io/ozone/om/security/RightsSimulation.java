@@ -14,6 +14,7 @@ import io.ozone.common.token.SecretKeys;
 import io.ozone.om.Commands;
 import io.ozone.om.FakeScm;
 import io.ozone.om.HeldLog;
+import io.ozone.om.NoDatanodes;
 import io.ozone.om.Replica;
 import io.ozone.om.block.BlockSource;
 import io.ozone.om.block.ContainerLocations;
@@ -239,7 +240,7 @@ class RightsSimulation {
             case CHECK_FILE ->
                 rows.has(Right.WRITE, in + query.getCheckFile().getPath())
                         || rows.hasWhere(Right.CREATE, in + query.getCheckFile().getPath());
-            case LIST_VOLUMES, SERVICE_LIST, GET_READ_ONLY -> true;
+            case LIST_VOLUMES, SERVICE_LIST, GET_READ_ONLY, GET_SPACE, RENEW_LEASES, CHECK_WRITE -> true;
             default -> false;
         };
     }
@@ -410,7 +411,8 @@ class RightsSimulation {
                 new Admission(authorizer, names, limits, keys, new NotificationTargets(Set.of(), 1)),
                 authorizer,
                 new OmQueries(100, Services::getDefaultInstance),
-                new BlockLocator(locations),
+                new BlockLocator(locations, NoDatanodes.ENDS),
+                NoDatanodes.recovery(new HeldLog(replica, Runnable::run)),
                 new BlockTokens(secretKeys, Duration.ofHours(1), Clock.SYSTEM),
                 StoredSecrets.plain(Clock.SYSTEM),
                 Map.of(),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.om.Commands;
 import io.ozone.om.HeldLog;
+import io.ozone.om.NoDatanodes;
 import io.ozone.om.Replica;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
@@ -39,7 +40,8 @@ class WritesInFlightTest {
     @BeforeEach
     void open(@TempDir Path directory) {
         replica = new Replica(directory);
-        writes = new StaleWrites(new HeldLog(replica, inFlight::add), Runnable::run);
+        HeldLog log = new HeldLog(replica, inFlight::add);
+        writes = new StaleWrites(log, NoDatanodes.recovery(log), Runnable::run);
         replica.must(Commands.of(Commands.volume(V)));
         replica.must(Commands.of(Commands.bucket(V, B).setLayout(BucketLayout.FILE_SYSTEM_OPTIMIZED)));
         replica.put(V, B, "job/out/", 0);
@@ -83,7 +85,7 @@ class WritesInFlightTest {
     void anEarlierPutDoesNotReplaceAFileThatARenameOfItsDirectoryBrings() {
         long put = replica.open(V, B, PART);
         replica.put(V, B, "tmp/", 0);
-        var file = writes.submit(beginFile("tmp/part-0"));
+        var file = submitted(beginFile("tmp/part-0"));
         applyAll();
 
         assertRefusedBehind(Commands.of(Commands.commit(V, B, PART, put)), rename("tmp", "job/out"));
@@ -111,13 +113,14 @@ class WritesInFlightTest {
         replica.put(V, B, PART, 7);
         OmCommand stale = beginFile(PART);
         long put = replica.open(V, B, PART);
-        var deletion = writes.submit(delete(PART));
+        var deletion = submitted(delete(PART));
         applyAll();
-        writes = new StaleWrites(new HeldLog(replica, inFlight::add), Runnable::run);
+        HeldLog log = new HeldLog(replica, inFlight::add);
+        writes = new StaleWrites(log, NoDatanodes.recovery(log), Runnable::run);
 
         assertRefusedBehind(stale);
-        var results = List.of(
-                deletion, writes.submit(Commands.of(Commands.commit(V, B, PART, put))), writes.submit(beginFile(PART)));
+        var results =
+                List.of(deletion, submitted(Commands.of(Commands.commit(V, B, PART, put))), submitted(beginFile(PART)));
         applyAll();
         assertThat(results).allMatch(reply -> reply.join().getError().isEmpty());
     }
@@ -127,9 +130,7 @@ class WritesInFlightTest {
         replica.put(V, B, "job/out/old", 7);
 
         var results = List.of(
-                writes.submit(beginFile(PART)),
-                writes.submit(delete("job/out/old")),
-                writes.submit(beginFile("job/out/part-1")));
+                submitted(beginFile(PART)), submitted(delete("job/out/old")), submitted(beginFile("job/out/part-1")));
 
         assertThat(inFlight).hasSameSizeAs(results);
     }
@@ -152,8 +153,8 @@ class WritesInFlightTest {
     }
 
     private void assertRefusedBehind(OmCommand stale, OmCommand... earlier) {
-        var replies = List.of(earlier).stream().map(writes::submit).toList();
-        CompletableFuture<OmReply> refused = writes.submit(stale);
+        var replies = List.of(earlier).stream().map(this::submitted).toList();
+        CompletableFuture<OmReply> refused = submitted(stale);
         applyAll();
         assertThat(replies).allMatch(reply -> reply.join().getError().isEmpty());
         assertThat(refused).isCompletedExceptionally();
@@ -204,5 +205,9 @@ class WritesInFlightTest {
                         .setPath(path)
                         .setRecursive(true))
                 .build();
+    }
+
+    private CompletableFuture<OmReply> submitted(OmCommand command) {
+        return writes.submit(command, () -> {});
     }
 }

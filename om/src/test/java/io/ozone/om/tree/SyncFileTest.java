@@ -10,12 +10,14 @@ import io.ozone.om.state.Invariants;
 import io.ozone.om.state.OmTables;
 import io.ozone.wire.Block;
 import io.ozone.wire.om.BucketLayout;
+import io.ozone.wire.om.DeleteOpenKeysCommand;
 import io.ozone.wire.om.DeletePathCommand;
 import io.ozone.wire.om.FileCreation;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.RecoverLeaseCommand;
 import io.ozone.wire.om.RenamePathCommand;
+import io.ozone.wire.om.SetBucketPropertyCommand;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -161,6 +163,56 @@ class SyncFileTest {
         assertThat(om.refused(Commands.of(Commands.commit(V, B, "next", next, third))))
                 .isEqualTo(ErrorCode.SESSION_NOT_FOUND);
         assertThat(freed()).containsExactly(second, third);
+    }
+
+    /** As after a restore of OM to a time before the writer began its second block. */
+    @Test
+    void aWriterThatIsAheadOfOmNeitherCutsNorSkipsAGrowingBlock() {
+        long session = beginGrowing("file", first, second);
+        OmCommand.Builder sync = Commands.sync(V, B, "file", session, second).toBuilder();
+        sync.getSyncFileBuilder().setLength(100);
+        OmCommand.Builder abort = Commands.abort(V, B, "file", session).toBuilder();
+        abort.getAbortKeyBuilder().setEnd(second);
+
+        assertThat(om.refused(sync.build())).isEqualTo(ErrorCode.INVALID_ARGUMENT);
+        assertThat(om.refused(abort.build())).isEqualTo(ErrorCode.INVALID_STATE);
+        om.must(OmCommand.newBuilder()
+                .setDeleteOpenKeys(DeleteOpenKeysCommand.newBuilder()
+                        .addAllRows(om.rows(OmTables.OPEN_KEYS))
+                        .setLeaveGrowing(true))
+                .build());
+
+        assertThat(om.rows(OmTables.OPEN_KEYS)).isEmpty();
+        assertThat(file("file").getGrowing()).isEqualTo(first);
+        assertThat(freed()).containsExactly(second);
+    }
+
+    @Test
+    void aQuotaStopsFurtherGrowthButRefusesNoSyncedBytes() {
+        long session = beginGrowing("file", first);
+        om.must(OmCommand.newBuilder()
+                .setSetBucketProperty(SetBucketPropertyCommand.newBuilder()
+                        .setVolume(V)
+                        .setBucket(B)
+                        .setSpaceQuota(50))
+                .build());
+        beginGrowing("other", second);
+        assertThat(file("other").hasGrowing()).isFalse();
+
+        om.must(Commands.of(Commands.commit(V, B, "file", session, grown(first, 90, false))));
+
+        assertThat(om.bucket(V, B).getUsedBytes()).isEqualTo(3 * 105);
+    }
+
+    private long beginGrowing(String path, Block... blocks) {
+        long session = om.must(Commands.of(Commands.open(V, B, path, blocks)
+                        .setFile(FileCreation.newBuilder().setLease(7))))
+                .getOpenedKey()
+                .getSession();
+        OmCommand.Builder sync = Commands.sync(V, B, path, session, grown(blocks[0], 0, true)).toBuilder();
+        sync.getSyncFileBuilder().setGrowth(100);
+        om.must(sync.build());
+        return session;
     }
 
     /** Opens a session for a file with these blocks. */

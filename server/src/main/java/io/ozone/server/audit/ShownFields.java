@@ -33,6 +33,7 @@ final class ShownFields {
             "upload_id",
             "part_number",
             "source",
+            "source_path",
             // What changes.
             "length",
             "owner",
@@ -53,6 +54,11 @@ final class ShownFields {
             "recursive",
             "replace",
             "read_only",
+            "change",
+            "group",
+            "enforced",
+            "set_extended",
+            "remove_extended",
             // Names of secrets and keys, not their values.
             "access_id",
             "name",

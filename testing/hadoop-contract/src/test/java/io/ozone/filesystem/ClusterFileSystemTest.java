@@ -119,11 +119,9 @@ class ClusterFileSystemTest {
     void ofTwoThatCreateAFileOneFails() throws IOException {
         Path file = new Path(BUCKET, "lock");
         FSDataOutputStream first = files.create(file, false);
-        FSDataOutputStream second = files.create(file, false);
-        first.write(1);
-        second.write(2);
-        second.close();
-        assertThatThrownBy(first::close).isInstanceOf(FileAlreadyExistsException.class);
+        assertThatThrownBy(() -> files.create(file, false)).isInstanceOf(FileAlreadyExistsException.class);
+        first.write(2);
+        first.close();
         try (FSDataInputStream in = files.open(file)) {
             assertThat(in.read()).isEqualTo(2);
         }
@@ -295,15 +293,6 @@ class ClusterFileSystemTest {
         FileContext cluster = FileContext.getFileContext(uri, configuration);
         assertThat(cluster.getFileStatus(new Path(BUCKET, "old")).getLen()).isEqualTo(5);
         assertThat(cluster.util().exists(new Path(BUCKET, "fresh"))).isFalse();
-    }
-
-    @Test
-    void aFileDoesNotChange() throws IOException {
-        Path file = write(new Path(BUCKET, "file"), "old");
-        assertThatThrownBy(() -> files.append(file))
-                .isInstanceOf(UnsupportedOperationException.class)
-                .hasMessageContaining("only replaced");
-        assertThatThrownBy(() -> files.truncate(file, 1)).isInstanceOf(UnsupportedOperationException.class);
     }
 
     @Test

@@ -88,8 +88,8 @@ class FileShellTest {
         assertThat(run("-mkdir", "-p", "/reported/bucket")).isZero();
         assertThat(run("-touchz", file)).isZero();
 
-        assertThat(errors(1, "-setfattr", "-n", "user.a", file))
-                .startsWith("setfattr: Not supported: ")
+        assertThat(errors(1, "-setfacl", "-b", file))
+                .startsWith("setfacl: Not supported: ")
                 .hasLineCount(1);
         assertThat(errors(1, "-ls", "s3a://demo/"))
                 .contains("/volume/bucket/path")

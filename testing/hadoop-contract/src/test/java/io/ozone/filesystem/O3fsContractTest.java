@@ -1,7 +1,9 @@
 package io.ozone.filesystem;
 
 import org.apache.hadoop.conf.Configuration;
+import org.apache.hadoop.fs.contract.AbstractContractAppendTest;
 import org.apache.hadoop.fs.contract.AbstractContractBulkDeleteTest;
+import org.apache.hadoop.fs.contract.AbstractContractConcatTest;
 import org.apache.hadoop.fs.contract.AbstractContractContentSummaryTest;
 import org.apache.hadoop.fs.contract.AbstractContractCopyFromLocalTest;
 import org.apache.hadoop.fs.contract.AbstractContractCreateTest;
@@ -212,6 +214,20 @@ public final class O3fsContractTest {
             super(buffers);
         }
 
+        @Override
+        protected AbstractFSContract createContract(Configuration configuration) {
+            return Contract.o3fs(configuration);
+        }
+    }
+
+    public static final class Append extends AbstractContractAppendTest {
+        @Override
+        protected AbstractFSContract createContract(Configuration configuration) {
+            return Contract.o3fs(configuration);
+        }
+    }
+
+    public static final class Concat extends AbstractContractConcatTest {
         @Override
         protected AbstractFSContract createContract(Configuration configuration) {
             return Contract.o3fs(configuration);

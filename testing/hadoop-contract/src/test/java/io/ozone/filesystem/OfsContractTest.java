@@ -1,7 +1,9 @@
 package io.ozone.filesystem;
 
 import org.apache.hadoop.conf.Configuration;
+import org.apache.hadoop.fs.contract.AbstractContractAppendTest;
 import org.apache.hadoop.fs.contract.AbstractContractBulkDeleteTest;
+import org.apache.hadoop.fs.contract.AbstractContractConcatTest;
 import org.apache.hadoop.fs.contract.AbstractContractContentSummaryTest;
 import org.apache.hadoop.fs.contract.AbstractContractCopyFromLocalTest;
 import org.apache.hadoop.fs.contract.AbstractContractCreateTest;
@@ -219,6 +221,20 @@ public final class OfsContractTest {
             super(buffers);
         }
 
+        @Override
+        protected AbstractFSContract createContract(Configuration configuration) {
+            return Contract.ofs(configuration);
+        }
+    }
+
+    public static final class Append extends AbstractContractAppendTest {
+        @Override
+        protected AbstractFSContract createContract(Configuration configuration) {
+            return Contract.ofs(configuration);
+        }
+    }
+
+    public static final class Concat extends AbstractContractConcatTest {
         @Override
         protected AbstractFSContract createContract(Configuration configuration) {
             return Contract.ofs(configuration);

@@ -1,8 +1,10 @@
 package io.ozone.om.command.bucket;
 
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.Tx;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
+import io.ozone.raft.Stamp;
 import io.ozone.wire.om.Volume;
 
 /** Counters of buckets that are not in the buckets' own rows: those of their volume, and the number of all buckets. */
@@ -24,5 +26,14 @@ final class BucketCounts {
         if (moreBuckets != 0) {
             tx.put(OmTables.META, OmTables.BUCKET_COUNT, all(tx) + moreBuckets);
         }
+    }
+
+    /** A volume is a directory of buckets. */
+    static Volume withChangedEntries(Volume volume, Stamp stamp) {
+        return stamp.version() < ClusterVersion.FILE_LEASES
+                ? volume
+                : volume.toBuilder()
+                        .setAttributes(volume.getAttributes().toBuilder().setEntriesMillis(stamp.timeMillis()))
+                        .build();
     }
 }

@@ -51,7 +51,11 @@ public final class DeleteBucket {
             deletePrefixes(tx, bucket);
         }
         tx.delete(OmTables.BUCKETS, Rows.bucket(bucket.getVolume(), bucket.getName()));
-        BucketCounts.change(tx, Namespace.volume(tx, bucket.getVolume()), -1, -bucket.getSpaceQuota());
+        BucketCounts.change(
+                tx,
+                BucketCounts.withChangedEntries(Namespace.volume(tx, bucket.getVolume()), stamp),
+                -1,
+                -bucket.getSpaceQuota());
         return OmReply.getDefaultInstance();
     }
 

@@ -28,6 +28,14 @@ public final class AllocateBlock {
                     ErrorCode.ENTITY_TOO_LARGE,
                     "Key " + command.getKey() + " has " + MAX_BLOCKS + " blocks already, as many as a key may");
         }
+        if (command.hasReplication() && !command.getReplication().equals(open.getReplication())) {
+            if (open.getBlocksCount() > 0 || open.getWriter() != 0 || open.getPartNumber() > 0) {
+                throw new Refusal(
+                        ErrorCode.INVALID_ARGUMENT,
+                        "Key " + command.getKey() + " can name its length only for its first block");
+            }
+            open = open.toBuilder().setReplication(command.getReplication()).build();
+        }
         String row = Rows.openKey(command.getVolume(), command.getBucket(), command.getKey(), command.getSession());
         tx.put(
                 OmTables.OPEN_KEYS,

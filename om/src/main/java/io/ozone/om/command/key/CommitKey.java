@@ -9,6 +9,9 @@ import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
 import io.ozone.om.state.Versions;
+import io.ozone.om.tree.FileClaims;
+import io.ozone.om.tree.PathEntry;
+import io.ozone.om.tree.TreeTx;
 import io.ozone.raft.Stamp;
 import io.ozone.wire.Block;
 import io.ozone.wire.BlockId;
@@ -18,6 +21,7 @@ import io.ozone.wire.om.CommitKeyCommand;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
+import io.ozone.wire.om.SyncFileCommand;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -37,10 +41,24 @@ public final class CommitKey {
         CommitKeyCommand command = whole.getCommitKey();
         Bucket bucket = Namespace.bucket(tx, command.getVolume(), command.getBucket());
         Key open = Namespace.session(tx, bucket, command.getKey(), command.getSession());
-        OmReply reply = apply(tx, stamp, whole.getCaller(), command, bucket, open);
-        tx.delete(
-                OmTables.OPEN_KEYS,
-                Rows.openKey(command.getVolume(), command.getBucket(), command.getKey(), command.getSession()));
+        String row = Rows.openKey(command.getVolume(), command.getBucket(), command.getKey(), command.getSession());
+        OmReply reply;
+        if (open.getLease() != 0 && open.getWriter() != 0) {
+            reply = close(tx, stamp, whole.getCaller(), command, bucket, row);
+        } else if (open.getLease() != 0) {
+            String name = SyncedFiles.currentName(TreeTx.of(tx).stored(), bucket, open, command.getKey());
+            FileClaims.redeem(tx, row, open, name);
+            reply = apply(
+                    tx,
+                    stamp,
+                    whole.getCaller(),
+                    command.toBuilder().setKey(name).build(),
+                    bucket,
+                    open);
+        } else {
+            reply = apply(tx, stamp, whole.getCaller(), command, bucket, open);
+        }
+        tx.delete(OmTables.OPEN_KEYS, row);
         return reply;
     }
 
@@ -61,7 +79,8 @@ public final class CommitKey {
         } else {
             Key old = tx.get(OmTables.KEYS, Rows.key(command.getVolume(), command.getBucket(), command.getKey()))
                     .orElse(null);
-            Conditions.check(command.getCondition(), command.getVolume(), command.getBucket(), command.getKey(), old);
+            Conditions.check(
+                    stamp, command.getCondition(), command.getVolume(), command.getBucket(), command.getKey(), old);
             Key kept = Replacement.apply(tx, stamp, bucket, command.getKey(), old, written, unused, 0);
             Notifications.addWritten(tx, stamp, caller, bucket, command.getKey(), kept);
             reply.setKey(kept).setVersionId(Versions.idIn(bucket, kept));
@@ -71,7 +90,42 @@ public final class CommitKey {
         return reply.build();
     }
 
-    /** Commits a file that can be read already. */
+    /** A last sync, and the end of the session. The file keeps what was changed while it was written. */
+    private static OmReply close(
+            Tx tx, Stamp stamp, Caller caller, CommitKeyCommand command, Bucket bucket, String row) {
+        Tx stored = TreeTx.of(tx).stored();
+        SyncedFiles.fileOf(stored, row)
+                .ifPresent(old -> Conditions.check(
+                        stamp,
+                        command.getCondition(),
+                        command.getVolume(),
+                        command.getBucket(),
+                        old.path(),
+                        old.key()));
+        SyncFile.apply(
+                tx,
+                stamp,
+                SyncFileCommand.newBuilder()
+                        .setVolume(command.getVolume())
+                        .setBucket(command.getBucket())
+                        .setKey(command.getKey())
+                        .setSession(command.getSession())
+                        .addAllBlocks(command.getBlocksList())
+                        .setLength(command.getLength())
+                        .build());
+        PathEntry file = SyncedFiles.fileOf(stored, row).orElseThrow();
+        AbortKey.end(tx, stamp, row, Block.getDefaultInstance());
+        Key.Builder closed =
+                stored.get(OmTables.KEYS, file.row()).orElseThrow().toBuilder().setEtag(command.getEtag());
+        if (command.getMetadataCount() > 0) {
+            closed.clearMetadata().addAllMetadata(command.getMetadataList());
+        }
+        stored.put(OmTables.KEYS, file.row(), closed.build());
+        Notifications.addWritten(tx, stamp, caller, bucket, file.path(), closed.build());
+        return OmReply.newBuilder().setKey(closed.clearBlocks()).build();
+    }
+
+    /** Commits a file that can be read already, for a writer without a lease, which names all blocks again. */
     private static OmReply applySynced(
             Tx tx, Stamp stamp, Caller caller, CommitKeyCommand command, Bucket bucket, Key open) {
         String name = SyncedFiles.nameOf(open, command.getKey());
@@ -89,6 +143,8 @@ public final class CommitKey {
                 .setLength(command.getLength())
                 .setModifiedMillis(stamp.timeMillis())
                 .clearDirectoryId()
+                .clearLease()
+                .clearPinned()
                 .clearBlocks()
                 .addAllBlocks(Tails.without(command.getBlocksList()))
                 .setEtag(command.getEtag());

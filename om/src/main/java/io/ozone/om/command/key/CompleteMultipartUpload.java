@@ -49,7 +49,8 @@ public final class CompleteMultipartUpload {
             return reply(tx, bucket, command.getKey(), old);
         }
         Upload upload = Namespace.upload(tx, bucket, command.getKey(), command.getUploadId());
-        Conditions.check(command.getCondition(), command.getVolume(), command.getBucket(), command.getKey(), old);
+        Conditions.check(
+                stamp, command.getCondition(), command.getVolume(), command.getBucket(), command.getKey(), old);
 
         Parts parts = Parts.of(tx, stamp, bucket, command.getKey(), command.getUploadId(), upload);
         long countedBytes = parts.replicatedBytes();

@@ -1,8 +1,11 @@
 package io.ozone.om.command.key;
 
+import io.ozone.common.checksum.KeyEtags;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.Refusal;
+import io.ozone.raft.Stamp;
 import io.ozone.wire.om.Condition;
 import io.ozone.wire.om.Key;
 import java.util.function.Supplier;
@@ -19,15 +22,15 @@ final class Conditions {
     }
 
     /** @param value the key's current value; null = none */
-    static void check(Condition condition, String volume, String bucket, String key, Key value) {
-        check(condition, key, value, () -> Namespace.noKey(volume, bucket, key));
+    static void check(Stamp stamp, Condition condition, String volume, String bucket, String key, Key value) {
+        check(stamp, condition, key, value, () -> Namespace.noKey(volume, bucket, key));
     }
 
     /**
      * @param there a version or delete marker; null = none
      * @param missing creates the error for a missing version
      */
-    static void check(Condition condition, String key, Key there, Supplier<Refusal> missing) {
+    static void check(Stamp stamp, Condition condition, String key, Key there, Supplier<Refusal> missing) {
         if (there == null) {
             if (needsOne(condition)) {
                 throw missing.get();
@@ -37,7 +40,14 @@ final class Conditions {
         if (condition.getAbsent() && !there.getDeleteMarker()) {
             throw new Refusal(ErrorCode.KEY_ALREADY_EXISTS, "There is a key " + key + " already");
         }
-        checkEtag(condition, key, there);
+        if (there.hasGrowing() && !isNone(condition.toBuilder().clearExists().build())) {
+            throw new Refusal(
+                    ErrorCode.ATOMIC_WRITE_CONFLICT,
+                    "Key " + key
+                            + " is a file that is being written, so it may have changed."
+ + " Wait for its writer, or recover its lease");
+        }
+        checkEtag(stamp, condition, key, there);
         // Rows have milliseconds, but clients see whole seconds.
         if (condition.hasModifiedSeconds()
                 && condition.getModifiedSeconds() != Math.floorDiv(there.getModifiedMillis(), 1000)) {
@@ -63,8 +73,8 @@ final class Conditions {
                 || condition.getUpdateId() != 0;
     }
 
-    private static void checkEtag(Condition condition, String key, Key there) {
-        String etag = there.getEtag();
+    private static void checkEtag(Stamp stamp, Condition condition, String key, Key there) {
+        String etag = stamp.version() >= ClusterVersion.FILE_LEASES ? KeyEtags.of(there) : there.getEtag();
         if (!condition.getEtag().isEmpty() && !condition.getEtag().equals(etag)) {
             throw etag.isEmpty() && !there.getDeleteMarker()
                     ? new Refusal(

@@ -11,6 +11,8 @@ import io.ozone.om.state.Quotas;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
 import io.ozone.om.state.Versions;
+import io.ozone.om.tree.DirectoryLinks;
+import io.ozone.om.tree.FileClaims;
 import io.ozone.om.tree.TreeTx;
 import io.ozone.raft.Stamp;
 import io.ozone.wire.Block;
@@ -72,6 +74,9 @@ public final class CreateKey {
         if (command.hasEncryption()) {
             open.setEncryption(command.getEncryption());
         }
+        if (command.getFile().hasModes()) {
+            open.getAttributesBuilder().setMode(command.getFile().getModes().getOwn());
+        }
         if (command.hasCommit()) {
             if (command.getLease() != 0) {
                 open.addAllBlocks(BlockLeases.take(tx, whole.getCaller(), command));
@@ -79,6 +84,15 @@ public final class CreateKey {
             return CommitKey.apply(tx, stamp, whole.getCaller(), command.getCommit(), bucket, open.build());
         }
         String row = Rows.openKey(command.getVolume(), command.getBucket(), command.getKey(), stamp.index());
+        if (command.getFile().getLease() != 0) {
+            FileClaims.add(
+                    tx,
+                    row,
+                    open.setLease(command.getFile().getLease())
+                            .setPinned(!command.getFile().getCreateParents())
+                            .build());
+            DirectoryLinks.addAbove(TreeTx.of(tx).stored(), bucket, command.getKey());
+        }
         tx.put(OmTables.OPEN_KEYS, row, open.build());
         OpenedKey.Builder opened = OpenedKey.newBuilder()
                 .setSession(stamp.index())

@@ -35,8 +35,8 @@ public final class DeleteKey {
         String row = Rows.key(command.getVolume(), command.getBucket(), command.getKey());
         boolean wasFile = Directories.areIn(bucket) && tx.contains(OmTables.KEYS, row);
         DeletedKey deleted = command.getVersionId().isEmpty()
-                ? deleteKey(tx, bucket, command, removal)
-                : deleteVersion(tx, bucket, command, removal);
+                ? deleteKey(tx, stamp, bucket, command, removal)
+                : deleteVersion(tx, stamp, bucket, command, removal);
         removal.updateUsage();
         if (wasFile && !tx.contains(OmTables.KEYS, row)) {
             VacatedNames.add(tx, stamp, whole, bucket, command.getKey());
@@ -44,13 +44,13 @@ public final class DeleteKey {
         return OmReply.newBuilder().setDeletedKey(deleted).build();
     }
 
-    private static DeletedKey deleteKey(Tx tx, Bucket bucket, DeleteKeyCommand command, Removal removal) {
+    private static DeletedKey deleteKey(Tx tx, Stamp stamp, Bucket bucket, DeleteKeyCommand command, Removal removal) {
         Key key = tx.get(OmTables.KEYS, Rows.key(command.getVolume(), command.getBucket(), command.getKey()))
                 .orElse(null);
         Condition condition = command.getCondition();
         if (!Conditions.isNone(condition)) {
             Key newest = key != null ? key : Versions.newestOther(tx, bucket, command.getKey());
-            Conditions.check(condition, command.getKey(), newest, () -> noKey(command));
+            Conditions.check(stamp, condition, command.getKey(), newest, () -> noKey(command));
         }
         if (key == null && (condition.getExists() || !Versions.areIn(bucket))) {
             throw noKey(command);
@@ -64,10 +64,12 @@ public final class DeleteKey {
                         .build();
     }
 
-    private static DeletedKey deleteVersion(Tx tx, Bucket bucket, DeleteKeyCommand command, Removal removal) {
+    private static DeletedKey deleteVersion(
+            Tx tx, Stamp stamp, Bucket bucket, DeleteKeyCommand command, Removal removal) {
         long number = Versions.number(command.getVersionId());
         if (!Conditions.isNone(command.getCondition())) {
             Conditions.check(
+                    stamp,
                     command.getCondition(),
                     command.getKey(),
                     Versions.find(tx, bucket, command.getKey(), number),

@@ -28,7 +28,7 @@ public final class ExpireKeys {
         for (ExpiredKey expired : command.getKeysList()) {
             String row = Rows.key(bucket.getVolume(), bucket.getName(), expired.getKey());
             tx.get(OmTables.KEYS, row)
-                    .filter(key -> key.getUpdateId() == expired.getUpdateId())
+                    .filter(key -> key.getUpdateId() == expired.getUpdateId() && !key.hasGrowing())
                     .ifPresent(key -> removal.delete(expired.getKey(), key));
         }
         removal.updateUsage();

@@ -10,7 +10,10 @@ import io.ozone.om.tree.TreeTx;
 import io.ozone.raft.Stamp;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.CreateKeyCommand;
+import io.ozone.wire.om.FileCreation;
 import io.ozone.wire.om.Key;
+import io.ozone.wire.om.Modes;
+import java.util.Optional;
 
 /** What distinguishes a file that is written from a key: it can't do without its directory. */
 final class FileWrites {
@@ -20,8 +23,12 @@ final class FileWrites {
     static long begin(Tx tx, Stamp stamp, Bucket bucket, CreateKeyCommand command) {
         String path = command.getKey();
         FileChecks.check(TreeTx.of(tx).stored(), bucket, path, command.getFile());
+        Optional<Modes> parents = Optional.of(command.getFile())
+                .filter(FileCreation::hasModes)
+                .map(FileCreation::getModes)
+                .map(modes -> modes.toBuilder().setOwn(modes.getParents()).build());
         PathEntry parent = command.getFile().getCreateParents()
-                ? CreateDirectory.create(tx, stamp, bucket, PathEntry.parentOf(path), command.getOwner())
+                ? CreateDirectory.create(tx, stamp, bucket, PathEntry.parentOf(path), command.getOwner(), parents)
                 : PathEntry.requireParent(TreeTx.of(tx).stored(), bucket, path);
         return parent.key().getDirectoryId();
     }

@@ -1,15 +1,20 @@
 package io.ozone.om.command.key;
 
 import io.ozone.common.block.Segments;
+import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Tx;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
+import io.ozone.om.state.Quotas;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
+import io.ozone.om.tree.FileClaims;
+import io.ozone.om.tree.TreeTx;
 import io.ozone.raft.Stamp;
 import io.ozone.wire.Block;
 import io.ozone.wire.BlockId;
+import io.ozone.wire.Replication;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.OmReply;
@@ -34,18 +39,29 @@ public final class SyncFile {
                     ErrorCode.INVALID_ARGUMENT,
                     "Key " + command.getKey() + " can't be read before it is committed: it is not written as a file");
         }
-        String name = SyncedFiles.nameOf(open, command.getKey());
+        String name = SyncedFiles.currentName(TreeTx.of(tx).stored(), bucket, open, command.getKey());
+        String row = Rows.openKey(command.getVolume(), command.getBucket(), command.getKey(), command.getSession());
         FileWrites.end(tx, bucket, name, open);
         Key old = tx.get(OmTables.KEYS, Rows.key(command.getVolume(), command.getBucket(), name))
                 .orElse(null);
         Key.Builder file;
         if (open.getWriter() == 0) {
-            Conditions.check(command.getCondition(), command.getVolume(), command.getBucket(), name, old);
-            file = open.toBuilder().clearDirectoryId().clearBlocks().setWriter(command.getSession());
+            Conditions.check(stamp, command.getCondition(), command.getVolume(), command.getBucket(), name, old);
+            FileClaims.redeem(tx, row, open, name);
+            file = newFile(open, command, name);
         } else {
             file = SyncedFiles.requireOwn(old, name, open).toBuilder();
             // Its blocks stay.
             old = file.clone().clearBlocks().build();
+        }
+        long charged = 0;
+        if (file.hasGrowing()) {
+            charged = charge(tx, bucket, old, command);
+            bucket = Quotas.used(bucket, charged, 0);
+            open = open.toBuilder()
+                    .addAllBlocks(Tails.behind(file.getGrowing()))
+                    .build();
+            file.clearGrowing();
         }
         List<Block> left = without(open, command, removeGrown(file, command));
         long more = command.getBlocksList().stream().mapToLong(Block::getLength).sum();
@@ -58,18 +74,68 @@ public final class SyncFile {
                 .setLength(file.getLength() + more)
                 .setUpdateId(stamp.index())
                 .setModifiedMillis(stamp.timeMillis());
-        Key kept = Replacement.apply(tx, stamp, bucket, name, old, file.build(), List.of(), 0);
+        requireLength(file.getLength(), command);
+        List<Block> ended = command.getBlocksList();
+        if (open.getLease() != 0 && mayGrow(bucket, file.getReplication(), command, more)) {
+            file.setGrowing(file.getBlocks(file.getBlocksCount() - 1));
+            ended = ended.subList(0, ended.size() - 1);
+        }
+        Key kept = Replacement.apply(tx, stamp, bucket, name, old, file.build(), List.of(), charged);
         tx.put(
                 OmTables.OPEN_KEYS,
-                Rows.openKey(command.getVolume(), command.getBucket(), command.getKey(), command.getSession()),
+                row,
                 open.toBuilder()
                         .clearBlocks()
                         .addAllBlocks(left)
-                        .addAllBlocks(Tails.of(command.getBlocksList()))
+                        .addAllBlocks(Tails.of(ended))
                         .setWriter(command.getSession())
                         .setModifiedMillis(stamp.timeMillis())
                         .build());
         return OmReply.newBuilder().setKey(kept.toBuilder().clearBlocks()).build();
+    }
+
+    /**
+     * Programs such as HBase take logs from a writer by renaming their directory and recovering each file in it.
+     * No further log may appear there. They create their logs without creating the directory.
+     */
+    private static Key.Builder newFile(Key open, SyncFileCommand command, String name) {
+        if (open.getPinned() && !name.equals(command.getKey())) {
+            throw new Refusal(
+                    ErrorCode.SESSION_NOT_FOUND,
+                    "File '" + command.getKey() + "' can't be synced: its directory was renamed before its first sync");
+        }
+        Key.Builder file =
+                open.toBuilder().clearDirectoryId().clearBlocks().clearPinned().setWriter(command.getSession());
+        return open.getLease() == 0 ? file : file.setLease(1).setOtherName(command.getKey());
+    }
+
+    /** Counts the growth that OM has allowed earlier, which no quota may refuse now. */
+    private static long charge(Tx tx, Bucket bucket, Key file, SyncFileCommand command) {
+        Key grown = command.getBlocksCount() == 0 ? file : SyncedFiles.grown(file, command.getBlocks(0));
+        long bytes = Quotas.replicatedBytes(grown) - Quotas.replicatedBytes(file);
+        tx.put(OmTables.BUCKETS, Rows.bucket(bucket.getVolume(), bucket.getName()), Quotas.used(bucket, bytes, 0));
+        return bytes;
+    }
+
+    /** The command names only changes, which don't fit an OM that was set back to an earlier state. */
+    private static void requireLength(long length, SyncFileCommand command) {
+        if (command.getLength() != 0 && command.getLength() != length) {
+            throw new Refusal(
+                    ErrorCode.INVALID_ARGUMENT,
+                    "File '" + command.getKey() + "' would have " + length + " bytes, but its writer has written "
+                            + command.getLength());
+        }
+    }
+
+    /** Stripes have no common log that could order a fence. Near its quota, a bucket must see every sync. */
+    private static boolean mayGrow(Bucket bucket, Replication replication, SyncFileCommand command, long more) {
+        return command.getGrowth() > 0
+                && command.getBlocksCount() > 0
+                && command.getBlocks(command.getBlocksCount() - 1).getOpenEnded()
+                && !Schemes.isStriped(replication)
+                && (bucket.getSpaceQuota() == 0
+                        || Quotas.replicatedBytes(more + command.getGrowth(), replication)
+                                <= bucket.getSpaceQuota() - bucket.getUsedBytes());
     }
 
     /** If the command names the file's last block again, takes that block out of the file, and returns its id. */

@@ -1,21 +1,29 @@
 package io.ozone.om.command.key;
 
 import io.ozone.common.error.ErrorCode;
+import io.ozone.kv.Reader;
 import io.ozone.kv.Tx;
+import io.ozone.om.state.FreedBlocks;
 import io.ozone.om.state.OmTables;
+import io.ozone.om.state.Quotas;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
+import io.ozone.om.tree.Directories;
+import io.ozone.om.tree.DirectoryLinks;
 import io.ozone.om.tree.PathEntry;
 import io.ozone.om.tree.TreeTx;
 import io.ozone.raft.Stamp;
+import io.ozone.wire.Block;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.Key;
+import java.util.Optional;
 
 /**
  * The link between a file that can be read while it is written and the session that writes it.
  *
  * <p>Each block belongs to one of the two rows. So whoever deletes one of them may free its blocks. The session can go
- * on after a renaming of the file, but not after that of a directory above it, a deletion, or a replacement.
+ * on after a renaming of the file, and with a lease also of a directory above it. It ends with a deletion or a
+ * replacement.
  */
 public final class SyncedFiles {
     private SyncedFiles() {}
@@ -27,6 +35,37 @@ public final class SyncedFiles {
      */
     public static String nameOf(Key open, String opened) {
         return open.getOtherName().isEmpty() ? opened : open.getOtherName();
+    }
+
+    /** As {@link #nameOf}, after renames of directories too. */
+    public static String currentName(Reader stored, Bucket bucket, Key open, String opened) {
+        String name = nameOf(open, opened);
+        return open.getLease() == 0
+                ? name
+                : DirectoryLinks.prefixOf(stored, bucket, open.getDirectoryId())
+                        .map(prefix -> prefix + Directories.nameOf(name))
+                        .orElse(name);
+    }
+
+    /** The file that a session has made readable, unless that was deleted or replaced. */
+    public static Optional<PathEntry> fileOf(Reader stored, String sessionRow) {
+        String bucketRow = Rows.bucketOf(sessionRow);
+        String opened = sessionRow.substring(bucketRow.length() + 1, sessionRow.lastIndexOf('/'));
+        return stored.get(OmTables.OPEN_KEYS, sessionRow)
+                .filter(open -> open.getWriter() != 0)
+                .flatMap(open -> stored.get(OmTables.BUCKETS, bucketRow)
+                        .filter(Directories::areIn)
+                        .map(bucket -> PathEntry.find(stored, bucket, currentName(stored, bucket, open, opened)))
+                        .filter(file -> file.key().getWriter() == open.getWriter()));
+    }
+
+    /** The row of the session that writes a file. */
+    public static String sessionOf(Bucket bucket, PathEntry file) {
+        return Rows.openKey(
+                bucket.getVolume(),
+                bucket.getName(),
+                nameOf(file.key(), file.path()),
+                file.key().getWriter());
     }
 
     /** @param file what has the name of the session's file now; null = nothing */
@@ -41,7 +80,13 @@ public final class SyncedFiles {
 
     /** The session as if it had not given any blocks to its file yet. A rename may have raised the file's order. */
     static Key whole(Key open, Key file) {
-        return open.toBuilder()
+        Key.Builder whole = open.toBuilder();
+        if (file.hasAttributes()) {
+            whole.setAttributes(file.getAttributes());
+        }
+        return whole.setOwner(file.getOwner())
+                .clearExtendedAttributes()
+                .addAllExtendedAttributes(file.getExtendedAttributesList())
                 .setWriterOrder(Math.max(open.getWriterOrder(), file.getWriterOrder()))
                 .clearWriter()
                 .clearOtherName()
@@ -72,34 +117,60 @@ public final class SyncedFiles {
                                 .setOtherName(other)
                                 .setDirectoryId(parent.key().getDirectoryId())
                                 .build()));
+        if (file.getLease() != 0) {
+            DirectoryLinks.addAbove(TreeTx.of(tx).stored(), bucket, to);
+            return file;
+        }
         return file.toBuilder().setOtherName(other.isEmpty() ? "" : opened).build();
     }
 
-    /** Ends the session that writes a file; the file keeps what it has. */
-    public static Key end(Tx tx, Stamp stamp, Bucket bucket, PathEntry file) {
-        String opened = nameOf(file.key(), file.path());
-        AbortKey.end(
-                tx,
-                stamp,
-                Rows.openKey(
-                        bucket.getVolume(), bucket.getName(), opened, file.key().getWriter()));
-        return closed(file.key());
-    }
-
-    /** After the end of a session its file is one like others. */
-    static void release(Tx tx, String openRow, Key open) {
-        if (open.getWriter() == 0) {
-            return;
+    /** The file with its growing block lengthened to the end. Any other block, or an earlier end, changes nothing. */
+    public static Key grown(Key file, Block end) {
+        Block known = file.getGrowing();
+        if (!file.hasGrowing()
+                || !end.getId().equals(known.getId())
+                || end.getLaterSegments() <= known.getLaterSegments()
+                || end.getLength() <= known.getLength()) {
+            return file;
         }
-        String row = open.getOtherName().isEmpty()
-                ? openRow.substring(0, openRow.lastIndexOf('/'))
-                : Rows.bucketOf(openRow) + "/" + open.getOtherName();
-        tx.get(OmTables.KEYS, row)
-                .filter(file -> file.getWriter() == open.getWriter())
-                .ifPresent(file -> tx.put(OmTables.KEYS, row, closed(file)));
+        Key.Builder grown = file.toBuilder()
+                .setGrowing(end.toBuilder().clearOpenEnded())
+                .setLength(file.getLength() + end.getLength() - known.getLength());
+        // Answers to queries may lack the blocks.
+        return (file.getBlocksCount() == 0 ? grown : grown.setBlocks(file.getBlocksCount() - 1, grown.getGrowing()))
+                .build();
     }
 
-    private static Key closed(Key file) {
-        return file.toBuilder().clearWriter().clearOtherName().build();
+    /**
+     * Makes the file one like others. No quota refuses bytes that were acknowledged.
+     *
+     * @param end must have all acknowledged segments of a growing block, because the rest is freed
+     */
+    public static Key close(Tx stored, Stamp stamp, PathEntry found, Block end) {
+        Key file = grown(found.key(), end);
+        Key.Builder closed =
+                file.toBuilder().clearWriter().clearOtherName().clearLease().clearGrowing();
+        if (file.hasGrowing()) {
+            closed.setUpdateId(stamp.index())
+                    .setModifiedMillis(stamp.timeMillis())
+                    .clearWrittenMillis();
+            FreedBlocks.add(stored, stamp, found.row(), file.getReplication(), Tails.behind(file.getGrowing()));
+            String bucketRow = Rows.bucketOf(found.row());
+            long more = Quotas.replicatedBytes(file) - Quotas.replicatedBytes(found.key());
+            stored.put(
+                    OmTables.BUCKETS,
+                    bucketRow,
+                    Quotas.used(stored.get(OmTables.BUCKETS, bucketRow).orElseThrow(), more, 0));
+        }
+        stored.put(OmTables.KEYS, found.row(), closed.build());
+        return closed.build();
+    }
+
+    /** The growing block of a session's file. */
+    public static Optional<Block> growingIn(Reader stored, String sessionRow) {
+        return fileOf(stored, sessionRow)
+                .map(PathEntry::key)
+                .filter(Key::hasGrowing)
+                .map(Key::getGrowing);
     }
 }

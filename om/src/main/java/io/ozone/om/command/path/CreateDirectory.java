@@ -13,7 +13,9 @@ import io.ozone.raft.Stamp;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.CreateDirectoryCommand;
 import io.ozone.wire.om.Key;
+import io.ozone.wire.om.Modes;
 import io.ozone.wire.om.OmReply;
+import java.util.Optional;
 
 /**
  * Creates a directory and the missing ones above it. Each is a key of its own, as if S3 had written it, so it stays
@@ -24,12 +26,19 @@ public final class CreateDirectory {
 
     public static OmReply apply(Tx tx, Stamp stamp, CreateDirectoryCommand command) {
         Bucket bucket = Namespace.bucket(tx, command.getVolume(), command.getBucket());
-        PathEntry directory = create(tx, stamp, bucket, command.getPath(), command.getOwner());
+        PathEntry directory = create(
+                tx,
+                stamp,
+                bucket,
+                command.getPath(),
+                command.getOwner(),
+                command.hasModes() ? Optional.of(command.getModes()) : Optional.empty());
         return OmReply.newBuilder().setKey(directory.key()).build();
     }
 
     /** @return the directory, which may have existed */
-    public static PathEntry create(Tx tx, Stamp stamp, Bucket bucket, String path, String owner) {
+    public static PathEntry create(
+            Tx tx, Stamp stamp, Bucket bucket, String path, String owner, Optional<Modes> modes) {
         Tx stored = TreeTx.of(tx).stored();
         PathEntry there = PathEntry.find(stored, bucket, path);
         if (there != null && !there.isDirectory()) {
@@ -39,10 +48,14 @@ public final class CreateDirectory {
         for (int end = path.indexOf('/'); there == null; end = path.indexOf('/', end + 1)) {
             String part = end < 0 ? path : path.substring(0, end);
             if (PathEntry.find(stored, bucket, part) == null) {
-                tx.put(
-                        OmTables.KEYS,
-                        Rows.key(bucket.getVolume(), bucket.getName(), part + "/"),
-                        directory(stamp, bucket, owner));
+                Key.Builder directory = directory(stamp, bucket, owner).toBuilder();
+                if (modes.isPresent()) {
+                    directory
+                            .getAttributesBuilder()
+                            .setMode(
+                                    end < 0 ? modes.get().getOwn() : modes.get().getParents());
+                }
+                tx.put(OmTables.KEYS, Rows.key(bucket.getVolume(), bucket.getName(), part + "/"), directory.build());
                 created++;
             }
             if (end < 0) {

@@ -2,6 +2,7 @@ package io.ozone.om.command.path;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Tx;
+import io.ozone.om.command.key.AbortKey;
 import io.ozone.om.command.key.Removal;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
@@ -10,13 +11,16 @@ import io.ozone.om.state.Rows;
 import io.ozone.om.state.VacatedNames;
 import io.ozone.om.tree.DeletedDirectories;
 import io.ozone.om.tree.Directories;
+import io.ozone.om.tree.FileClaims;
 import io.ozone.om.tree.PathEntry;
 import io.ozone.om.tree.TreeTx;
 import io.ozone.raft.Stamp;
+import io.ozone.wire.Block;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.DeletePathCommand;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
+import java.util.List;
 
 /**
  * Deletes a file, or a directory with all that is in it: one row moves to {@link OmTables#DELETED_DIRECTORIES}, however
@@ -28,7 +32,14 @@ public final class DeletePath {
     public static OmReply apply(Tx tx, Stamp stamp, OmCommand whole) {
         DeletePathCommand command = whole.getDeletePath();
         Bucket bucket = Namespace.bucket(tx, command.getVolume(), command.getBucket());
-        PathEntry found = PathEntry.require(TreeTx.of(tx).stored(), bucket, command.getPath());
+        Tx stored = TreeTx.of(tx).stored();
+        List<FileClaims.Claim> claims = FileClaims.find(stored, bucket, command.getPath());
+        if (!claims.isEmpty() && PathEntry.find(stored, bucket, command.getPath()) == null) {
+            claims.forEach(claim -> AbortKey.end(tx, stamp, claim.row(), Block.getDefaultInstance()));
+            VacatedNames.add(tx, stamp, whole, bucket, command.getPath());
+            return OmReply.getDefaultInstance();
+        }
+        PathEntry found = PathEntry.require(stored, bucket, command.getPath());
         delete(tx, stamp, whole, command.getVolume(), command.getBucket(), found, command.getRecursive());
         VacatedNames.add(tx, stamp, whole, bucket, found.name());
         return OmReply.newBuilder().setKey(found.key()).build();
@@ -50,7 +61,7 @@ public final class DeletePath {
         }
         TreeTx.of(tx).keepEmptyDirectories();
         if (found.key().getImplicit()) {
-            remove(stored, bucket, found);
+            remove(TreeTx.of(tx), bucket, found);
             return;
         }
         Removal removal = new Removal(tx, stamp, whole.getCaller(), bucket, bucket.getOwner(), false);
@@ -58,13 +69,16 @@ public final class DeletePath {
         removal.updateUsage();
         if (stored.contains(OmTables.KEYS, found.row())) {
             // A directory with something in it stays for that.
-            remove(stored, bucket, found);
+            remove(TreeTx.of(tx), bucket, found);
         }
     }
 
-    private static void remove(Tx stored, Bucket bucket, PathEntry found) {
+    private static void remove(TreeTx tx, Bucket bucket, PathEntry found) {
+        Tx stored = tx.stored();
         stored.delete(OmTables.KEYS, found.row());
-        Directories.count(
-                stored, PathEntry.requireParent(stored, bucket, found.path()).row(), -1);
+        tx.count(
+                Rows.bucketOf(found.row()),
+                PathEntry.requireParent(stored, bucket, found.path()).row(),
+                -1);
     }
 }

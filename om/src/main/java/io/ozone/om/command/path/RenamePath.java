@@ -11,6 +11,7 @@ import io.ozone.om.state.Rows;
 import io.ozone.om.state.VacatedNames;
 import io.ozone.om.state.WriterOrder;
 import io.ozone.om.tree.Directories;
+import io.ozone.om.tree.DirectoryLinks;
 import io.ozone.om.tree.PathEntry;
 import io.ozone.om.tree.TreeTx;
 import io.ozone.raft.Stamp;
@@ -53,10 +54,14 @@ public final class RenamePath {
         String name = to.substring(to.lastIndexOf('/') + 1);
         Directories.checkName(name, to);
         Key renamed = SyncedFiles.renamed(tx, bucket, from.path(), to, renamed(from, stamp, command));
+        boolean linked = DirectoryLinks.exists(stored, from.key());
         stored.delete(OmTables.KEYS, from.row());
-        Directories.count(
-                stored, PathEntry.requireParent(stored, bucket, from.path()).row(), -1);
-        Directories.count(stored, parent.row(), 1);
+        TreeTx.of(tx)
+                .count(
+                        Rows.bucketOf(from.row()),
+                        PathEntry.requireParent(stored, bucket, from.path()).row(),
+                        -1);
+        TreeTx.of(tx).count(Rows.bucketOf(from.row()), parent.row(), 1);
         stored.put(
                 OmTables.KEYS,
                 Directories.row(
@@ -64,6 +69,9 @@ public final class RenamePath {
                         parent.key().getDirectoryId(),
                         from.isDirectory() ? name + "/" : name),
                 renamed);
+        if (linked) {
+            DirectoryLinks.addAbove(stored, bucket, to + "/");
+        }
         VacatedNames.add(tx, stamp, whole, bucket, from.name());
         if (!from.isDirectory()) {
             Notifications.add(

@@ -24,6 +24,9 @@ public final class SetPathTime {
         if (command.getKeepWriteTime()) {
             key.setWrittenMillis(WriteTimes.of(found.key()));
         }
+        if (key.hasAttributes()) {
+            key.getAttributesBuilder().clearEntriesMillis();
+        }
         Key changed = key.setUpdateId(stamp.index())
                 .setModifiedMillis(command.getModifiedMillis())
                 .build();

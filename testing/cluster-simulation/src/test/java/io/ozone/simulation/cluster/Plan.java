@@ -19,6 +19,7 @@ import java.util.TreeMap;
  * @param burstShare the share of faults that begin together with many writes
  * @param changeShare the share of reads after which the key is replaced or deleted
  * @param severe whether faults may destroy all but one copy of a block, and operators may force SCM
+ * @param syncs whether clients also write {@link Logs}
  */
 record Plan(
         int oms,
@@ -33,6 +34,7 @@ record Plan(
         double burstShare,
         double changeShare,
         boolean severe,
+        boolean syncs,
         Duration duration,
         Map<String, String> settings) {
 
@@ -82,6 +84,7 @@ record Plan(
                 oneOf(random, 0.0, 0.0, 0.1, 0.6),
                 oneOf(random, 0.0, 0.5, 0.9, 0.9),
                 severe,
+                random.nextBoolean(),
                 Duration.ofSeconds(Long.getLong("cluster.simulation.seconds", 900)),
                 settings(random));
     }
@@ -185,6 +188,6 @@ record Plan(
                         faults,
                         wideShare,
                         burstShare,
-                        severe ? "; severe" : "");
+                        (syncs ? "; syncs" : "") + (severe ? "; severe" : ""));
     }
 }

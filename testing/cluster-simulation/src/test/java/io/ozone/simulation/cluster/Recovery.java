@@ -61,7 +61,7 @@ final class Recovery {
         this.journal = cluster.journal;
     }
 
-    void check() {
+    void check(Logs logs) {
         await("all daemons run", this::findMissingDaemon);
         await("the operator has finished", this::finishOperations);
         await("all daemons have the newest version", this::finalizeUpgrade);
@@ -75,6 +75,7 @@ final class Recovery {
         }
         // Beyond that, a container may lack the proof that it is complete, and SCM may lack what it once knew.
         if (!destruction.wasSevere && !mistakes.hasRestoredScm) {
+            await("all logs are recovered", logs::finish);
             await("all containers are healthy", this::findUnhealthyContainer);
             await("all blocks have their full reserve", () -> auditor.findWeakBlock(any -> true));
             decommissionOne();
@@ -83,6 +84,7 @@ final class Recovery {
             }
         } else {
             Scheduler.delay(Duration.ofMinutes(2));
+            logs.finish().ifPresent(reason -> journal.note("a log is not recovered: %s", reason));
             if (!mistakes.hasMistypedCode) {
                 checkClosedContainers();
             }

@@ -133,11 +133,15 @@ public final class Run {
                 startClient("client" + i, Client::step);
             }
             startClient("uploader", Client::upload);
+            Logs logs = new Logs(cluster, tolerance);
+            if (plan.syncs()) {
+                startLogs(logs);
+            }
             await(() -> ledger.acknowledged >= FIRST_CHANGES, "the cluster takes no writes");
             causeFaults();
             Client reader = new Client(cluster, ledger, tolerance);
             Recovery recovery = new Recovery(cluster, ledger, reader, auditor, operator, mistakes, destruction);
-            recovery.check();
+            recovery.check(logs);
             if (backups.isPlanned()) {
                 recovery.checkRestore(backups);
             }
@@ -176,6 +180,7 @@ public final class Run {
         try (OzoneClient client = cluster.connect()) {
             client.createVolume(Cluster.VOLUME, VolumeOptions.DEFAULT);
             client.createBucket(Cluster.VOLUME, Cluster.BUCKET, BucketOptions.DEFAULT);
+            Logs.createBucket(client);
         }
     }
 
@@ -184,6 +189,15 @@ public final class Run {
         process.execute(() -> {
             Client client = new Client(cluster, ledger, tolerance);
             repeat(process, Duration.ofSeconds(20), () -> step.accept(client));
+        });
+    }
+
+    private void startLogs(Logs logs) {
+        repeat(startProgram("logger"), Duration.ofSeconds(15), logs::write);
+        SimulatedProcess process = startProgram("recoverer");
+        process.execute(() -> {
+            OzoneClient client = cluster.connect();
+            repeat(process, Duration.ofSeconds(20), () -> logs.inspect(client));
         });
     }
 

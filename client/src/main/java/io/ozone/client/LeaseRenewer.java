@@ -1,0 +1,114 @@
+package io.ozone.client;
+
+import io.ozone.common.error.OzoneException;
+import io.ozone.wire.om.OmQuery;
+import io.ozone.wire.om.RenewLeasesQuery;
+import io.ozone.wire.om.RenewedLeases;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tells OM that this client still writes its open files. Thread-safe. */
+@NullMarked
+final class LeaseRenewer {
+    private static final Logger LOG = LoggerFactory.getLogger(LeaseRenewer.class);
+    private static final int RENEWALS_IN_PERIOD = 4;
+    private static final int MAX_CHECKED_WRITERS = 1_000;
+
+    private final Map<Long, OmCalls> held = new ConcurrentHashMap<>();
+    private final Map<Long, KeySession> watched = new ConcurrentHashMap<>();
+    /** 0 = OM has not confirmed that it knows leases. */
+    private volatile long periodMillis;
+
+    private @Nullable Thread thread;
+
+    /** False for an OM of an earlier release, and until the upgrade is finalized. */
+    boolean isSupported(OmCalls om) {
+        try {
+            if (periodMillis == 0) {
+                renew(om);
+            }
+        } catch (OzoneException e) {
+            if (!BucketFiles.needsUpgrade(e)) {
+                throw e;
+            }
+        }
+        return periodMillis > 0;
+    }
+
+    /** Returns a new lease, which is renewed until it is released. Leases must be supported. */
+    synchronized long acquire(OmCalls om) {
+        long lease = UUID.randomUUID().getLeastSignificantBits();
+        held.put(lease, om);
+        if (thread == null) {
+            thread = new Thread(this::run, "ozone-leases");
+            thread.setDaemon(true);
+            thread.start();
+        }
+        return lease;
+    }
+
+    /** Tells the session when it seems to have lost its file. */
+    void watch(long lease, KeySession session) {
+        watched.put(lease, session);
+        session.onEnd(() -> release(lease));
+    }
+
+    void release(long lease) {
+        held.remove(lease);
+        watched.remove(lease);
+    }
+
+    synchronized void close() {
+        held.clear();
+        if (thread != null) {
+            thread.interrupt();
+        }
+    }
+
+    private void run() {
+        do {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(periodMillis) / RENEWALS_IN_PERIOD);
+            try {
+                held.values().stream().findAny().ifPresent(this::renew);
+            } catch (RuntimeException e) {
+                LOG.debug("The leases of open files were not renewed", e);
+            }
+        } while (isNeeded());
+    }
+
+    private synchronized boolean isNeeded() {
+        if (held.isEmpty() || Thread.currentThread().isInterrupted()) {
+            thread = null;
+        }
+        return thread != null;
+    }
+
+    private void renew(OmCalls om) {
+        RenewLeasesQuery.Builder query = RenewLeasesQuery.newBuilder().addAllLeases(held.keySet());
+        List<KeySession> sessions = new ArrayList<>(watched.values());
+        // OM checks only so many, so they take turns.
+        Collections.shuffle(sessions);
+        sessions.stream()
+                .flatMap(session -> session.asGrowingWriter().stream())
+                .limit(MAX_CHECKED_WRITERS)
+                .forEach(query::addGrowing);
+        RenewedLeases renewed =
+                om.queryLeader(OmQuery.newBuilder().setRenewLeases(query)).getLeases();
+        periodMillis = renewed.getPeriodMillis();
+        renewed.getDoubtfulList().stream()
+                .map(watched::get)
+                .filter(Objects::nonNull)
+                .forEach(KeySession::stopGrowing);
+    }
+}

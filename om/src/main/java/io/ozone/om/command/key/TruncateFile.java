@@ -1,0 +1,57 @@
+package io.ozone.om.command.key;
+
+import io.ozone.common.erasure.Schemes;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.kv.Tx;
+import io.ozone.om.state.Namespace;
+import io.ozone.om.state.Refusal;
+import io.ozone.raft.Stamp;
+import io.ozone.wire.Block;
+import io.ozone.wire.om.Bucket;
+import io.ozone.wire.om.Key;
+import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.OmReply;
+import io.ozone.wire.om.TruncateFileCommand;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** Shortens a file. The block with the new end keeps its space on the datanodes until it is deleted. */
+@NullMarked
+public final class TruncateFile {
+    private TruncateFile() {}
+
+    public static OmReply apply(Tx tx, Stamp stamp, OmCommand whole) {
+        TruncateFileCommand command = whole.getTruncateFile();
+        Bucket bucket = Namespace.bucket(tx, command.getVolume(), command.getBucket());
+        Key file = ClosedFiles.require(tx, bucket, command.getPath());
+        long rest = command.getLength();
+        if (rest < 0 || rest > file.getLength()) {
+            throw new Refusal(
+                    ErrorCode.INVALID_RANGE,
+                    "File '" + command.getPath() + "' has " + file.getLength() + " bytes, and can't be truncated to "
+                            + rest);
+        }
+        if (rest == file.getLength()) {
+            return OmReply.getDefaultInstance();
+        }
+        Key.Builder shorter = ClosedFiles.reopen(file, stamp).clearBlocks().setLength(rest);
+        List<Block> freed = new ArrayList<>();
+        for (Block block : file.getBlocksList()) {
+            if (rest <= 0) {
+                freed.add(block);
+            } else if (rest < block.getLength() && Schemes.isStriped(file.getReplication())) {
+                // The block's length determines which bytes its parity covers.
+                throw new Refusal(
+                        ErrorCode.NOT_IMPLEMENTED,
+                        "The erasure-coded file '" + command.getPath()
+                                + "' can be truncated only between blocks, as to " + (command.getLength() - rest)
+                                + " bytes. Copy its first bytes instead");
+            } else {
+                shorter.addBlocks(block.toBuilder().setLength(Math.min(rest, block.getLength())));
+            }
+            rest -= block.getLength();
+        }
+        return ClosedFiles.store(tx, stamp, whole.getCaller(), bucket, command.getPath(), shorter.build(), freed);
+    }
+}

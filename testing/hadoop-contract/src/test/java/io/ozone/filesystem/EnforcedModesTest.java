@@ -1,0 +1,194 @@
+package io.ozone.filesystem;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import io.ozone.client.BucketOptions;
+import io.ozone.client.OzoneBucket;
+import io.ozone.client.OzoneClient;
+import io.ozone.client.PutOptions;
+import io.ozone.client.VolumeOptions;
+import io.ozone.cluster.EmbeddedCluster;
+import io.ozone.common.acl.AclText;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
+import io.ozone.wire.om.AttributeChange;
+import io.ozone.wire.om.BucketLayout;
+import java.io.IOException;
+import java.net.URI;
+import org.apache.hadoop.conf.Configuration;
+import org.apache.hadoop.fs.FSDataOutputStream;
+import org.apache.hadoop.fs.FileSystem;
+import org.apache.hadoop.fs.Path;
+import org.apache.hadoop.fs.Trash;
+import org.apache.hadoop.fs.permission.FsAction;
+import org.apache.hadoop.fs.permission.FsPermission;
+import org.apache.hadoop.security.AccessControlException;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A bucket whose ACL gives everybody all rights, so that only modes refuse. */
+@Tag("slow")
+class EnforcedModesTest {
+    private static final Path BUCKET = new Path("/volume/bucket");
+
+    @TempDir
+    static java.nio.file.Path directory;
+
+    private static EmbeddedCluster cluster;
+    private static OzoneClient admin;
+    private static FileSystem alice;
+    private static FileSystem bob;
+
+    @BeforeAll
+    static void start() throws IOException {
+        cluster = EmbeddedCluster.at(directory)
+                .ephemeralPorts()
+                .datanodes(1)
+                .withoutS3()
+                .set("ozone.acl.enabled", "true")
+                .set("hadoop.user.group.static.mapping.overrides", "alice=staff;bob=staff")
+                .start();
+        admin = cluster.client();
+        admin.createVolume("volume", VolumeOptions.DEFAULT);
+        admin.createBucket("volume", "bucket", BucketOptions.DEFAULT.withLayout(BucketLayout.FILE_SYSTEM_OPTIMIZED));
+        admin.bucketAcl("volume", "bucket").add(AclText.parseAll("world::a,world::a[DEFAULT]"));
+        keys(admin.user())
+                .files()
+                .attributes("")
+                .change(AttributeChange.newBuilder()
+                        .setEnforced(true)
+                        .setMode(01777)
+                        .build());
+        alice = files("alice");
+        bob = files("bob");
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        alice.close();
+        bob.close();
+        admin.close();
+        cluster.close();
+    }
+
+    @Test
+    void othersReadAFileAndDoNotChangeIt() throws IOException {
+        Path file = create(alice, "readable/file");
+        Path own = create(bob, "own");
+        bob.open(file).close();
+        bob.access(file, FsAction.READ);
+        assertDenied(
+                () -> bob.append(file),
+                () -> bob.truncate(file, 0),
+                () -> bob.create(file),
+                () -> bob.delete(file, false),
+                () -> bob.rename(file, file.suffix("2")),
+                () -> bob.rename(own, file.getParent()),
+                () -> bob.concat(own, new Path[] {file}),
+                () -> bob.mkdirs(file.suffix("2")),
+                () -> bob.setPermission(file, mode(0666)),
+                () -> bob.setOwner(file, "bob", null),
+                () -> bob.setTimes(file, 1, -1),
+                () -> bob.setXAttr(file, "user.a", null),
+                () -> bob.access(file, FsAction.WRITE),
+                () -> bob.access(file.getParent(), FsAction.WRITE),
+                () -> keys("bob").delete("readable/file"),
+                () -> keys("bob").put("readable/", ByteString.EMPTY, PutOptions.DEFAULT),
+                () -> alice.setOwner(file, "bob", null),
+                () -> alice.setOwner(file, null, "wheel"));
+        alice.setOwner(file, null, "staff");
+        alice.setPermission(file, mode(0660));
+        bob.append(file).close();
+    }
+
+    @Test
+    void aPrivateDirectoryHidesAllInItAlsoAfterItsLastKeyIsRenamed() throws IOException {
+        keys("alice").put("private/first", ByteString.EMPTY, PutOptions.DEFAULT);
+        Path file = new Path(BUCKET, "private/file");
+        alice.setPermission(file.getParent(), mode(0700));
+        keys("alice").rename("private/first", "private/file");
+        assertDenied(
+                () -> bob.open(file),
+                () -> bob.getFileStatus(file),
+                () -> bob.listStatus(file.getParent()),
+                () -> keys("bob").list("", "", "", 0),
+                () -> keys("bob").list("private/", "", "/", 0));
+    }
+
+    @Test
+    void stickyAndForeignDirectoriesProtectTheirFiles() throws IOException {
+        Path file = new Path(BUCKET, "sticky");
+        try (FSDataOutputStream out = alice.create(file)) {
+            assertDenied(() -> bob.create(file), () -> bob.delete(file, false));
+        }
+        Path shared = new Path(BUCKET, "shared");
+        FileSystem.mkdirs(bob, shared, mode(0777));
+        create(alice, "shared/hers/file");
+        assertDenied(() -> bob.delete(file, false), () -> bob.delete(shared, true));
+    }
+
+    @Test
+    void eachUserHasAPrivateTrash() throws IOException {
+        assertThat(new Trash(alice, alice.getConf()).moveToTrash(create(alice, "hers/file")))
+                .isTrue();
+        assertThat(new Trash(bob, bob.getConf()).moveToTrash(create(bob, "his/file")))
+                .isTrue();
+        assertDenied(() -> bob.listStatus(alice.getTrashRoot(BUCKET)));
+    }
+
+    @Test
+    void nobodyBecomesASuperuser() {
+        assertDenied(
+                () -> bob.setOwner(BUCKET, "bob", null),
+                () -> keys("bob")
+                        .files()
+                        .attributes("")
+                        .change(AttributeChange.newBuilder().setEnforced(false).build()));
+    }
+
+    @Test
+    void aRewrittenFileKeepsItsAttributes() throws IOException {
+        Path file = create(alice, "rewritten");
+        alice.setPermission(file, mode(0600));
+        alice.setXAttr(file, "user.a", null);
+        keys(admin.user()).put("rewritten", ByteString.EMPTY, PutOptions.DEFAULT);
+        assertThat(alice.listXAttrs(file)).containsExactly("user.a");
+        assertDenied(() -> bob.open(file), () -> bob.listXAttrs(file));
+    }
+
+    private static void assertDenied(ThrowingCallable... calls) {
+        for (int i = 0; i < calls.length; i++) {
+            assertThatThrownBy(calls[i], "call %d", i)
+                    .matches(failure -> failure instanceof AccessControlException
+                            || (failure instanceof OzoneException known
+                                    && known.code() == ErrorCode.PERMISSION_DENIED));
+        }
+    }
+
+    private static FsPermission mode(int bits) {
+        return new FsPermission((short) bits);
+    }
+
+    private static Path create(FileSystem user, String name) throws IOException {
+        Path file = new Path(BUCKET, name);
+        user.create(file).close();
+        return file;
+    }
+
+    private static OzoneBucket keys(String user) {
+        return admin.as(user).bucket("volume", "bucket");
+    }
+
+    private static FileSystem files(String user) throws IOException {
+        Configuration configuration = new Configuration();
+        configuration.set("ozone.client.user", user);
+        configuration.setInt("fs.trash.interval", 10);
+        return FileSystem.newInstance(URI.create("ofs://" + cluster.address("om.client")), configuration);
+    }
+}
