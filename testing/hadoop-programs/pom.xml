@@ -91,6 +91,12 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <programs.maven>${maven.home}/bin/mvn</programs.maven>
+            <programs.repository>${settings.localRepository}</programs.repository>
+          </systemPropertyVariables>
+        </configuration>
       </plugin>
     </plugins>
   </build>
@@ -98,6 +104,10 @@
   <profiles>
     <profile>
       <id>full</id>
+      <properties><skipITs>${skipTests}</skipITs></properties>
+    </profile>
+    <profile>
+      <id>soak</id>
       <properties><skipITs>${skipTests}</skipITs></properties>
     </profile>
   </profiles>

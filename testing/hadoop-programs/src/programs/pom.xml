@@ -52,4 +52,17 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- These libraries are large, so each soak test builds its own program: see Program.build. -->
+      <id>soak</id>
+      <modules>
+        <module>hbase</module>
+        <module>hdfs</module>
+        <module>iceberg</module>
+        <module>yarn</module>
+      </modules>
+    </profile>
+  </profiles>
 </project>

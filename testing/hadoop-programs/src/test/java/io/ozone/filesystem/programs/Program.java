@@ -4,6 +4,8 @@ import io.ozone.harness.process.Spawner;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,13 +19,14 @@ import org.awaitility.Awaitility;
 /**
  * A program as its users run it: in a JVM with its own libraries, the one jar of the file systems, and the site files.
  */
-final class Program {
+final class Program implements AutoCloseable {
     /** What {@code src/programs} was built to. */
     private static final Path BUILT = Path.of("target", "programs").toAbsolutePath();
 
     private static final Path SITE = Path.of("src", "programs", "conf").toAbsolutePath();
 
     private static final Duration LONGEST_RUN = Duration.ofMinutes(5);
+    private static final Duration LONGEST_BUILD = Duration.ofMinutes(30);
 
     private final String name;
     private final Path output;
@@ -33,6 +36,27 @@ final class Program {
         this.name = name;
         this.output = output;
         this.process = process;
+    }
+
+    /** Fetches the libraries of a program that only soak tests use, and compiles the program. */
+    static void build(String build) {
+        List<String> command = List.of(
+                System.getProperty("programs.maven", "mvn"),
+                "--quiet",
+                "--batch-mode",
+                "--file",
+                SITE.resolveSibling("pom.xml").toString(),
+                "-Psoak",
+                "--projects",
+                build,
+                "-Dmaven.repo.local="
+                        + System.getProperty(
+                                "programs.repository", System.getProperty("user.home") + "/.m2/repository"),
+                "-Dprograms=" + BUILT,
+                "process-classes");
+        Path output = SharedCluster.newDirectory("maven").resolve("output");
+        new Program("the build of " + build, output, Spawner.start(command, Map.of(), output))
+                .awaitSuccess(LONGEST_BUILD);
     }
 
     /** On the cluster that all tests share. */
@@ -51,9 +75,19 @@ final class Program {
 
     static Program startOn(
             Path javaHome, Path site, String build, List<String> options, String mainClass, String... arguments) {
+        return startWith(List.of(javaHome.resolve("bin/java").toString()), site, build, options, mainClass, arguments);
+    }
+
+    /** @param launcher the command that starts a JVM */
+    static Program startWith(
+            List<String> launcher,
+            Path site,
+            String build,
+            List<String> options,
+            String mainClass,
+            String... arguments) {
         Path work = SharedCluster.newDirectory(build);
-        List<String> command = new ArrayList<>();
-        command.add(javaHome.resolve("bin/java").toString());
+        List<String> command = new ArrayList<>(launcher);
         command.addAll(List.of("-Xmx768m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto"));
         command.addAll(List.of("-Djava.io.tmpdir=" + work, "-Dhadoop.tmp.dir=" + work.resolve("hadoop")));
         command.addAll(options);
@@ -74,7 +108,13 @@ final class Program {
         Files.writeString(file, text + "</configuration>\n");
     }
 
-    private static String classPath(Path site, String build) {
+    static int freePort() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        }
+    }
+
+    static String classPath(Path site, String build) {
         try {
             return String.join(
                     File.pathSeparator,
@@ -107,8 +147,12 @@ final class Program {
 
     /** Waits for its end. @return what it has printed */
     String awaitSuccess() {
+        return awaitSuccess(LONGEST_RUN);
+    }
+
+    String awaitSuccess(Duration timeout) {
         try {
-            if (!process.waitFor(LONGEST_RUN.toSeconds(), TimeUnit.SECONDS)) {
+            if (!process.waitFor(timeout.toSeconds(), TimeUnit.SECONDS)) {
                 process.destroyForcibly();
                 throw new AssertionError("%s does not end:%n%s".formatted(name, output()));
             }
@@ -123,8 +167,20 @@ final class Program {
         return output();
     }
 
+    /** Sends SIGKILL to the program and to the processes that it has started. */
+    void kill() {
+        List<ProcessHandle> descendants = process.descendants().toList();
+        process.destroyForcibly().onExit().join();
+        descendants.forEach(ProcessHandle::destroyForcibly);
+    }
+
+    @Override
+    public void close() {
+        kill();
+    }
+
     /** Complaints, too. */
-    private String output() {
+    String output() {
         try (Stream<String> lines = Files.lines(output)) {
             return String.join("\n", lines.toList());
         } catch (IOException e) {
