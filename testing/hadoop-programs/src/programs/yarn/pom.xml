@@ -28,6 +28,10 @@
       <version>3.4.3</version>
     </dependency>
     <dependency>
+      <groupId>org.apache.hadoop</groupId><artifactId>hadoop-yarn-server-timelineservice</artifactId>
+      <version>3.4.3</version>
+    </dependency>
+    <dependency>
       <groupId>org.apache.hadoop</groupId><artifactId>hadoop-mapreduce-client-hs</artifactId>
       <version>3.4.3</version>
     </dependency>
