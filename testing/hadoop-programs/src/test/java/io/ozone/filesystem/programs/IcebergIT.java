@@ -20,7 +20,8 @@ class IcebergIT {
                         "INSERT INTO lake.shop.sales SELECT id, id % 4, 1 FROM range(1000, 2000)",
                         "DELETE FROM lake.shop.sales WHERE id < 100",
                         "UPDATE lake.shop.sales SET cents = 2 WHERE id >= 1500",
-                        "CALL lake.system.rewrite_data_files(table => 'shop.sales', options => map('rewrite-all', 'true'))",
+                        "CALL lake.system.rewrite_data_files(table => 'shop.sales',"
+                                + " options => map('rewrite-all', 'true'))",
                         "SELECT 'files', count(*) FROM lake.shop.sales.files"))
                 .contains("[files,4]");
 

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Prints what an hsync of 1 KB costs in Ozone and in HDFS. Each system has three datanodes, as separate processes on the same disk. Only errors and wrong data fail the test.
+ * Prints what an hsync of 1 KB costs in Ozone and in HDFS. Each system has three datanodes, as separate processes
+ * on the same disk. Only errors and wrong data fail the test.
  *
  * <p>For the longest run, use {@code testing/run SyncFiguresIT -Dsyncs.long=1000000}.
  */

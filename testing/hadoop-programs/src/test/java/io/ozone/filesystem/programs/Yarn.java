@@ -13,7 +13,8 @@ import java.util.Map;
 import org.awaitility.Awaitility;
 
 /**
- * Ozone, YARN with one node, and MapReduce's history server. They run in a network namespace that has only the loopback interface, because MapReduce's application master always listens on all interfaces.
+ * Ozone, YARN with one node, and MapReduce's history server. They run in a network namespace that has only the
+ * loopback interface, because MapReduce's application master always listens on all interfaces.
  */
 final class Yarn implements AutoCloseable {
     private static final String JAVA_HOME = System.getProperty("java.home");
