@@ -45,8 +45,6 @@ final class Yarn implements AutoCloseable {
     void start() throws IOException {
         cluster = ProcessCluster.in(directory.resolve("hosts"))
                 .shape(new Shape(1, 1, 1, 0))
-                // A home directory is a bucket that has the user's name.
-                .with("ozone.om.namespace.s3.strict", "false")
                 .circumstances(host -> enter())
                 .start();
         cluster.writeClientSite(site);
