@@ -1,6 +1,9 @@
 package io.ozone.datanode.service;
 
+import com.google.common.primitives.Ints;
+import com.google.protobuf.ByteString;
 import io.ozone.common.checksum.Checksums;
+import io.ozone.common.error.ErrorCode;
 import io.ozone.datanode.container.ChunkRun;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.SegmentRows;
@@ -13,6 +16,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.NullMarked;
 
 /** Consecutive short segments, as syncs leave them. One reply carries them all, under a new checksum. */
@@ -35,7 +39,8 @@ final class ShortSegments {
     static boolean isShort(Segment segment) {
         return segment.row().getLength() <= LONGEST
                 && segment.row().getChunksCount() == 1
-                && segment.row().getChunks(0).getChecksum().getType() == ChecksumType.CHECKSUM_CRC32C;
+                && segment.row().getChunks(0).getChecksum().getType() == ChecksumType.CHECKSUM_CRC32C
+                && segment.row().getChunks(0).getChecksum().getValues().size() == Integer.BYTES;
     }
 
     private long add(Segment segment) {
@@ -64,11 +69,16 @@ final class ShortSegments {
             }
         }
         Checksum joined = Checksums.compute(ChecksumType.CHECKSUM_CRC32C, LONGEST, target);
-        int offset = 0;
+        ByteBuffer rest = target.duplicate();
+        CRC32C crc = new CRC32C();
         for (ChunkRow chunk : chunks) {
-            int length = (int) chunk.getExtent().getLength();
-            Checksums.verify(chunk.getChecksum(), target.slice(offset, length), "a short segment");
-            offset += length;
+            crc.reset();
+            crc.update(rest.limit(rest.position() + (int) chunk.getExtent().getLength()));
+            ByteString stored = chunk.getChecksum().getValues();
+            if ((int) crc.getValue()
+                    != Ints.fromBytes(stored.byteAt(0), stored.byteAt(1), stored.byteAt(2), stored.byteAt(3))) {
+                throw ErrorCode.CHECKSUM_MISMATCH.failure("A short segment of container %d is damaged", container.id());
+            }
         }
         return ReadReply.newBuilder().setOffset(start).setChecksum(joined).build();
     }

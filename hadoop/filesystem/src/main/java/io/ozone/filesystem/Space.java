@@ -65,10 +65,9 @@ record Space(OzoneClient client) {
 
     void setQuota(Location at, long names, long bytes) {
         if (!at.isBucket()) {
-            throw new UnsupportedOperationException(
-                    at
-                            + " is no bucket. Directories have no quotas, and"
- + " 'ozone sh volume setquota' sets those of a volume");
+            throw new UnsupportedOperationException(at
+                    + " is no bucket. Directories have no quotas, and"
+                    + " 'ozone sh volume setquota' sets those of a volume");
         }
         if (names == 0 || bytes == 0 || Math.min(names, bytes) < NONE) {
             throw new IllegalArgumentException("Quotas must be positive, not " + names + " and " + bytes);

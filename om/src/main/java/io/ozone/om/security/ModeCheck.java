@@ -79,6 +79,9 @@ final class ModeCheck {
             case WRITE_ACL -> requireOwner(entry);
             case DELETE, CREATE -> {
                 requireRemovable(parent, entry);
+                if (!demand.fields().contains("from_path")) {
+                    requireClaimsRemovable(entry);
+                }
                 if (message instanceof DeletePathCommand delete && delete.getRecursive() && entry.isDirectory()) {
                     requireAllRemovable(entry);
                 }
@@ -188,9 +191,7 @@ final class ModeCheck {
         int seen = 0;
         while (!directories.isEmpty()) {
             PathEntry directory = directories.pop();
-            if (FileClaims.areIn(rows, Rows.bucketOf(directory.row()), directory.key())) {
-                requireBits(directory, READ | WRITE | SEARCH);
-            }
+            requireClaimsRemovable(directory);
             try (Cursor<String, Key> entries = rows.scan(OmTables.KEYS, rowsIn(directory), null)) {
                 while (entries.next()) {
                     if (++seen > MAX_DELETED_ENTRIES) {
@@ -209,6 +210,12 @@ final class ModeCheck {
                     }
                 }
             }
+        }
+    }
+
+    private void requireClaimsRemovable(PathEntry directory) {
+        if (FileClaims.areIn(rows, Rows.bucket(bucket.getVolume(), bucket.getName()), directory.key())) {
+            requireBits(directory, READ | WRITE | SEARCH);
         }
     }
 

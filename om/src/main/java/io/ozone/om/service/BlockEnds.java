@@ -50,7 +50,7 @@ public final class BlockEnds {
      * @param force without a proof, takes the longest answer
      */
     CompletableFuture<Block> fence(Block known, boolean force) {
-        return ask(request(known, true).build()).thenApply(force ? EndProof::end : EndProof::provenEnd);
+        return ask(request(known, true).build()).thenApply(force ? EndProof::end : EndProof::durableEnd);
     }
 
     private FindEndRequest.Builder request(Block known, boolean fence) {
@@ -59,7 +59,7 @@ public final class BlockEnds {
 
     private CompletableFuture<EndProof> ask(FindEndRequest request) {
         return ask(request, false)
-                .thenCompose(first -> first.holds()
+                .thenCompose(first -> first.holds() && (first.isOnMajority() || !request.getFence())
                         ? CompletableFuture.completedFuture(first)
                         : ask(request, true)
                                 .thenApply(second -> second.holds()
@@ -76,7 +76,7 @@ public final class BlockEnds {
                 .locate(container, refresh ? container : List.of())
                 .thenCompose(
                         found -> askAll(request, found.getOrDefault(container.get(0), Pipeline.getDefaultInstance())))
-                .exceptionally(failure -> new EndProof(known, false));
+                .exceptionally(failure -> new EndProof(known, false, false));
     }
 
     /** Waits for the leader, or else for all. */

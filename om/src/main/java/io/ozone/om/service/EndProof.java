@@ -17,13 +17,13 @@ import org.jspecify.annotations.NullMarked;
  * @param end the longest answer that counts
  */
 @NullMarked
-record EndProof(Block end, boolean holds) {
+record EndProof(Block end, boolean holds, boolean isOnMajority) {
     /** @param answers by the UUIDs of their datanodes */
     static EndProof of(Block known, Pipeline replicas, Map<String, FindEndReply> answers) {
         List<FindEndReply> leaders =
                 answers.values().stream().filter(FindEndReply::getLeads).toList();
         if (!leaders.isEmpty()) {
-            return new EndProof(longest(known, leaders), true);
+            return new EndProof(longest(known, leaders), true, true);
         }
         // An acknowledged write is in the logs of a majority, and a member applies its log before its replica ends.
         long logs = answers.entrySet().stream()
@@ -40,7 +40,16 @@ record EndProof(Block end, boolean holds) {
                 .count();
         int half = replicas.getReplication().getFactor() / 2;
         boolean holds = logs > half || (closed > half && answers.size() == replicas.getMembersCount());
-        return new EndProof(longest(known, answers.values()), holds);
+        Block end = longest(known, answers.values());
+        long holders = answers.values().stream()
+                .filter(answer -> answer.getBlock().getLength() == end.getLength())
+                .count();
+        return new EndProof(end, holds, holders > half);
+    }
+
+    /** Waits for the merge of a segment that only one member has kept from an uncommitted entry. */
+    Block durableEnd() {
+        return new EndProof(end, holds && isOnMajority, isOnMajority).provenEnd();
     }
 
     /** @throws io.ozone.common.error.OzoneException BUSY without a proof */

@@ -57,7 +57,7 @@ public final class FileClaims {
                     ErrorCode.SESSION_NOT_FOUND,
                     "File '" + name
                             + "' can't be stored: it was renamed or deleted while it was written."
- + " Create the file again");
+                            + " Create the file again");
         }
     }
 

@@ -23,6 +23,7 @@ public final class TreeTx extends TreeReader implements Tx {
     private final Tx tx;
     private final Stamp stamp;
     private int created;
+    private boolean moves;
     /** The row of the bucket whose own directory has changed; empty = none. */
     private String changedRoot = "";
 
@@ -77,6 +78,11 @@ public final class TreeTx extends TreeReader implements Tx {
     /** From now on, directories that exist only for the keys below them stay without any, as in a file system. */
     public void keepEmptyDirectories() {
         prunes = false;
+    }
+
+    /** From now on, keys that are put have only moved, and get no group or mode from their new directory. */
+    public void keepAttributes() {
+        moves = true;
     }
 
     /** Updates the directories above a deleted name. */
@@ -191,7 +197,7 @@ public final class TreeTx extends TreeReader implements Tx {
             count(bucketRow, above, old == null ? 1 : 0);
             key = old != null && old.hasAttributes() && !key.hasAttributes()
                     ? withAttributesOf(tree, old, key)
-                    : withDefaults(tree, above, last, key);
+                    : moves ? key : withDefaults(tree, above, last, key);
         }
         if (!last.endsWith("/")) {
             tx.put(OmTables.KEYS, row, key);

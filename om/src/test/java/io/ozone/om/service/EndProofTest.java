@@ -1,6 +1,7 @@
 package io.ozone.om.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.ozone.common.erasure.Schemes;
 import io.ozone.wire.Block;
@@ -18,16 +19,17 @@ class EndProofTest {
     /** An answer has a state, the origin (in lower case if its log was damaged) and a length. */
     @ParameterizedTest
     @CsvSource({
-        "LEADS A 5, true, 5",
-        "OPEN A 5 OPEN B 6 OPEN C 6, false, 6",
-        "CLOSED A 5, false, 5",
-        "CLOSED A 5 CLOSED A 5, false, 5",
-        "CLOSED A 5 QUASI_CLOSED b 9 QUASI_CLOSED c 3, false, 9",
-        "CLOSED A 5 QUASI_CLOSED B 9, true, 9",
-        "CLOSED A 5 CLOSED A 5 UNHEALTHY B 9, true, 9",
-        "CLOSED a 5 CLOSED b 7 CLOSED c 6, true, 7"
+        "LEADS A 5, true, 5, true",
+        "CLOSED A 9 QUASI_CLOSED B 9, true, 9, true",
+        "OPEN A 5 OPEN B 6 OPEN C 6, false, 6, false",
+        "CLOSED A 5, false, 5, false",
+        "CLOSED A 5 CLOSED A 5, false, 5, false",
+        "CLOSED A 5 QUASI_CLOSED b 9 QUASI_CLOSED c 3, false, 9, false",
+        "CLOSED A 5 QUASI_CLOSED B 9, true, 9, false",
+        "CLOSED A 5 CLOSED A 5 UNHEALTHY B 9, true, 9, false",
+        "CLOSED a 5 CLOSED b 7 CLOSED c 6, true, 7, false"
     })
-    void aLeaderAMajorityOfLogsOrAllReplicasProveTheEnd(String given, boolean holds, long length) {
+    void aLeaderAMajorityOfLogsOrAllReplicasProveTheEnd(String given, boolean holds, long length, boolean closes) {
         String[] words = given.split(" ", -1);
         Map<String, FindEndReply> answers = new HashMap<>();
         for (int i = 0; i < words.length; i += 3) {
@@ -45,7 +47,9 @@ class EndProofTest {
                 .setReplication(Schemes.THREE_COPIES)
                 .addAllMembers(Collections.nCopies(3, Datanode.getDefaultInstance()))
                 .build();
-        assertThat(EndProof.of(Block.getDefaultInstance(), replicas, answers))
-                .isEqualTo(new EndProof(Block.newBuilder().setLength(length).build(), holds));
+        EndProof proof = EndProof.of(Block.getDefaultInstance(), replicas, answers);
+        assertThat(proof.holds()).isEqualTo(holds);
+        assertThat(proof.end().getLength()).isEqualTo(length);
+        assertThat(catchThrowable(proof::durableEnd) == null).isEqualTo(closes);
     }
 }

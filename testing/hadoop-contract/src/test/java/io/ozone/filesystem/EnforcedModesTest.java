@@ -191,4 +191,13 @@ class EnforcedModesTest {
         configuration.setInt("fs.trash.interval", 10);
         return FileSystem.newInstance(URI.create("ofs://" + cluster.address("om.client")), configuration);
     }
+
+    @Test
+    void aMovedFileKeepsItsGroup() throws IOException {
+        FileSystem.mkdirs(bob, new Path(BUCKET, "open"), mode(0777));
+        alice.setPermission(create(alice, "open/secret"), mode(0640));
+        bob.setOwner(create(bob, "staff/file").getParent(), null, "staff");
+        keys("bob").rename("open/secret", "staff/secret");
+        assertDenied(() -> bob.open(new Path(BUCKET, "staff/secret")));
+    }
 }

@@ -45,7 +45,7 @@ final class Conditions {
                     ErrorCode.ATOMIC_WRITE_CONFLICT,
                     "Key " + key
                             + " is a file that is being written, so it may have changed."
- + " Wait for its writer, or recover its lease");
+                            + " Wait for its writer, or recover its lease");
         }
         checkEtag(stamp, condition, key, there);
         // Rows have milliseconds, but clients see whole seconds.

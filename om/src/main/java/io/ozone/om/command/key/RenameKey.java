@@ -11,6 +11,7 @@ import io.ozone.om.state.VacatedNames;
 import io.ozone.om.state.Versions;
 import io.ozone.om.state.WriterOrder;
 import io.ozone.om.tree.Directories;
+import io.ozone.om.tree.TreeTx;
 import io.ozone.raft.Stamp;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.Key;
@@ -60,6 +61,7 @@ public final class RenameKey {
         Key renamed = changed.build();
         VacatedNames.add(tx, stamp, whole, row, command.getFromKey());
         tx.delete(OmTables.KEYS, Rows.key(volume, bucket, command.getFromKey()));
+        TreeTx.of(tx).keepAttributes();
         tx.put(OmTables.KEYS, to, renamed);
         if (key.getWriter() != 0) {
             tx.put(OmTables.KEYS, to, SyncedFiles.renamed(tx, row, command.getFromKey(), command.getToKey(), renamed));
