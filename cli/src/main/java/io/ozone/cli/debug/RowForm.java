@@ -12,6 +12,7 @@ import io.ozone.wire.datanode.ContainerStats;
 import io.ozone.wire.datanode.DeletedBlockRow;
 import io.ozone.wire.datanode.Extent;
 import io.ozone.wire.datanode.ReclaimRow;
+import io.ozone.wire.datanode.SegmentRunRow;
 import io.ozone.wire.om.BlockLease;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.BucketConfiguration;
@@ -103,6 +104,7 @@ final class RowForm {
             Map.entry("metadata", ContainerStats.getDefaultInstance()),
             Map.entry("fileClaimTable", FileClaim.getDefaultInstance()),
             Map.entry("fences", AppliedIndex.getDefaultInstance()),
+            Map.entry("segment_runs", SegmentRunRow.getDefaultInstance()),
             Map.entry("taskTable", TaskProgress.getDefaultInstance()),
             Map.entry("applied", AppliedIndex.getDefaultInstance()),
             Map.entry("delete_txns", ReclaimRow.getDefaultInstance()),

@@ -87,6 +87,9 @@ public final class BlockChanges {
             throw e;
         }
         container.commit(batch, stats.build());
+        if (chunk.getEndOfBlock()) {
+            SegmentRuns.add(container, chunk.getBlock());
+        }
         return storedAt;
     }
 
@@ -115,13 +118,14 @@ public final class BlockChanges {
                 .build();
         long length = open.length(block.getLocalId());
         boolean continues = Segments.isLater(block.getLocalId());
-        if (continues && length == 0 && DeletedBlocks.contains(container, block.getLocalId())) {
+        boolean expected = container.nextSegments().take(chunk);
+        if (continues && !expected && length == 0 && DeletedBlocks.contains(container, block.getLocalId())) {
             // No later deletion would name this segment.
             throw ErrorCode.BLOCK_ALREADY_COMMITTED.failure(
                     "Block %d/%d is deleted or ended, and can't grow",
                     container.id(), Segments.blockOf(block.getLocalId()));
         }
-        if (chunk.getOffset() != length || length == 0) {
+        if (!expected && (chunk.getOffset() != length || length == 0)) {
             Optional<Long> repeated = findRepeated(container, key, chunk, batch);
             if (repeated.isPresent()) {
                 free(container, chunk.getExtent(), pipelineId, index, batch, stats);
@@ -135,6 +139,7 @@ public final class BlockChanges {
         }
         long added = chunk.getExtent().getLength();
         if (chunk.getEndOfBlock()
+                && !expected
                 && !SegmentRows.fits(container, block.getLocalId(), chunk.getSegmentStart(), length + added)) {
             long blockId = Segments.blockOf(block.getLocalId());
             contest(container, blockId, batch);
@@ -152,6 +157,7 @@ public final class BlockChanges {
                 .setBcsid(index)
                 .setStart(chunk.getSegmentStart())
                 .setContested(continues
+                        && !expected
                         && container
                                 .row(Segments.blockOf(block.getLocalId()))
                                 .filter(BlockRow::getContested)
@@ -166,8 +172,18 @@ public final class BlockChanges {
         }
         BlockRow done = committed.build();
         batch.put(VolumeTables.BLOCKS, key, done);
+        if (expected || (continues && !done.getContested() && isClearBehind(container, block.getLocalId()))) {
+            batch.afterWrite(() -> container.nextSegments().expectAfter(block.getLocalId(), done));
+        }
         ContentChecksum.add(stats.setBcsid(index), block.getLocalId(), done);
         return index;
+    }
+
+    /** A deletion can name a segment that has not arrived yet. */
+    private static boolean isClearBehind(Container container, long localId) {
+        return SegmentRows.laterIds(container, localId).isEmpty()
+                && !Fences.stop(container, localId)
+                && !DeletedBlocks.contains(container, Segments.id(Segments.blockOf(localId), Segments.MAX - 1));
     }
 
     /** The block's commit index when the chunk is in its committed row, 0 when it is in the open block. */
@@ -290,6 +306,7 @@ public final class BlockChanges {
         // Other members may have committed a segment that this replica drops by itself, so the later segments stay.
         Set<Long> distinct = remember ? withLaterSegments(container, localIds) : new LinkedHashSet<>(localIds);
         for (long localId : distinct) {
+            container.nextSegments().forget(localId);
             RowKey key = RowKey.of(container.id(), localId);
             Optional<BlockRow> block = container.volume().store().get(VolumeTables.BLOCKS, key);
             if (block.isPresent() && block.get().getContested()) {
@@ -301,6 +318,10 @@ public final class BlockChanges {
             }
             if (block.isPresent()) {
                 batch.delete(VolumeTables.BLOCKS, key);
+                // Most blocks have only one segment, and need no second tombstone.
+                if (Segments.isLater(localId)) {
+                    SegmentRuns.remove(container, localId, batch);
+                }
                 ContentChecksum.remove(stats, localId, block.get());
                 free(container, block.get().getChunksList(), pipelineId, index, batch, stats);
             } else {
@@ -335,6 +356,7 @@ public final class BlockChanges {
                 stats.setUsedBytes(stats.getUsedBytes() - row.getLength()).setBcsid(Math.min(stats.getBcsid(), bcsid));
                 Batch batch = container.volume().store().batch();
                 batch.delete(VolumeTables.BLOCKS, RowKey.of(container.id(), localId));
+                SegmentRuns.remove(container, localId, batch);
                 container.commit(batch, stats.build());
             });
         }
@@ -401,6 +423,7 @@ public final class BlockChanges {
             Batch batch = container.volume().store().batch();
             batch.put(VolumeTables.BLOCKS, key, block);
             batch.delete(VolumeTables.DELETED, key);
+            SegmentRuns.remove(container, localId, batch);
 
             container.commit(batch, next.build());
             return true;

@@ -63,6 +63,7 @@ public final class Container {
     private final DataFile data;
     private final AtomicLong nextPosition = new AtomicLong();
     private final OpenBlocks openBlocks;
+    private final NextSegments nextSegments = new NextSegments();
 
     private final AtomicInteger exports = new AtomicInteger();
 
@@ -105,6 +106,10 @@ public final class Container {
 
     public long id() {
         return id;
+    }
+
+    NextSegments nextSegments() {
+        return nextSegments;
     }
 
     Descriptor descriptor() {
@@ -500,6 +505,7 @@ public final class Container {
         if (next.isEmpty() || deleted || isOffline()) {
             return false;
         }
+        nextSegments.clear();
         try {
             if (event != ReplicaEvent.DAMAGE) {
                 dropOpenBlocks();

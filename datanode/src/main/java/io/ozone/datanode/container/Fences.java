@@ -19,11 +19,15 @@ public final class Fences {
     public static void add(Container container, long blockId, AppliedIndex at) {
         Batch batch = container.volume().store().batch();
         batch.put(VolumeTables.FENCES, RowKey.of(container.id(), blockId), at);
-        container.volume().store().write(batch);
+        synchronized (container) {
+            container.nextSegments().forget(blockId);
+            container.volume().store().write(batch);
+        }
     }
 
     public static boolean stop(Container container, long segmentId) {
         return Segments.isLater(segmentId)
+                && !container.nextSegments().lists(segmentId)
                 && container
                         .volume()
                         .store()

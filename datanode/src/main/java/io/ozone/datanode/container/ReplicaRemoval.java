@@ -117,6 +117,7 @@ final class ReplicaRemoval {
         batch.deletePrefix(VolumeTables.RECLAIM, RowKey.of(id));
         batch.deletePrefix(VolumeTables.FRAGMENTS, RowKey.of(id));
         batch.deletePrefix(VolumeTables.FENCES, RowKey.of(id));
+        batch.deletePrefix(VolumeTables.RUNS, RowKey.of(id));
         batch.delete(VolumeTables.STATS, id);
         batch.delete(VolumeTables.APPLIED, VolumeTables.lastChunkOf(id));
         volume.store().write(batch);

@@ -56,6 +56,10 @@ public final class SegmentRows {
         return found;
     }
 
+    Block block() {
+        return block;
+    }
+
     public boolean isLast(Segment segment) {
         return segment.number() == block.getLaterSegments();
     }
@@ -129,7 +133,7 @@ public final class SegmentRows {
         return all.build();
     }
 
-    private Optional<Segment> findFirst(int from, int to) {
+    Optional<Segment> findFirst(int from, int to) {
         for (int number = from; number <= to; number++) {
             Optional<BlockRow> row = container.row(Segments.id(block.getId().getLocalId(), number));
             if (row.isPresent()) {

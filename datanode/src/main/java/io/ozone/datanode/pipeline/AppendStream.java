@@ -1,5 +1,6 @@
 package io.ozone.datanode.pipeline;
 
+import com.google.common.primitives.Longs;
 import com.google.protobuf.UnsafeByteOperations;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.lane.LaneCall;
@@ -14,6 +15,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -27,6 +29,13 @@ final class AppendStream {
     /** Longest time for which small entries wait for the reply to those before them. */
     private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
+    /**
+     * Pause after a small request that another follower has confirmed first. Commits don't need this follower then, so
+     * it stores several entries with one sync. If the other follower stalls, one commit waits this long.
+     */
+    private static final long LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    private static final int LINGER_BYTES = 64 << 10;
     private static final int BATCH_BYTES = 1 << 20;
 
     /** Under way at most, and so in the follower's memory. */
@@ -48,6 +57,9 @@ final class AppendStream {
     private final Queue<Sent> unanswered = new ConcurrentLinkedQueue<>();
     private long unansweredBytes;
     private long gatherUntilNanos;
+    private long toldCommit;
+    private long nextCommitNanos = System.nanoTime();
+    private long lingerUntilNanos = System.nanoTime();
     private long progressNanos = System.nanoTime();
 
     /** The next entry to send. */
@@ -117,7 +129,7 @@ final class AppendStream {
         if (unansweredBytes >= WINDOW_BYTES || unanswered.size() >= WINDOW_REQUESTS) {
             return CHECK_NANOS;
         }
-        return awaitsReplies() ? gatherUntilNanos - System.nanoTime() : 0;
+        return (awaitsReplies() ? gatherUntilNanos : lingerUntilNanos) - System.nanoTime();
     }
 
     private void send() throws IOException {
@@ -125,8 +137,8 @@ final class AppendStream {
         List<LogEntryProto> entries = nextEntries();
         LogEntryProto last = entries.get(entries.size() - 1);
         SharedBuffer chunk = LogProtoUtils.isStateMachineDataEmpty(last) ? data.bytesOf(last) : SharedBuffer.EMPTY;
-        byte[] request = appender.getLeaderState()
-                .newAppendEntriesRequestProto(follower, entries, previous, next)
+        byte[] request = withCommitInSteps(
+                        appender.getLeaderState().newAppendEntriesRequestProto(follower, entries, previous, next))
                 .toByteArray();
         appender.requireLeader();
 
@@ -147,6 +159,20 @@ final class AppendStream {
                 false);
         chunk.release();
         data.forgetSent();
+    }
+
+    /** A follower applies several entries for little more than the cost of one, and no writer waits for that. */
+    private AppendEntriesRequestProto withCommitInSteps(AppendEntriesRequestProto request) {
+        long now = System.nanoTime();
+        if (now - nextCommitNanos < 0) {
+            return request.toBuilder()
+                    .setLeaderCommit(toldCommit)
+                    .clearCommitInfos()
+                    .build();
+        }
+        toldCommit = request.getLeaderCommit();
+        nextCommitNanos = now + LINGER_NANOS;
+        return request;
     }
 
     /** At least one; a large chunk is the last. */
@@ -179,10 +205,17 @@ final class AppendStream {
         unanswered.remove();
         unansweredBytes -= sent.bytes();
         progressNanos = System.nanoTime();
+        boolean lingers = sent.bytes() <= LINGER_BYTES && isOnOtherFollower(sent.lastIndex());
+        lingerUntilNanos = progressNanos + (lingers ? LINGER_NANOS : 0);
         follower.updateLastRpcResponseTime();
         appender.getLeaderState().onFollowerCommitIndex(follower, reply.getFollowerCommit());
         if (follower.updateMatchIndex(sent.lastIndex())) {
             appender.getLeaderState().onFollowerSuccessAppendEntries(follower);
         }
+    }
+
+    private boolean isOnOtherFollower(long index) {
+        long[] matches = appender.getServer().getInfo().getFollowerMatchIndices();
+        return matches != null && follower.getMatchIndex() < index && Longs.max(matches) >= index;
     }
 }

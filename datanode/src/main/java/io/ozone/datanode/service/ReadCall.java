@@ -9,6 +9,8 @@ import io.ozone.common.rpc.Rpc;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.DataFile;
 import io.ozone.datanode.container.SegmentRows;
+import io.ozone.datanode.container.SegmentRuns;
+import io.ozone.datanode.container.ShortSegments;
 import io.ozone.datanode.volume.ClientDelay;
 import io.ozone.server.lane.CallData;
 import io.ozone.wire.Checksum;
@@ -16,8 +18,10 @@ import io.ozone.wire.ChecksumType;
 import io.ozone.wire.datanode.ChunkRow;
 import io.ozone.wire.datanode.ReadReply;
 import io.ozone.wire.datanode.ReadRequest;
+import io.ozone.wire.datanode.SegmentRunRow;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /**
@@ -147,12 +151,46 @@ final class ReadCall {
 
     /** Returns false after a failure. The segments are then sent one by one, up to the bad one. */
     private boolean sendJoined() {
+        Optional<SegmentRuns.Run> known = container.isDamaged() || container.hadDamagedChunk()
+                ? Optional.empty()
+                : SegmentRuns.find(container, block, segment)
+                        .filter(run -> run.last().start() < end);
+        return known.isPresent() ? sendKnown(known.get()) : sendFromRows();
+    }
+
+    private boolean sendKnown(SegmentRuns.Run run) {
+        container.volume().noticeClient();
+        SegmentRunRow row = run.row();
+        try {
+            if (row.getExtentsCount() == 1) {
+                send(replyFor(row), row.getExtents(0).getPosition(), run.length());
+            } else {
+                SharedBuffer data = CallData.allocate(run.length());
+                SegmentRuns.read(container, row.getExtentsList(), data.bytes());
+                CallData.send(client, replyFor(row), data);
+            }
+        } catch (IOException e) {
+            return false;
+        }
+        enter(run.last());
+        position = Math.min(end, segment.end());
+        return true;
+    }
+
+    private static ReadReply replyFor(SegmentRunRow run) {
+        return ReadReply.newBuilder()
+                .setOffset(run.getStart())
+                .setChecksum(run.getChecksum())
+                .build();
+    }
+
+    private boolean sendFromRows() {
         ShortSegments run = new ShortSegments(block, segment, Math.min(end, position + RUN_BYTES / 4));
         container.volume().noticeClient();
         SharedBuffer data = CallData.allocate(run.length());
         ReadReply reply;
         try {
-            reply = run.read(container, data.bytes());
+            reply = replyFor(run.read(container, data.bytes()));
         } catch (IOException | OzoneException e) {
             data.release();
             return false;

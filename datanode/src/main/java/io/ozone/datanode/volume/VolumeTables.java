@@ -10,6 +10,7 @@ import io.ozone.wire.datanode.ContainerStats;
 import io.ozone.wire.datanode.DeletedBlockRow;
 import io.ozone.wire.datanode.Extent;
 import io.ozone.wire.datanode.ReclaimRow;
+import io.ozone.wire.datanode.SegmentRunRow;
 import java.util.List;
 
 /** All tables of a volume's store. Keys begin with the container id, so that a container's rows are adjacent. */
@@ -45,8 +46,12 @@ public final class VolumeTables {
     public static final Table<RowKey, AppliedIndex> FENCES =
             new Table<>("fences", RowKey.CODEC, Codec.message(AppliedIndex.parser()));
 
+    /** By container and the local id of the run's last segment. */
+    public static final Table<RowKey, SegmentRunRow> RUNS =
+            new Table<>("segment_runs", RowKey.CODEC, Codec.message(SegmentRunRow.parser()));
+
     public static final Schema SCHEMA = new Schema(
-            "datanode volume", List.of(BLOCKS, OPEN_CHUNKS, STATS, APPLIED, RECLAIM, FRAGMENTS, DELETED, FENCES));
+            "datanode volume", List.of(BLOCKS, OPEN_CHUNKS, STATS, APPLIED, RECLAIM, FRAGMENTS, DELETED, FENCES, RUNS));
 
     private VolumeTables() {}
 

@@ -20,6 +20,7 @@ public final class SmallLimits {
             Map.entry("io/ozone/datanode/container/CommittedBlocks.ROWS_AT_A_TIME", 2),
             Map.entry("io/ozone/datanode/container/Containers.OPEN_FILES", 3),
             Map.entry("io/ozone/datanode/container/IncomingReplica.SYNC_BYTES", 16_000),
+            Map.entry("io/ozone/datanode/container/SegmentRuns.SEGMENTS", 2),
             Map.entry("io/ozone/datanode/copy/ExportService.BLOCKS_IN_REPLY", 3),
             Map.entry("io/ozone/datanode/copy/ReplicaPages.PAGE_BYTES", 7_000),
             Map.entry("io/ozone/datanode/copy/ReplicaPages.PAGE_IDS", 3),

@@ -1,17 +1,15 @@
-package io.ozone.datanode.service;
+package io.ozone.datanode.container;
 
 import com.google.common.primitives.Ints;
 import com.google.protobuf.ByteString;
 import io.ozone.common.checksum.Checksums;
 import io.ozone.common.error.ErrorCode;
-import io.ozone.datanode.container.ChunkRun;
-import io.ozone.datanode.container.Container;
-import io.ozone.datanode.container.SegmentRows;
 import io.ozone.datanode.container.SegmentRows.Segment;
 import io.ozone.wire.Checksum;
 import io.ozone.wire.ChecksumType;
 import io.ozone.wire.datanode.ChunkRow;
-import io.ozone.wire.datanode.ReadReply;
+import io.ozone.wire.datanode.Extent;
+import io.ozone.wire.datanode.SegmentRunRow;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -21,22 +19,22 @@ import org.jspecify.annotations.NullMarked;
 
 /** Consecutive short segments, as syncs leave them. One reply carries them all, under a new checksum. */
 @NullMarked
-final class ShortSegments {
+public final class ShortSegments {
     private static final int LONGEST = 32 << 10;
 
     private final List<ChunkRow> chunks = new ArrayList<>();
     private final long start;
     private Segment last;
 
-    /** Takes the segments from the first one up to the one with the byte before {@code end}, while they are short. */
-    ShortSegments(SegmentRows block, Segment first, long end) {
+    /** Takes segments up to the one with the byte before {@code end}, while they are short and of one run. */
+    public ShortSegments(SegmentRows block, Segment first, long end) {
         start = first.start();
         last = first;
         add(first);
-        block.forEachAfter(first, next -> isShort(next) && add(next) < end);
+        block.forEachAfter(first, next -> !SegmentRuns.isFirst(next.number()) && isShort(next) && add(next) < end);
     }
 
-    static boolean isShort(Segment segment) {
+    public static boolean isShort(Segment segment) {
         return segment.row().getLength() <= LONGEST
                 && segment.row().getChunksCount() == 1
                 && segment.row().getChunks(0).getChecksum().getType() == ChecksumType.CHECKSUM_CRC32C
@@ -49,25 +47,27 @@ final class ShortSegments {
         return segment.end();
     }
 
-    Segment last() {
+    public Segment last() {
         return last;
     }
 
-    int length() {
+    public int length() {
         return (int) (last.end() - start);
     }
 
     /** The new checksum is computed before the stored ones are verified, so no byte is ever unprotected. */
-    ReadReply read(Container container, ByteBuffer target) throws IOException {
-        int filled = 0;
+    public SegmentRunRow read(Container container, ByteBuffer target) throws IOException {
+        SegmentRunRow.Builder run = SegmentRunRow.newBuilder().setStart(start);
         for (int from = 0, to = 1; from < chunks.size(); to++) {
             if (to == chunks.size() || ChunkRun.position(chunks.get(to)) != ChunkRun.end(chunks.get(to - 1))) {
-                int length = new ChunkRun(chunks.subList(from, to)).length();
-                container.data().read(ChunkRun.position(chunks.get(from)), target.slice(filled, length));
-                filled += length;
+                long position = ChunkRun.position(chunks.get(from));
+                run.addExtents(Extent.newBuilder()
+                        .setPosition(position)
+                        .setLength(ChunkRun.end(chunks.get(to - 1)) - position));
                 from = to;
             }
         }
+        SegmentRuns.read(container, run.getExtentsList(), target);
         Checksum joined = Checksums.compute(ChecksumType.CHECKSUM_CRC32C, LONGEST, target);
         ByteBuffer rest = target.duplicate();
         CRC32C crc = new CRC32C();
@@ -80,6 +80,6 @@ final class ShortSegments {
                 throw ErrorCode.CHECKSUM_MISMATCH.failure("A short segment of container %d is damaged", container.id());
             }
         }
-        return ReadReply.newBuilder().setOffset(start).setChecksum(joined).build();
+        return run.setChecksum(joined).build();
     }
 }

@@ -1,0 +1,51 @@
+package io.ozone.datanode.container;
+
+import io.ozone.common.block.Segments;
+import io.ozone.wire.datanode.BlockRow;
+import io.ozone.wire.datanode.WriteChunk;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Remembers where blocks continue, so that a sync needs no lookups. A block is listed only while it is not deleted,
+ * fenced or contested, and has nothing behind its latest segment. It changes only under the replica's lock.
+ */
+@NullMarked
+final class NextSegments {
+    private static final int MOST_BLOCKS = 1_000;
+
+    private record Next(int number, long start) {}
+
+    private final Map<Long, Next> byBlock = new ConcurrentHashMap<>();
+
+    /** Whether the chunk is the expected one. Any chunk changes its block, so the block is forgotten. */
+    boolean take(WriteChunk chunk) {
+        long localId = chunk.getBlock().getLocalId();
+        Next next = byBlock.remove(Segments.blockOf(localId));
+        return chunk.getOffset() == 0 && new Next(Segments.numberOf(localId), chunk.getSegmentStart()).equals(next);
+    }
+
+    void expectAfter(long localId, BlockRow segment) {
+        if (byBlock.size() >= MOST_BLOCKS) {
+            byBlock.clear();
+        }
+        long end = segment.getStart() + segment.getLength();
+        // An earlier release stores no starts, and the sum may have overflowed.
+        if (segment.getStart() > 0 && end > 0) {
+            byBlock.put(Segments.blockOf(localId), new Next(Segments.numberOf(localId) + 1, end));
+        }
+    }
+
+    boolean lists(long localId) {
+        return byBlock.containsKey(Segments.blockOf(localId));
+    }
+
+    void forget(long localId) {
+        byBlock.remove(Segments.blockOf(localId));
+    }
+
+    void clear() {
+        byBlock.clear();
+    }
+}
