@@ -135,10 +135,10 @@ public final class BucketFiles {
      *     it is
      */
     public FileEntry createDirectory(String path) {
-        return entry(nameOf(path), submitDirectory(path));
+        return entry(nameOf(path), submitDirectory(path, modes));
     }
 
-    private Key submitDirectory(String path) {
+    private Key submitDirectory(String path, Optional<Modes> modes) {
         CreateDirectoryCommand.Builder command = CreateDirectoryCommand.newBuilder()
                 .setVolume(volume)
                 .setBucket(bucket)
@@ -229,7 +229,7 @@ public final class BucketFiles {
      */
     public BegunUpload createUpload(String path, UploadOptions options) {
         long directoryId = begin(path, true, true).getDirectoryId();
-        return new MultipartUploads(om, datanodes, volume, bucket).create(path, options, directoryId);
+        return new MultipartUploads(om, datanodes, volume, bucket).create(path, options, directoryId, modes);
     }
 
     private FileCreation begin(String path, boolean createParents, boolean replace) {
@@ -247,7 +247,10 @@ public final class BucketFiles {
         String parent = path.substring(0, Math.max(0, path.lastIndexOf('/')));
         Key directory = checked.getKey().getName().equals(parent + "/")
                 ? checked.getKey().getKey()
-                : submitDirectory(parent);
+                : submitDirectory(
+                        parent,
+                        modes.map(given ->
+                                given.toBuilder().setOwn(given.getParents()).build()));
         // OM learns of the file with its first data. A directory that is deleted by then must not come back.
         return file.toBuilder()
                 .setCreateParents(false)

@@ -207,6 +207,11 @@ public final class KeyOutputStream extends OutputStream {
         }
     }
 
+    /** Whether OM knows the file from its creation on, so that OM ends the writer when the file is deleted. */
+    public boolean hasLease() {
+        return session.hasLease();
+    }
+
     /** Bytes that the file had when it was opened for appending; else 0. */
     public long start() {
         return session.start();

@@ -149,7 +149,7 @@ final class KeySession {
         growing = BlockId.getDefaultInstance();
     }
 
-    private boolean hasLease() {
+    boolean hasLease() {
         return creation.getFile().getLease() != 0;
     }
 

@@ -10,12 +10,14 @@ import io.ozone.wire.om.Encryption;
 import io.ozone.wire.om.KeyLock;
 import io.ozone.wire.om.ListMultipartUploadsQuery;
 import io.ozone.wire.om.ListPartsQuery;
+import io.ozone.wire.om.Modes;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmQuery;
 import io.ozone.wire.om.PartList;
 import io.ozone.wire.om.UploadList;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Optional;
 
 /** The multipart uploads of one bucket, as {@link OzoneBucket} offers and documents them. */
 final class MultipartUploads {
@@ -35,7 +37,7 @@ final class MultipartUploads {
     }
 
     /** @param directoryId of a file's directory; 0 = the upload of a key */
-    BegunUpload create(String key, UploadOptions options, long directoryId) {
+    BegunUpload create(String key, UploadOptions options, long directoryId, Optional<Modes> modes) {
         CreateMultipartUploadCommand.Builder command = CreateMultipartUploadCommand.newBuilder()
                 .setVolume(volume)
                 .setBucket(bucket)
@@ -56,6 +58,7 @@ final class MultipartUploads {
         if (!options.encryption().equals(Encryption.getDefaultInstance())) {
             command.setEncryption(options.encryption());
         }
+        modes.map(Modes::getOwn).ifPresent(command::setMode);
         if (om.isGateway()) {
             byte[] randomness = new byte[ID_RANDOM_BYTES];
             RANDOM.nextBytes(randomness);

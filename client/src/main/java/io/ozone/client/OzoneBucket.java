@@ -23,6 +23,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -388,7 +389,7 @@ public final class OzoneBucket {
      * upload is completed. Uploads of the same key are independent.
      */
     public BegunUpload createUpload(String key, UploadOptions options) {
-        return uploads.create(key, options, 0);
+        return uploads.create(key, options, 0, Optional.empty());
     }
 
     /**

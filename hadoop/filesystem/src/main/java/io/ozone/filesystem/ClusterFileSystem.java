@@ -283,6 +283,10 @@ public abstract class ClusterFileSystem extends AttributeCalls implements Recove
         return (given == null ? otherwise : given).applyUMask(FsPermission.getUMask(getConf()));
     }
 
+    Modes modesOfUpload(FsPermission permission) {
+        return modes(masked(permission, FsPermission.getFileDefault()), masked(null, FsPermission.getDirDefault()));
+    }
+
     /** The owner can always write in the directories that are created on the way. */
     private static Modes modes(FsPermission own, FsPermission parents) {
         return Modes.newBuilder()

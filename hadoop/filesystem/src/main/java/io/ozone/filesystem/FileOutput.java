@@ -97,10 +97,10 @@ final class FileOutput extends OutputStream implements Abortable, StreamCapabili
         location = to;
     }
 
-    /** The file system has deleted the file's path. OM decides about a synced file, which may have another by now. */
+    /** The file system has deleted the file's path. OM decides about a file that it knows, which may have moved. */
     void deleted() {
         deleted = true;
-        if (!synced) {
+        if (!isKnownToOm()) {
             abort();
         }
     }
@@ -153,8 +153,12 @@ final class FileOutput extends OutputStream implements Abortable, StreamCapabili
         }
     }
 
+    private boolean isKnownToOm() {
+        return synced || stream.hasLease();
+    }
+
     private void requireNotDeleted() throws FileNotFoundException {
-        if (deleted && !synced && !closed) {
+        if (deleted && !isKnownToOm() && !closed) {
             throw new FileNotFoundException("File does not exist: " + path + " was deleted while it was written");
         }
     }

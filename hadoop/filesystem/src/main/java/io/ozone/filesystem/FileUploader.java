@@ -7,6 +7,7 @@ import io.ozone.client.OzoneBucket;
 import io.ozone.client.UploadInfo;
 import io.ozone.client.UploadPage;
 import io.ozone.client.UploadedPart;
+import io.ozone.wire.om.Modes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -35,18 +36,20 @@ final class FileUploader extends AbstractMultipartUploader {
     private static final int COPIED_BYTES = 64 << 10;
 
     private final ClusterFileSystem files;
+    private final Modes modes;
 
     /** @param base all files must be below it */
-    FileUploader(ClusterFileSystem files, Path base) {
+    FileUploader(ClusterFileSystem files, Path base, Modes modes) {
         super(base);
         this.files = files;
+        this.modes = modes;
     }
 
     @Override
     public CompletableFuture<UploadHandle> startUpload(Path file) {
         checkPath(file);
-        return FutureIO.eval(
-                () -> files.call(file, (names, path, at) -> BBUploadHandle.from(bytes(names.createUpload(at)))));
+        return FutureIO.eval(() ->
+                files.call(file, (names, path, at) -> BBUploadHandle.from(bytes(names.createUpload(at, modes)))));
     }
 
     @Override

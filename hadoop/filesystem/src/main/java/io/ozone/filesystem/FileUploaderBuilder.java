@@ -21,6 +21,6 @@ final class FileUploaderBuilder extends MultipartUploaderBuilderImpl<FileUploade
 
     @Override
     public FileUploader build() {
-        return new FileUploader(files, base);
+        return new FileUploader(files, base, files.modesOfUpload(getPermission()));
     }
 }

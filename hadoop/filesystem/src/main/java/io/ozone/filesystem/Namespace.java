@@ -115,10 +115,13 @@ final class Namespace {
     }
 
     /** Starts a multipart upload of a file, or of a key in a bucket without directories. Returns its id. */
-    String createUpload(Location at) {
+    String createUpload(Location at, Modes modes) {
         OzoneBucket bucket = bucket(at);
         try {
-            return bucket.files().createUpload(at.path(), UploadOptions.DEFAULT).id();
+            return bucket.files()
+                    .withModes(modes.getOwn(), modes.getParents())
+                    .createUpload(at.path(), UploadOptions.DEFAULT)
+                    .id();
         } catch (OzoneException e) {
             if (e.code() != ErrorCode.INVALID_BUCKET_STATE) {
                 throw e;

@@ -57,6 +57,15 @@ final class ModeCheck {
                 && !Demand.text(message, "delimiter").equals("/")) {
             throw denied(path, "can list only one directory at a time, with the delimiter /");
         }
+        if (demand.target() == Demand.Target.UPLOAD) {
+            rows.get(
+                            OmTables.UPLOADS,
+                            Rows.upload(bucket.getVolume(), bucket.getName(), name, Demand.text(message, "upload_id")))
+                    .ifPresent(upload -> requireOwner(new PathEntry(
+                            "",
+                            path,
+                            Key.newBuilder().setOwner(upload.getOwner()).build())));
+        }
         if (entry == null) {
             if (demand.target() == Demand.Target.STORED_KEY
                     || demand.target() == Demand.Target.UPLOAD

@@ -146,7 +146,7 @@ final class PathAdmission {
         checkMode(modes.getParents());
     }
 
-    private static void checkMode(int mode) {
+    static void checkMode(int mode) {
         if (mode < 0 || mode > 01777) {
             throw new Refusal(
                     ErrorCode.INVALID_ARGUMENT,

@@ -106,7 +106,14 @@ final class StaleWrites {
         }
         Optional<Bucket> tree = write.findBucket(node.store().reader()).filter(Directories::areIn);
         if (tree.isPresent() && tree.get().getAttributes().getEnforced()) {
-            write.checkRights = checkRights;
+            String created = findCreatedName(tree.get(), write.key);
+            write.createdName = created;
+            write.checkRights = () -> {
+                if (findCreatedName(tree.get(), write.key).length() < created.length()) {
+                    throw ErrorCode.BUSY.failure("A directory above '%s' was just removed", write.key);
+                }
+                checkRights.run();
+            };
         }
         return tree.isEmpty() || write.opensOnly
                 ? submit(command, write, tree.isPresent())
@@ -154,6 +161,9 @@ final class StaleWrites {
         Map<String, Boolean> names = new HashMap<>();
         names.put(prefix + write.key, write.isExclusive());
         if (inTree) {
+            if (!write.createdName.isEmpty()) {
+                names.put(prefix + write.createdName, true);
+            }
             shareDirectories(names, prefix, write.key);
             for (String name : write.vacates) {
                 names.put(prefix + name, true);
@@ -164,6 +174,22 @@ final class StaleWrites {
             write.vacates.forEach(name -> names.putIfAbsent(prefix + name, false));
         }
         return names;
+    }
+
+    /** The highest missing directory above the key; else the key's own path. */
+    private String findCreatedName(Bucket tree, String key) {
+        String bucketRow = Rows.bucket(tree.getVolume(), tree.getName());
+        long directory = Directories.root(tree);
+        for (int start = 0, slash; (slash = key.indexOf('/', start)) >= 0; start = slash + 1) {
+            Optional<Key> found = node.store()
+                    .reader()
+                    .get(OmTables.KEYS, Directories.row(bucketRow, directory, key.substring(start, slash + 1)));
+            if (found.isEmpty() || slash == key.length() - 1) {
+                return key.substring(0, slash);
+            }
+            directory = found.get().getDirectoryId();
+        }
+        return key;
     }
 
     private static void shareDirectories(Map<String, Boolean> names, String prefix, String key) {

@@ -37,6 +37,7 @@ final class UploadAdmission {
         checkText("checksum algorithm", request.getChecksumAlgorithm());
         checkText("checksum type", request.getChecksumType());
         Locks.check(request.getLock());
+        PathAdmission.checkMode(request.getMode());
         EncryptionAdmission.check(request);
         checkRandomness(command.getCaller(), request.getIdRandomness().size());
         return command.toBuilder()

@@ -22,6 +22,9 @@ final class Write {
     String key;
     boolean hasLease;
     Runnable checkRights = () -> {};
+    /** Where modes count: the first name that the command may create, and whose owner it then decides. */
+    String createdName = "";
+
     final String versionId;
 
     long directoryId;

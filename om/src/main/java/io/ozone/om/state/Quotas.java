@@ -2,6 +2,7 @@ package io.ozone.om.state;
 
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.wire.Block;
 import io.ozone.wire.Replication;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.Key;
@@ -25,7 +26,11 @@ public final class Quotas {
     }
 
     public static long replicatedBytes(Key key) {
-        return replicatedBytes(key.getLength(), key.getReplication());
+        long stored = key.getLength();
+        for (Block cut : key.getCutEndsList()) {
+            stored += cut.getLength();
+        }
+        return replicatedBytes(stored, key.getReplication());
     }
 
     /** The number of keys that a version counts as. */

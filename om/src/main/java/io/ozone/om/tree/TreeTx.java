@@ -156,7 +156,11 @@ public final class TreeTx extends TreeReader implements Tx {
             entry.getAttributesBuilder().setGroup(parent.getGroup());
         }
         if (!key.getAttributes().hasMode() && tree.getAttributes().getEnforced()) {
-            entry.getAttributesBuilder().setMode(name.endsWith("/") ? 0755 : 0644);
+            // The trash gets files that only their former directories have protected.
+            boolean inTrash = above.equals(
+                    Directories.row(Rows.bucket(tree.getVolume(), tree.getName()), Directories.root(tree), ".Trash/"));
+            int ofDirectory = inTrash ? 0700 : 0755;
+            entry.getAttributesBuilder().setMode(name.endsWith("/") ? ofDirectory : 0644);
         }
         return entry.build();
     }

@@ -9,6 +9,7 @@ import io.ozone.om.Replica;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
 import io.ozone.om.tree.TreeReader;
+import io.ozone.wire.om.AttributeChange;
 import io.ozone.wire.om.BucketLayout;
 import io.ozone.wire.om.DeletePathCommand;
 import io.ozone.wire.om.FileCreation;
@@ -16,9 +17,11 @@ import io.ozone.wire.om.Key;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.RenamePathCommand;
+import io.ozone.wire.om.SetAttributesCommand;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -209,5 +212,24 @@ class WritesInFlightTest {
 
     private CompletableFuture<OmReply> submitted(OmCommand command) {
         return writes.submit(command, () -> {});
+    }
+
+    @Test
+    void whereModesCountRightsAreCheckedAfterAnEarlierCommandHasCreatedTheNameOrADirectoryAbove() {
+        replica.must(OmCommand.newBuilder()
+                .setSetAttributes(SetAttributesCommand.newBuilder()
+                        .setVolume(V)
+                        .setBucket(B)
+                        .setChange(AttributeChange.newBuilder().setEnforced(true)))
+                .build());
+        Map.of("same", "same", "new/one", "new/two", "marker/", "marker/key").forEach((first, second) -> {
+            OmCommand later = Commands.of(Commands.commit(V, B, second, replica.open(V, B, second)));
+            var earlier = submitted(Commands.of(Commands.commit(V, B, first, replica.open(V, B, first))));
+            var checked = writes.submit(later, () -> assertThat(find(first)).isPresent());
+            applyAll();
+
+            assertThat(List.of(earlier, checked))
+                    .allMatch(reply -> reply.join().getError().isEmpty());
+        });
     }
 }

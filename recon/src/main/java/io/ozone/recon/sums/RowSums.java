@@ -69,7 +69,8 @@ final class RowSums {
     }
 
     private static Amount classified(Key key) {
-        Amount.Builder amount = sized(key.getLength(), key.getReplication());
+        Amount.Builder amount =
+                ONE.toBuilder().setBytes(key.getLength()).setReplicatedBytes(Quotas.replicatedBytes(key));
         for (long rest = key.getLength() >> 10; rest > 0; rest >>= 1) {
             amount.addSizeClasses(0);
         }

@@ -70,8 +70,33 @@ class ChangedFileTest {
                         .isEqualTo((int) crc.getValue());
                 byEtag.putIfAbsent(etag(FILE), model);
                 assertThat(model.equals(byEtag.get(etag(FILE)))).isTrue();
-                assertThat(client.bucketInfo("changed", "bucket").usedBytes()).isEqualTo(model.size());
+                assertThat(client.bucketInfo("changed", "bucket").usedBytes()).isGreaterThanOrEqualTo(model.size());
             }
+            files.truncate(FILE, 0);
+            assertThat(client.bucketInfo("changed", "bucket").usedBytes()).isZero();
+        }
+    }
+
+    @Test
+    void cutBytesCountUntilTheirBlockIsFreed() throws IOException {
+        Path joined = new Path(BUCKET, "joined");
+        files.create(joined).close();
+        files.create(FILE).close();
+        try (OzoneClient client = SharedCluster.get().client()) {
+            for (int blocks = 1; blocks <= 3; blocks++) {
+                try (FSDataOutputStream out = files.append(FILE)) {
+                    out.write(new byte[100]);
+                    if (blocks == 2) {
+                        out.hsync();
+                    }
+                }
+                files.truncate(FILE, blocks + 1);
+                files.truncate(FILE, blocks);
+                assertThat(client.bucketInfo("changed", "bucket").usedBytes()).isEqualTo(100L * blocks);
+            }
+            files.concat(joined, new Path[] {FILE});
+            files.truncate(joined, 2);
+            assertThat(client.bucketInfo("changed", "bucket").usedBytes()).isEqualTo(200);
         }
     }
 

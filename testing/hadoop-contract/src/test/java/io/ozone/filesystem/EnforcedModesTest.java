@@ -8,6 +8,7 @@ import io.ozone.client.BucketOptions;
 import io.ozone.client.OzoneBucket;
 import io.ozone.client.OzoneClient;
 import io.ozone.client.PutOptions;
+import io.ozone.client.UploadOptions;
 import io.ozone.client.VolumeOptions;
 import io.ozone.cluster.EmbeddedCluster;
 import io.ozone.common.acl.AclText;
@@ -15,13 +16,18 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.wire.om.AttributeChange;
 import io.ozone.wire.om.BucketLayout;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
+import java.util.Map;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FSDataOutputStream;
 import org.apache.hadoop.fs.FileSystem;
+import org.apache.hadoop.fs.MultipartUploader;
+import org.apache.hadoop.fs.PartHandle;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.fs.Trash;
+import org.apache.hadoop.fs.UploadHandle;
 import org.apache.hadoop.fs.permission.FsAction;
 import org.apache.hadoop.fs.permission.FsPermission;
 import org.apache.hadoop.security.AccessControlException;
@@ -140,6 +146,37 @@ class EnforcedModesTest {
         assertThat(new Trash(bob, bob.getConf()).moveToTrash(create(bob, "his/file")))
                 .isTrue();
         assertDenied(() -> bob.listStatus(alice.getTrashRoot(BUCKET)));
+    }
+
+    @Test
+    void theTrashOfAClientThatSendsNoModesIsPrivate() {
+        keys("carol").files().createDirectory(".Trash/carol/Current");
+
+        assertDenied(() -> bob.listStatus(new Path(BUCKET, ".Trash/carol")));
+    }
+
+    @Test
+    void anUploadBelongsToItsOwner() {
+        String id = keys("alice").createUpload("upload", UploadOptions.DEFAULT).id();
+
+        assertDenied(
+                () -> keys("bob").writePart("upload", id, 1, 1, out -> out.write(1)),
+                () -> keys("bob").abortUpload("upload", id));
+        keys("alice").abortUpload("upload", id);
+    }
+
+    @Test
+    void anUploadedFileGetsItsMode() throws IOException {
+        Path file = alice.makeQualified(new Path(BUCKET, "uploaded/file"));
+        try (MultipartUploader uploader =
+                alice.createMultipartUploader(BUCKET).permission(mode(0600)).build()) {
+            UploadHandle upload = uploader.startUpload(file).join();
+            PartHandle part = uploader.putPart(upload, 1, true, file, new ByteArrayInputStream(new byte[1]), 1)
+                    .join();
+            uploader.complete(upload, file, Map.of(1, part)).join();
+        }
+
+        assertThat(bob.getFileStatus(file).getPermission()).isEqualTo(mode(0600));
     }
 
     @Test

@@ -7,7 +7,9 @@ import io.ozone.client.OzoneBucket;
 import io.ozone.client.OzoneClient;
 import java.io.IOException;
 import java.net.URI;
+import java.util.Arrays;
 import java.util.HashSet;
+import java.util.Random;
 import java.util.Set;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FSDataInputStream;
@@ -84,6 +86,40 @@ class OpenFileTest {
         }
         try (FSDataInputStream in = other.open(MOVED)) {
             assertThat(in.readAllBytes()).containsExactly(1, 2, 3);
+        }
+    }
+
+    @Test
+    void deletingTheFormerPathOfAMovedFileDoesNotDiscardIt() throws IOException {
+        try (FSDataOutputStream out = writer.create(FILE)) {
+            out.write(1);
+            other.rename(FIRST, SECOND);
+            writer.mkdirs(FIRST);
+            writer.delete(FIRST, true);
+        }
+
+        assertThat(other.getFileStatus(MOVED).getLen()).isOne();
+    }
+
+    @Test
+    void anyRangeOfManyShortSyncsIsRead() throws IOException {
+        Random random = new Random(1);
+        byte[] data = new byte[600 * 100];
+        random.nextBytes(data);
+        try (FSDataOutputStream out = writer.create(FILE)) {
+            for (int at = 0; at < data.length; at += 100) {
+                out.write(data, at, 100);
+                out.hsync();
+            }
+        }
+        try (FSDataInputStream in = other.open(FILE)) {
+            assertThat(in.readAllBytes()).isEqualTo(data);
+            for (int i = 0; i < 50; i++) {
+                int from = random.nextInt(data.length);
+                byte[] range = new byte[random.nextInt(data.length - from + 1)];
+                in.readFully(from, range);
+                assertThat(range).isEqualTo(Arrays.copyOfRange(data, from, from + range.length));
+            }
         }
     }
 

@@ -117,6 +117,9 @@ public final class CompleteMultipartUpload {
         if (upload.getDirectoryId() != 0) {
             key.setWriterOrder(WriterOrder.ofEntry(upload.getObjectId()));
         }
+        if (upload.hasMode()) {
+            key.getAttributesBuilder().setMode(upload.getMode());
+        }
         if (upload.hasLock()) {
             key.setLock(upload.getLock());
         }

@@ -61,6 +61,8 @@ public final class ConcatFiles {
             throw new Refusal(
                     ErrorCode.ENTITY_TOO_LARGE, "A file can't have more than " + AllocateBlock.MAX_BLOCKS + " blocks");
         }
-        joined.addAllBlocks(source.getBlocksList()).setLength(joined.getLength() + source.getLength());
+        joined.addAllBlocks(source.getBlocksList())
+                .addAllCutEnds(source.getCutEndsList())
+                .setLength(joined.getLength() + source.getLength());
     }
 }

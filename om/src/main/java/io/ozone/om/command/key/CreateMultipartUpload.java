@@ -45,6 +45,9 @@ public final class CreateMultipartUpload {
         if (command.hasEncryption()) {
             upload.setEncryption(command.getEncryption());
         }
+        if (command.hasMode()) {
+            upload.setMode(command.getMode());
+        }
         Upload begun = upload.build();
         tx.put(OmTables.UPLOADS, Rows.upload(command.getVolume(), command.getBucket(), command.getKey(), id), begun);
         OmReply.Builder reply = OmReply.newBuilder().setUploadId(id);

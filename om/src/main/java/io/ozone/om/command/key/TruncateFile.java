@@ -7,6 +7,7 @@ import io.ozone.om.state.Namespace;
 import io.ozone.om.state.Refusal;
 import io.ozone.raft.Stamp;
 import io.ozone.wire.Block;
+import io.ozone.wire.BlockId;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.OmCommand;
@@ -14,6 +15,8 @@ import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.TruncateFileCommand;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /** Shortens a file. The block with the new end keeps its space on the datanodes until it is deleted. */
@@ -35,7 +38,10 @@ public final class TruncateFile {
         if (rest == file.getLength()) {
             return OmReply.getDefaultInstance();
         }
-        Key.Builder shorter = ClosedFiles.reopen(file, stamp).clearBlocks().setLength(rest);
+        Key.Builder shorter =
+                ClosedFiles.reopen(file, stamp).clearBlocks().clearCutEnds().setLength(rest);
+        Map<BlockId, Long> cutBefore =
+                file.getCutEndsList().stream().collect(Collectors.toMap(Block::getId, Block::getLength, Long::sum));
         List<Block> freed = new ArrayList<>();
         for (Block block : file.getBlocksList()) {
             if (rest <= 0) {
@@ -49,6 +55,10 @@ public final class TruncateFile {
                                 + " bytes. Copy its first bytes instead");
             } else {
                 shorter.addBlocks(block.toBuilder().setLength(Math.min(rest, block.getLength())));
+                long cut = cutBefore.getOrDefault(block.getId(), 0L) + Math.max(0, block.getLength() - rest);
+                if (cut > 0) {
+                    shorter.addCutEnds(Block.newBuilder().setId(block.getId()).setLength(cut));
+                }
             }
             rest -= block.getLength();
         }
