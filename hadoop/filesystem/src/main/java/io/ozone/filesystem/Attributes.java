@@ -159,6 +159,26 @@ record Attributes(Namespace names, OzoneClient client, OpenFiles openFiles) {
         }
     }
 
+    /** Whether a file that is not visible yet has left its known path, as by another client's rename. */
+    boolean hasLeft(FileOutput file) {
+        if (file.isSynced() || !file.stream().hasLease()) {
+            return false;
+        }
+        try {
+            // OM finds the session by its present path, also for an empty change.
+            of(file.location()).change(AttributeChange.getDefaultInstance(), file.stream());
+            return false;
+        } catch (OzoneException e) {
+            if (e.code() == ErrorCode.SESSION_NOT_FOUND) {
+                return !file.isSynced();
+            }
+            if (Namespace.isMissing(e) || e.code() == ErrorCode.PERMISSION_DENIED) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
     /** Programs set the mode of a file right after they have created it, when it is not visible yet. */
     private Optional<FileOutput> writerOf(Location at) {
         return openFiles.within(at).stream()

@@ -97,10 +97,10 @@ final class FileOutput extends OutputStream implements Abortable, StreamCapabili
         location = to;
     }
 
-    /** The file system has deleted the file's path. OM decides about a file that it knows, which may have moved. */
+    /** The file system has deleted the file's path. OM decides about a synced file, which may have another by now. */
     void deleted() {
         deleted = true;
-        if (!isKnownToOm()) {
+        if (!synced) {
             abort();
         }
     }
@@ -153,12 +153,8 @@ final class FileOutput extends OutputStream implements Abortable, StreamCapabili
         }
     }
 
-    private boolean isKnownToOm() {
-        return synced || stream.hasLease();
-    }
-
     private void requireNotDeleted() throws FileNotFoundException {
-        if (deleted && !isKnownToOm() && !closed) {
+        if (deleted && !synced && !closed) {
             throw new FileNotFoundException("File does not exist: " + path + " was deleted while it was written");
         }
     }

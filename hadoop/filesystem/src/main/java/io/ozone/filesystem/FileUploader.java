@@ -7,6 +7,8 @@ import io.ozone.client.OzoneBucket;
 import io.ozone.client.UploadInfo;
 import io.ozone.client.UploadPage;
 import io.ozone.client.UploadedPart;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
 import io.ozone.wire.om.Modes;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntSupplier;
 import org.apache.hadoop.fs.BBPartHandle;
 import org.apache.hadoop.fs.BBUploadHandle;
 import org.apache.hadoop.fs.PartHandle;
@@ -104,17 +107,36 @@ final class FileUploader extends AbstractMultipartUploader {
                 directory, (names, path, at) -> abortAll(names.bucket(at), at.isBucket() ? "" : at.path() + "/")));
     }
 
+    /** Lists one directory at a time, as enforced modes require. Leaves what belongs to other users. */
     private static int abortAll(OzoneBucket bucket, String prefix) {
         int aborted = 0;
-        UploadPage page;
-        do {
-            page = bucket.listUploads(prefix, "", "", "", 0);
+        UploadPage page = bucket.listUploads(prefix, "", "", "/", 0);
+        while (true) {
             for (UploadInfo upload : page.uploads()) {
-                bucket.abortUpload(upload.key(), upload.uploadId());
-                aborted++;
+                aborted += unlessDenied(() -> {
+                    bucket.abortUpload(upload.key(), upload.uploadId());
+                    return 1;
+                });
             }
-        } while (page.truncated());
-        return aborted;
+            for (String below : page.commonPrefixes()) {
+                aborted += unlessDenied(() -> abortAll(bucket, below));
+            }
+            if (!page.truncated()) {
+                return aborted;
+            }
+            page = bucket.listUploads(prefix, page.nextKey(), page.nextUploadId(), "/", 0);
+        }
+    }
+
+    private static int unlessDenied(IntSupplier aborts) {
+        try {
+            return aborts.getAsInt();
+        } catch (OzoneException e) {
+            if (e.code() != ErrorCode.PERMISSION_DENIED) {
+                throw e;
+            }
+            return 0;
+        }
     }
 
     private static void copy(InputStream content, KeyOutputStream part) throws IOException {

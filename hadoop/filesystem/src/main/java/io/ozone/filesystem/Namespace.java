@@ -205,7 +205,9 @@ final class Namespace {
 
     /** @param recursive else a directory must be empty */
     void delete(Location at, boolean recursive) {
-        List<FileOutput> written = openFiles.within(at);
+        List<FileOutput> written = openFiles.within(at).stream()
+                .filter(file -> !at.isInBucket() || !attributes().hasLeft(file))
+                .toList();
         if (!recursive
                 && written.stream()
                         .anyMatch(file -> !file.isSynced() && file.location().isBelow(at))) {
@@ -226,9 +228,12 @@ final class Namespace {
 
     /** Deletes files of one bucket with one call. Returns the paths at which OM has no file. */
     List<String> deleteFiles(Location bucket, Set<String> paths) {
-        List<FileOutput> written = openFiles.within(bucket);
+        List<FileOutput> written = openFiles.within(bucket).stream()
+                .filter(file ->
+                        paths.contains(file.location().path()) && !attributes().hasLeft(file))
+                .toList();
         List<String> missing = bucket(bucket).deleteAll(List.copyOf(paths)).missing();
-        written.stream().filter(file -> paths.contains(file.location().path())).forEach(FileOutput::deleted);
+        written.forEach(FileOutput::deleted);
         return missing;
     }
 

@@ -1,5 +1,8 @@
 package io.ozone.filesystem;
 
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -42,7 +45,7 @@ final class OpenFiles implements AutoCloseable {
             try {
                 file.close();
             } catch (IOException | RuntimeException e) {
-                if (file.isDeleted()) {
+                if (file.isDeleted() && meansGone(e)) {
                     continue;
                 }
                 IOException named =
@@ -57,5 +60,12 @@ final class OpenFiles implements AutoCloseable {
         if (first != null) {
             throw first;
         }
+    }
+
+    /** A synced file may have moved before its former path was deleted, so other failures count. */
+    private static boolean meansGone(Exception failure) {
+        return failure instanceof FileNotFoundException
+                || (failure.getCause() instanceof OzoneException cause
+                        && (cause.code() == ErrorCode.SESSION_NOT_FOUND || Namespace.isMissing(cause)));
     }
 }

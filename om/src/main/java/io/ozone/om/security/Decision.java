@@ -21,6 +21,7 @@ import io.ozone.wire.om.BucketName;
 import io.ozone.wire.om.CreateKeyCommand;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.SetAttributesCommand;
+import io.ozone.wire.om.SetBucketPropertyCommand;
 import io.ozone.wire.om.Upload;
 import io.ozone.wire.om.Volume;
 import java.util.List;
@@ -85,11 +86,14 @@ final class Decision {
         }
         if (demand.target() == Target.BUCKET
                 || AclObject.BUCKET_ACL.getValueDescriptor().equals(named)) {
-            if (demand.right() == Right.WRITE_ACL && bucket.getAttributes().getEnforced()) {
+            boolean configures = demand.right() == Right.WRITE_ACL
+                    || demand.right() == Right.DELETE
+                    || message instanceof SetBucketPropertyCommand;
+            if (configures && bucket.getAttributes().getEnforced()) {
                 throw new Refusal(
                         ErrorCode.PERMISSION_DENIED,
                         "Bucket " + bucket.getName()
-                                + " enforces modes, so only its owners and administrators may configure it");
+                                + " enforces modes, so only its owners and administrators may configure or delete it");
             }
             require(request(bucket, demand.right(), "", new AclPath(rows, volume, bucket).here()));
             return;
@@ -119,6 +123,7 @@ final class Decision {
                 case SESSION, COMMIT ->
                     modes.requireSession(session(bucket), writtenName(bucket, name), demand.target() == Target.COMMIT);
                 case ATTRIBUTES -> onlyOwn |= modes.requireChange((SetAttributesCommand) message);
+                case UPLOAD -> modes.requireUpload(name, Demand.text(message, "upload_id"));
                 default -> modes.require(demand, message, name);
             }
         }

@@ -57,22 +57,9 @@ final class ModeCheck {
                 && !Demand.text(message, "delimiter").equals("/")) {
             throw denied(path, "can list only one directory at a time, with the delimiter /");
         }
-        if (demand.target() == Demand.Target.UPLOAD) {
-            rows.get(
-                            OmTables.UPLOADS,
-                            Rows.upload(bucket.getVolume(), bucket.getName(), name, Demand.text(message, "upload_id")))
-                    .ifPresent(upload -> requireOwner(new PathEntry(
-                            "",
-                            path,
-                            Key.newBuilder().setOwner(upload.getOwner()).build())));
-        }
         if (entry == null) {
-            if (demand.target() == Demand.Target.STORED_KEY
-                    || demand.target() == Demand.Target.UPLOAD
-                    || demand.right() == Right.DELETE) {
-                requireBits(parent, WRITE);
-                FileClaims.find(rows, bucket, path)
-                        .forEach(claim -> requireRemovable(parent, new PathEntry("", path, claim.session())));
+            if (demand.target() == Demand.Target.STORED_KEY || demand.right() == Right.DELETE) {
+                requireCreatable(parent, path);
             } else if (demand.right() == Right.WRITE
                     || demand.right() == Right.WRITE_ACL
                     || message instanceof ConcatFilesCommand) {
@@ -108,6 +95,30 @@ final class ModeCheck {
         }
     }
 
+    /** As a session, an upload stays with its owner. Its completion also needs the right to store the key. */
+    void requireUpload(String name, String id) {
+        rows.get(OmTables.UPLOADS, Rows.upload(bucket.getVolume(), bucket.getName(), name, id))
+                .map(upload -> Key.newBuilder().setOwner(upload.getOwner()).build())
+                .ifPresentOrElse(upload -> requireOwner(new PathEntry("", name, upload)), () -> {
+                    if (!id.isEmpty()) {
+                        // Another user's upload may have this id when the command is applied.
+                        throw Namespace.noUpload(bucket, name, id);
+                    }
+                });
+    }
+
+    /** @param parent the nearest directory above the path, which gets the new entry */
+    private void requireCreatable(PathEntry parent, String path) {
+        requireBits(parent, WRITE);
+        int slash = path.indexOf('/', parent.path().length() + 1);
+        String created = slash < 0 ? path : path.substring(0, slash);
+        FileClaims.find(rows, bucket, created)
+                .forEach(claim -> requireRemovable(parent, new PathEntry("", created, claim.session())));
+        if (parent.path().equals(".Trash") && !created.equals(".Trash/" + subject.user())) {
+            throw denied(created, "may not create the trash of another user");
+        }
+    }
+
     /** A writer keeps its open file, whatever happens to the modes. */
     void requireSession(Key session, String name, boolean commits) {
         String path = pathOf(name);
@@ -117,7 +128,7 @@ final class ModeCheck {
             if (replaced != null) {
                 requireReplaceable(traverse(path), replaced);
             } else if (session.getDirectoryId() == 0) {
-                requireBits(traverse(path), WRITE);
+                requireCreatable(traverse(path), path);
             }
         }
     }
@@ -225,6 +236,9 @@ final class ModeCheck {
     private void requireClaimsRemovable(PathEntry directory) {
         if (FileClaims.areIn(rows, Rows.bucket(bucket.getVolume(), bucket.getName()), directory.key())) {
             requireBits(directory, READ | WRITE | SEARCH);
+            if ((modeOf(directory) & STICKY) != 0) {
+                requireOwner(directory);
+            }
         }
     }
 

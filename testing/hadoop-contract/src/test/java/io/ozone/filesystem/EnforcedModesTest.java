@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.ozone.client.BucketOptions;
+import io.ozone.client.KeyOutputStream;
 import io.ozone.client.OzoneBucket;
 import io.ozone.client.OzoneClient;
 import io.ozone.client.PutOptions;
@@ -177,6 +178,48 @@ class EnforcedModesTest {
         }
 
         assertThat(bob.getFileStatus(file).getPermission()).isEqualTo(mode(0600));
+    }
+
+    @Test
+    void nobodyCreatesTheTrashOfAnotherUser() throws IOException {
+        Path own = create(bob, "bait/file").getParent();
+
+        assertDenied(
+                () -> bob.mkdirs(new Path(BUCKET, ".Trash/dave/Current")),
+                () -> bob.rename(own, new Path(BUCKET, ".Trash/dave")));
+    }
+
+    @Test
+    void aFileThatIsBeingCreatedKeepsItsName() throws IOException {
+        KeyOutputStream earlier = keys("bob").put("claimed", PutOptions.DEFAULT);
+        try (FSDataOutputStream out = alice.create(new Path(BUCKET, "claimed"))) {
+            assertDenied(() -> bob.mkdirs(new Path(BUCKET, "claimed/below")));
+            assertThatThrownBy(earlier::close).hasMessageContaining("is not its owner alice");
+        }
+    }
+
+    @Test
+    void onlySuperusersDeleteTheBucket() {
+        assertDenied(() -> bob.delete(BUCKET, false));
+    }
+
+    @Test
+    void onlySuperusersChangeTheQuota() {
+        assertDenied(() -> bob.setQuota(BUCKET, 1_000_000, 1L << 40));
+    }
+
+    @Test
+    void usersAbortTheirOwnUploadsAlsoBehindAnotherUsersFile() throws IOException {
+        Path shared = alice.makeQualified(new Path(BUCKET, "uploads"));
+        FileSystem.mkdirs(alice, shared, mode(01777));
+        keys("alice").createUpload("uploads/taken", UploadOptions.DEFAULT);
+        keys("alice").createUpload("uploads/below/file", UploadOptions.DEFAULT);
+        keys("bob").createUpload("uploads/his", UploadOptions.DEFAULT);
+        create(bob, "uploads/taken");
+
+        try (MultipartUploader uploader = alice.createMultipartUploader(shared).build()) {
+            assertThat(uploader.abortUploadsUnderPath(shared).join()).isEqualTo(2);
+        }
     }
 
     @Test

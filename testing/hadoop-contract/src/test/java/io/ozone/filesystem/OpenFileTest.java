@@ -123,6 +123,15 @@ class OpenFileTest {
         }
     }
 
+    @Test
+    void aDeletedFileThatWasNeverClosedLeavesItsDirectoryEmpty() throws IOException {
+        writer.create(FILE).write(1);
+
+        assertThat(writer.delete(FILE, false)).isTrue();
+        assertThat(writer.delete(FILE, false)).isFalse();
+        assertThat(writer.delete(FILE.getParent(), false)).isTrue();
+    }
+
     /** HBase has listed the renamed directory by then, and would never replay this log. */
     @Test
     void noLogAppearsInADirectoryThatWasTakenFromItsWriter() throws IOException {
