@@ -78,7 +78,7 @@ final class ModeCheck {
                 if (!demand.fields().contains("from_path")) {
                     requireClaimsRemovable(entry);
                 }
-                if (message instanceof DeletePathCommand delete && delete.getRecursive() && entry.isDirectory()) {
+                if (entry.isDirectory() && deletesAllBelow(message, path)) {
                     requireAllRemovable(entry);
                 }
             }
@@ -95,12 +95,33 @@ final class ModeCheck {
         }
     }
 
+    /** OM empties the trash without asking for rights. */
+    private boolean deletesAllBelow(Message message, String path) {
+        if (message instanceof RenamePathCommand rename) {
+            return path.equals(rename.getFromPath())
+                    && isWithin(rename.getToPath(), Directories.TRASH)
+                    && !isWithin(path, ownTrash());
+        }
+        return message instanceof DeletePathCommand delete && delete.getRecursive();
+    }
+
+    private String ownTrash() {
+        return Directories.TRASH + "/" + subject.user();
+    }
+
+    private static boolean isWithin(String path, String directory) {
+        return (path + "/").startsWith(directory + "/");
+    }
+
     /** As a session, an upload stays with its owner. Its completion also needs the right to store the key. */
     void requireUpload(String name, String id) {
         rows.get(OmTables.UPLOADS, Rows.upload(bucket.getVolume(), bucket.getName(), name, id))
                 .map(upload -> Key.newBuilder().setOwner(upload.getOwner()).build())
                 .ifPresentOrElse(upload -> requireOwner(new PathEntry("", name, upload)), () -> {
-                    if (!id.isEmpty()) {
+                    PathEntry completed = PathEntry.find(rows, bucket, pathOf(name));
+                    if (!id.isEmpty()
+                            && (completed == null
+                                    || !completed.key().getUploadId().equals(id))) {
                         // Another user's upload may have this id when the command is applied.
                         throw Namespace.noUpload(bucket, name, id);
                     }
@@ -109,14 +130,20 @@ final class ModeCheck {
 
     /** @param parent the nearest directory above the path, which gets the new entry */
     private void requireCreatable(PathEntry parent, String path) {
+        if (isWithin(path, Directories.TRASH) && !parent.path().contains("/")) {
+            if (!isWithin(path, ownTrash())) {
+                throw denied(path, "may not create the trash of another user");
+            }
+            if (parent.path().isEmpty()) {
+                // OM creates the shared directory for the bucket's owner.
+                return;
+            }
+        }
         requireBits(parent, WRITE);
         int slash = path.indexOf('/', parent.path().length() + 1);
         String created = slash < 0 ? path : path.substring(0, slash);
         FileClaims.find(rows, bucket, created)
                 .forEach(claim -> requireRemovable(parent, new PathEntry("", created, claim.session())));
-        if (parent.path().equals(".Trash") && !created.equals(".Trash/" + subject.user())) {
-            throw denied(created, "may not create the trash of another user");
-        }
     }
 
     /** A writer keeps its open file, whatever happens to the modes. */
@@ -200,6 +227,9 @@ final class ModeCheck {
     }
 
     private void requireRemovable(PathEntry parent, PathEntry entry) {
+        if (entry.path().equals(Directories.TRASH)) {
+            throw denied(entry.path(), "may not remove the trash of all users");
+        }
         requireBits(parent, WRITE);
         if ((modeOf(parent) & STICKY) != 0 && !owns(parent)) {
             requireOwner(entry);
@@ -234,12 +264,11 @@ final class ModeCheck {
     }
 
     private void requireClaimsRemovable(PathEntry directory) {
-        if (FileClaims.areIn(rows, Rows.bucket(bucket.getVolume(), bucket.getName()), directory.key())) {
-            requireBits(directory, READ | WRITE | SEARCH);
-            if ((modeOf(directory) & STICKY) != 0) {
-                requireOwner(directory);
-            }
-        }
+        FileClaims.forEachIn(
+                rows, Rows.bucket(bucket.getVolume(), bucket.getName()), directory.key(), (name, session) -> {
+                    requireBits(directory, READ | WRITE | SEARCH);
+                    requireRemovable(directory, new PathEntry("", directory.name() + name, session));
+                });
     }
 
     private String rowsIn(PathEntry directory) {
@@ -273,8 +302,11 @@ final class ModeCheck {
         }
     }
 
+    /** The shared trash is the superusers', also when the bucket has got another owner. */
     private boolean owns(PathEntry entry) {
-        return !subject.anonymous() && subject.user().equals(entry.key().getOwner());
+        return !subject.anonymous()
+                && !entry.path().equals(Directories.TRASH)
+                && subject.user().equals(entry.key().getOwner());
     }
 
     private static int modeOf(PathEntry entry) {

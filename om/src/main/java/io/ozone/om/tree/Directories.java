@@ -21,6 +21,9 @@ import java.util.regex.Pattern;
  * {@code a}, {@code a-b}, {@code a/}, {@code a0}.
  */
 public final class Directories {
+    /** The directory at the top of a bucket that has the trash of each user. */
+    public static final String TRASH = ".Trash";
+
     private static final Pattern ROW = Pattern.compile("/[^/]+/[^/]+/[0-9a-f]{16}/[^/]+/?");
 
     private Directories() {}
@@ -58,6 +61,13 @@ public final class Directories {
     /** Whether a row looks like one in a directory. */
     public static boolean isRow(String row) {
         return ROW.matcher(row).matches();
+    }
+
+    /** Where modes are enforced, every user must be able to create a trash in {@link #TRASH}, and only that. */
+    public static Key asSharedTrash(Bucket bucket, Key directory) {
+        Key.Builder shared = directory.toBuilder().setOwner(bucket.getOwner());
+        shared.getAttributesBuilder().setMode(01777);
+        return shared.build();
     }
 
     public static boolean isDirectory(Key key) {

@@ -13,6 +13,7 @@ import io.ozone.wire.om.Key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -81,6 +82,22 @@ public final class FileClaims {
         try (Cursor<String, FileClaim> claims =
                 stored.scan(OmTables.FILE_CLAIMS, Directories.rowsIn(bucketRow, directory.getDirectoryId()), null)) {
             return claims.next();
+        }
+    }
+
+    /** Shows the name and the session of each claim in a directory. */
+    public static void forEachIn(Reader stored, String bucketRow, Key directory, BiConsumer<String, Key> visitor) {
+        if (!DirectoryLinks.exists(stored, directory)) {
+            return;
+        }
+        try (Cursor<String, FileClaim> claims =
+                stored.scan(OmTables.FILE_CLAIMS, Directories.rowsIn(bucketRow, directory.getDirectoryId()), null)) {
+            while (claims.next()) {
+                for (String row : claims.value().getSessionsList()) {
+                    stored.get(OmTables.OPEN_KEYS, row)
+                            .ifPresent(session -> visitor.accept(Directories.nameOf(claims.key()), session));
+                }
+            }
         }
     }
 

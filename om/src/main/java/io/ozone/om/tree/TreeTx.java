@@ -148,6 +148,9 @@ public final class TreeTx extends TreeReader implements Tx {
 
     /** A new entry gets the group of its directory, as in HDFS. Where modes are enforced, each gets a mode. */
     private Key withDefaults(Bucket tree, String above, String name, Key key) {
+        if (above.isEmpty() && tree.getAttributes().getEnforced() && name.equals(Directories.TRASH + "/")) {
+            return Directories.asSharedTrash(tree, key);
+        }
         FileAttributes parent = above.isEmpty()
                 ? tree.getAttributes()
                 : tx.get(OmTables.KEYS, above).orElseThrow().getAttributes();
@@ -157,8 +160,8 @@ public final class TreeTx extends TreeReader implements Tx {
         }
         if (!key.getAttributes().hasMode() && tree.getAttributes().getEnforced()) {
             // The trash gets files that only their former directories have protected.
-            boolean inTrash = above.equals(
-                    Directories.row(Rows.bucket(tree.getVolume(), tree.getName()), Directories.root(tree), ".Trash/"));
+            boolean inTrash = above.equals(Directories.row(
+                    Rows.bucket(tree.getVolume(), tree.getName()), Directories.root(tree), Directories.TRASH + "/"));
             int ofDirectory = inTrash ? 0700 : 0755;
             entry.getAttributesBuilder().setMode(name.endsWith("/") ? ofDirectory : 0644);
         }

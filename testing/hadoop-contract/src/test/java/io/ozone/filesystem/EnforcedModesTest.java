@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.ozone.client.BucketOptions;
+import io.ozone.client.KeyInfo;
 import io.ozone.client.KeyOutputStream;
 import io.ozone.client.OzoneBucket;
 import io.ozone.client.OzoneClient;
@@ -157,6 +158,60 @@ class EnforcedModesTest {
     }
 
     @Test
+    void whatAUserMayNotDeleteDoesNotGoToTheTrash() throws IOException {
+        FileSystem.mkdirs(bob, new Path(BUCKET, "team"), mode(0777));
+        Path file = create(alice, "team/alice/file");
+
+        assertThatThrownBy(() -> new Trash(bob, bob.getConf()).moveToTrash(file.getParent()))
+                .hasCauseInstanceOf(AccessControlException.class);
+        assertThat(new Trash(alice, alice.getConf()).moveToTrash(file.getParent()))
+                .isTrue();
+    }
+
+    @Test
+    void theSharedTrashStaysWithTheSuperusers() throws IOException {
+        Path trash = new Path(BUCKET, ".Trash");
+        Path own = create(bob, "false-trash/file").getParent();
+        try (FileSystem owner = files(admin.user())) {
+            try {
+                owner.setPermission(BUCKET, mode(0777));
+                assertDenied(() -> bob.rename(trash, trash.suffix("2")), () -> bob.delete(trash, true));
+                owner.delete(trash, true);
+                assertDenied(() -> bob.rename(own, trash), () -> bob.mkdirs(new Path(trash, "dave")));
+                owner.setPermission(BUCKET, mode(0755));
+
+                new Trash(bob, bob.getConf()).moveToTrash(new Path(own, "file"));
+
+                assertThat(owner.getFileStatus(trash).getOwner()).isEqualTo(admin.user());
+                assertThat(owner.getFileStatus(trash).getPermission()).isEqualTo(mode(01777));
+            } finally {
+                owner.setPermission(BUCKET, mode(01777));
+            }
+        }
+    }
+
+    @Test
+    void usersDeleteTheirOwnUnsyncedFilesInAStickyDirectory() throws IOException {
+        Path top = new Path(BUCKET, "outer");
+        FileSystem.mkdirs(alice, top, mode(0777));
+        FileSystem.mkdirs(bob, new Path(top, "sticky"), mode(01777));
+        FSDataOutputStream out = alice.create(new Path(top, "sticky/file"));
+
+        assertThat(alice.delete(top, true)).isTrue();
+        assertThatThrownBy(out::close).isInstanceOf(IOException.class);
+    }
+
+    @Test
+    void anEmptyChangeChangesNothing() throws IOException {
+        create(alice, "unchanged");
+        KeyInfo before = keys("alice").head("unchanged");
+
+        keys("bob").files().attributes("unchanged").change(AttributeChange.getDefaultInstance());
+
+        assertThat(keys("alice").head("unchanged")).isEqualTo(before);
+    }
+
+    @Test
     void anUploadBelongsToItsOwner() {
         String id = keys("alice").createUpload("upload", UploadOptions.DEFAULT).id();
 
@@ -174,6 +229,8 @@ class EnforcedModesTest {
             UploadHandle upload = uploader.startUpload(file).join();
             PartHandle part = uploader.putPart(upload, 1, true, file, new ByteArrayInputStream(new byte[1]), 1)
                     .join();
+            uploader.complete(upload, file, Map.of(1, part)).join();
+            // A retried job commit repeats it.
             uploader.complete(upload, file, Map.of(1, part)).join();
         }
 

@@ -9,6 +9,7 @@ import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Quotas;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
+import io.ozone.om.tree.Directories;
 import io.ozone.om.tree.FileClaims;
 import io.ozone.om.tree.PathEntry;
 import io.ozone.om.tree.TreeTx;
@@ -51,6 +52,9 @@ public final class SetAttributes {
                 && !found.key().getOwner().equals(whole.getCaller().getUser())) {
             throw new Refusal(
                     ErrorCode.PERMISSION_DENIED, "Only the owner of '" + command.getPath() + "' may change it");
+        }
+        if (change.equals(AttributeChange.getDefaultInstance())) {
+            return OmReply.getDefaultInstance();
         }
         Key.Builder key = found.key().toBuilder().setUpdateId(stamp.index());
         change(key.getAttributesBuilder(), change);
@@ -115,12 +119,10 @@ public final class SetAttributes {
         key.setOwner(owner).clearMetadata().addAllMetadata(metadata.values());
     }
 
-    /** Every user must be able to create a trash directory of their own. */
     private static void shareTrash(Tx tx, Stamp stamp, Bucket bucket) {
-        PathEntry trash = CreateDirectory.create(tx, stamp, bucket, ".Trash", bucket.getOwner(), Optional.empty());
-        Key.Builder shared = trash.key().toBuilder().setOwner(bucket.getOwner());
-        shared.getAttributesBuilder().setMode(01777);
-        TreeTx.of(tx).stored().put(OmTables.KEYS, trash.row(), shared.build());
+        PathEntry trash =
+                CreateDirectory.create(tx, stamp, bucket, Directories.TRASH, bucket.getOwner(), Optional.empty());
+        TreeTx.of(tx).stored().put(OmTables.KEYS, trash.row(), Directories.asSharedTrash(bucket, trash.key()));
     }
 
     private static void change(FileAttributes.Builder attributes, AttributeChange change) {
