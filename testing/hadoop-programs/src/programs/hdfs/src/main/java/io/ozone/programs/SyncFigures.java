@@ -21,6 +21,7 @@ public final class SyncFigures {
     private static final int RECORD_BYTES = 1024;
     private static final int THREADS = 8;
     private static final int ROUNDS = 3;
+    private static final long WARM_UP_READ_BYTES = 4L << 30;
     private static final byte[] RECORD = new byte[RECORD_BYTES];
 
     static {
@@ -65,8 +66,10 @@ public final class SyncFigures {
         for (SyncFigures system : List.of(ozone, hdfs)) {
             system.writeAtOnce(longRun);
             // These reads warm up the JVMs and the page cache.
-            system.readRate("synced", longRun);
-            system.readRate("plain", longRun);
+            for (long read = 0; read < WARM_UP_READ_BYTES; read += (long) longRun * RECORD_BYTES) {
+                system.readRate("synced", longRun);
+                system.readRate("plain", longRun);
+            }
         }
         double[] synced = compare("read MB/s, synced file", ozone, hdfs, system -> system.readRate("synced", longRun));
         double[] plain =
