@@ -40,17 +40,19 @@ final class TrashRoots {
     }
 
     private void search(Location at) {
-        if (!at.isBucket()) {
-            list(at).forEach(this::search);
-            return;
-        }
         try {
+            if (!at.isBucket()) {
+                list(at).forEach(this::search);
+                return;
+            }
             list(at.resolve(TRASH)).stream()
                     .filter(trash -> user.isEmpty() || trash.name().equals(user))
                     .forEach(found::add);
         } catch (OzoneException e) {
-            // It has no trash, or no directories at all.
-            if (!Namespace.isMissing(e) && e.code() != ErrorCode.INVALID_BUCKET_STATE) {
+            // It has no trash, has no directories at all, or is private to other users.
+            if (!Namespace.isMissing(e)
+                    && e.code() != ErrorCode.INVALID_BUCKET_STATE
+                    && e.code() != ErrorCode.PERMISSION_DENIED) {
                 throw e;
             }
         }

@@ -78,6 +78,10 @@ final class ModeCheck {
                 if (!demand.fields().contains("from_path")) {
                     requireClaimsRemovable(entry);
                 }
+                if (entry.isDirectory() && name.endsWith("/") && !Directories.isEmpty(rows, bucketRow(), entry.key())) {
+                    // Without its key, the directory and its mode would vanish with its last file.
+                    requireOwner(entry);
+                }
                 if (entry.isDirectory() && deletesAllBelow(message, path)) {
                     requireAllRemovable(entry);
                 }
@@ -264,17 +268,18 @@ final class ModeCheck {
     }
 
     private void requireClaimsRemovable(PathEntry directory) {
-        FileClaims.forEachIn(
-                rows, Rows.bucket(bucket.getVolume(), bucket.getName()), directory.key(), (name, session) -> {
-                    requireBits(directory, READ | WRITE | SEARCH);
-                    requireRemovable(directory, new PathEntry("", directory.name() + name, session));
-                });
+        FileClaims.forEachIn(rows, bucketRow(), directory.key(), (name, session) -> {
+            requireBits(directory, READ | WRITE | SEARCH);
+            requireRemovable(directory, new PathEntry("", directory.name() + name, session));
+        });
+    }
+
+    private String bucketRow() {
+        return Rows.bucket(bucket.getVolume(), bucket.getName());
     }
 
     private String rowsIn(PathEntry directory) {
-        return Directories.rowsIn(
-                Rows.bucket(bucket.getVolume(), bucket.getName()),
-                directory.key().getDirectoryId());
+        return Directories.rowsIn(bucketRow(), directory.key().getDirectoryId());
     }
 
     private void requireBits(PathEntry entry, int wanted) {

@@ -24,6 +24,7 @@ public final class TreeTx extends TreeReader implements Tx {
     private final Stamp stamp;
     private int created;
     private boolean moves;
+    private String mover = "";
     /** The row of the bucket whose own directory has changed; empty = none. */
     private String changedRoot = "";
 
@@ -80,8 +81,13 @@ public final class TreeTx extends TreeReader implements Tx {
         prunes = false;
     }
 
-    /** From now on, keys that are put have only moved, and get no group or mode from their new directory. */
-    public void keepAttributes() {
+    /**
+     * From now on, keys that are put have only moved, and get no group or mode from their new directory.
+     *
+     * @param user owns the new directories above them, where modes are enforced
+     */
+    public void moveKeysAs(String user) {
+        mover = user;
         moves = true;
     }
 
@@ -187,7 +193,8 @@ public final class TreeTx extends TreeReader implements Tx {
             Key there = tx.get(OmTables.KEYS, row).orElse(null);
             if (there == null) {
                 requireFree(bucketRow, directory, above, part, name);
-                there = withDefaults(tree, above, part, implicit(newId(), key.getOwner()));
+                String owner = moves && tree.getAttributes().getEnforced() ? mover : key.getOwner();
+                there = withDefaults(tree, above, part, implicit(newId(), owner));
                 tx.put(OmTables.KEYS, row, there);
                 count(bucketRow, above, 1);
             }

@@ -212,6 +212,41 @@ class EnforcedModesTest {
     }
 
     @Test
+    void theDirectoriesThatARenameCreatesAreTheCallers() throws IOException {
+        FileSystem.mkdirs(bob, new Path(BUCKET, "inbox"), mode(0777));
+        create(alice, "inbox/file");
+
+        keys("bob").rename("inbox/file", "archive/file");
+
+        assertThat(bob.getFileStatus(new Path(BUCKET, "archive")).getOwner()).isEqualTo("bob");
+    }
+
+    @Test
+    void onlyItsOwnerDeletesTheKeyOfADirectoryWithFiles() throws IOException {
+        FileSystem.mkdirs(bob, new Path(BUCKET, "common"), mode(0777));
+        create(alice, "common/hers/file");
+
+        assertDenied(() -> keys("bob").delete("common/hers/"));
+    }
+
+    @Test
+    void aPrivateBucketDoesNotHideTheTrashInOthers() throws IOException {
+        admin.volumeAcl("volume").add(AclText.parseAll("world::rl"));
+        admin.createBucket("volume", "another", BucketOptions.DEFAULT.withLayout(BucketLayout.FILE_SYSTEM_OPTIMIZED));
+        admin.bucketAcl("volume", "another").add(AclText.parseAll("world::a"));
+        admin.bucket("volume", "another")
+                .files()
+                .attributes("")
+                .change(AttributeChange.newBuilder()
+                        .setEnforced(true)
+                        .setMode(0700)
+                        .build());
+        new Trash(bob, bob.getConf()).moveToTrash(create(bob, "discarded"));
+
+        assertThat(bob.getTrashRoots(false)).hasSize(1);
+    }
+
+    @Test
     void anUploadBelongsToItsOwner() {
         String id = keys("alice").createUpload("upload", UploadOptions.DEFAULT).id();
 
