@@ -23,7 +23,9 @@ public final class TreeTx extends TreeReader implements Tx {
     private final Tx tx;
     private final Stamp stamp;
     private int created;
-    private boolean moves;
+    /** The new name of the key that the command moves; empty = none. */
+    private String movedTo = "";
+
     private String mover = "";
     /** The row of the bucket whose own directory has changed; empty = none. */
     private String changedRoot = "";
@@ -82,13 +84,14 @@ public final class TreeTx extends TreeReader implements Tx {
     }
 
     /**
-     * From now on, keys that are put have only moved, and get no group or mode from their new directory.
+     * The key that is deleted and put next only moves. It gets no group or mode from its new directory, and the
+     * directories that stay above it keep their rights.
      *
-     * @param user owns the new directories above them, where modes are enforced
+     * @param user owns the new directories above it, where modes are enforced
      */
-    public void moveKeysAs(String user) {
+    public void beginMove(String to, String user) {
         mover = user;
-        moves = true;
+        movedTo = to;
     }
 
     /** Updates the directories above a deleted name. */
@@ -99,6 +102,7 @@ public final class TreeTx extends TreeReader implements Tx {
             String row = Directories.find(tx, bucketRow, Directories.root(tree), above + "/");
             Key directory = count(bucketRow, row, -1);
             if (!prunes
+                    || (stamp.version() >= ClusterVersion.FILE_LEASES && movedTo.startsWith(above + "/"))
                     || !directory.getImplicit()
                     || !directory.hasChildren()
                     || directory.getChildren() > 0
@@ -193,7 +197,7 @@ public final class TreeTx extends TreeReader implements Tx {
             Key there = tx.get(OmTables.KEYS, row).orElse(null);
             if (there == null) {
                 requireFree(bucketRow, directory, above, part, name);
-                String owner = moves && tree.getAttributes().getEnforced() ? mover : key.getOwner();
+                String owner = !movedTo.isEmpty() && tree.getAttributes().getEnforced() ? mover : key.getOwner();
                 there = withDefaults(tree, above, part, implicit(newId(), owner));
                 tx.put(OmTables.KEYS, row, there);
                 count(bucketRow, above, 1);
@@ -211,7 +215,7 @@ public final class TreeTx extends TreeReader implements Tx {
             count(bucketRow, above, old == null ? 1 : 0);
             key = old != null && old.hasAttributes() && !key.hasAttributes()
                     ? withAttributesOf(tree, old, key)
-                    : moves ? key : withDefaults(tree, above, last, key);
+                    : movedTo.isEmpty() ? withDefaults(tree, above, last, key) : key;
         }
         if (!last.endsWith("/")) {
             tx.put(OmTables.KEYS, row, key);
@@ -280,7 +284,9 @@ public final class TreeTx extends TreeReader implements Tx {
             throw new Refusal(
                     ErrorCode.NOT_A_DIRECTORY, "'" + other + "' in '" + whole + "' is a file, not a directory");
         }
-        if (!there.getImplicit() || !Directories.isEmpty(tx, bucketRow, there)) {
+        if (!there.getImplicit()
+                || !Directories.isEmpty(tx, bucketRow, there)
+                || FileClaims.areIn(tx, bucketRow, there)) {
             throw new Refusal(ErrorCode.NOT_A_FILE, "'" + whole + "' is a directory, not a file");
         }
         tx.delete(OmTables.KEYS, row);

@@ -247,6 +247,26 @@ class EnforcedModesTest {
     }
 
     @Test
+    void aDirectoryKeepsItsOwnerWhenItsOnlyKeyIsRenamed() throws IOException {
+        keys("alice").put("implicit/old", ByteString.EMPTY, PutOptions.DEFAULT);
+
+        keys(admin.user()).rename("implicit/old", "implicit/new");
+
+        assertThat(bob.getFileStatus(new Path(BUCKET, "implicit")).getOwner()).isEqualTo("alice");
+    }
+
+    @Test
+    void noKeyReplacesADirectoryInWhichAFileIsBeingCreated() throws IOException {
+        keys("alice").put("busy/key", ByteString.EMPTY, PutOptions.DEFAULT);
+        try (FSDataOutputStream out = alice.create(new Path(BUCKET, "busy/file"))) {
+            keys("alice").delete("busy/key");
+
+            assertThatThrownBy(() -> keys("alice").put("busy", ByteString.EMPTY, PutOptions.DEFAULT))
+                    .hasMessageContaining("is a directory");
+        }
+    }
+
+    @Test
     void anUploadBelongsToItsOwner() {
         String id = keys("alice").createUpload("upload", UploadOptions.DEFAULT).id();
 

@@ -60,8 +60,8 @@ public final class RenameKey {
         }
         Key renamed = changed.build();
         VacatedNames.add(tx, stamp, whole, row, command.getFromKey());
+        TreeTx.of(tx).beginMove(command.getToKey(), whole.getCaller().getUser());
         tx.delete(OmTables.KEYS, Rows.key(volume, bucket, command.getFromKey()));
-        TreeTx.of(tx).moveKeysAs(whole.getCaller().getUser());
         tx.put(OmTables.KEYS, to, renamed);
         if (key.getWriter() != 0) {
             tx.put(OmTables.KEYS, to, SyncedFiles.renamed(tx, row, command.getFromKey(), command.getToKey(), renamed));
