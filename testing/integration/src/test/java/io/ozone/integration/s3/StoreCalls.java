@@ -186,7 +186,8 @@ final class StoreCalls {
                 return writer.commit(md5(data), late);
             });
         } else {
-            PutOptions whole = any.oneIn(10) ? options : options.withEtag(md5(data));
+            // The gateway always names an ETag. Without one, a cluster derives a value that no other store can know.
+            PutOptions whole = options.withEtag(any.oneIn(10) ? "no-md5" : md5(data));
             call("put", List.of(whole), () -> store.put(bucket, key, ByteBuffer.wrap(data), whole));
         }
     }
