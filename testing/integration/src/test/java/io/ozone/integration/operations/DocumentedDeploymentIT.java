@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,6 +94,7 @@ final class DocumentedDeploymentIT {
 
     /** As the guides do, and with their two settings for security, but without Kerberos. */
     @Test
+    @Tag("soak")
     void whoSwitchesSecurityOnGetsAProtectedCluster() throws Exception {
         configure("""
                 <property><name>ozone.security.enable</name><value>true</value></property>
