@@ -94,7 +94,7 @@ record Demand(Target target, Right right, List<String> fields, Predicate<Message
                 Target.ATTRIBUTES,
                 Right.WRITE,
                 List.of("path"),
-                "`write` on the file or directory, or for one's own `create` where it lies");
+                "`write` on the file or directory, or, for its owner, `create` at its path");
     }
 
     static Demand upload() {
