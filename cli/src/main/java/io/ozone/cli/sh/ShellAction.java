@@ -2,10 +2,13 @@ package io.ozone.cli.sh;
 
 import io.ozone.cli.Action;
 import io.ozone.cli.Connection;
+import io.ozone.client.BucketInfo;
 import io.ozone.client.KeyInputStream;
 import io.ozone.client.OzoneBucket;
 import io.ozone.client.OzoneClient;
+import io.ozone.client.VolumeOptions;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -15,6 +18,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.WritableByteChannel;
 import java.nio.charset.Charset;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** A command on volumes, buckets or keys. */
@@ -58,6 +62,29 @@ public abstract class ShellAction extends Action {
     /** The volume of the S3 buckets, according to this client's settings. */
     protected final String s3Volume() {
         return settings().text("ozone.s3g.volume.name").orElse(ForeignAddress.DEFAULT_S3_VOLUME);
+    }
+
+    /** Creates a bucket or a link. Like the gateway, it creates the volume of the S3 buckets with the first one. */
+    protected final BucketInfo createIn(OzoneClient client, String volume, Supplier<BucketInfo> creation) {
+        try {
+            return creation.get();
+        } catch (OzoneException e) {
+            if (e.code() != ErrorCode.VOLUME_NOT_FOUND || !volume.equals(s3Volume())) {
+                throw e;
+            }
+        }
+        try {
+            client.createVolume(volume, VolumeOptions.DEFAULT);
+            note(
+                    "Volume %s created for the S3 buckets. As its owner, you have every right on all of them;"
+                            + " 'ozone sh volume update %s --user USER' hands it over.",
+                    volume, volume);
+        } catch (OzoneException e) {
+            if (e.code() != ErrorCode.VOLUME_ALREADY_EXISTS) {
+                throw e;
+            }
+        }
+        return creation.get();
     }
 
     public static OzoneBucket bucket(OzoneClient client, Address address) {

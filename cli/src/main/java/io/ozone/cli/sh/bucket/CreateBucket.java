@@ -62,7 +62,8 @@ public final class CreateBucket extends ShellAction {
                 QuotaOptions.orNone(quota.namespace()),
                 List.of());
         try (OzoneClient client = connect(target)) {
-            BucketInfo bucket = client.createBucket(target.volume(), target.bucket(), options);
+            BucketInfo bucket = createIn(
+                    client, target.volume(), () -> client.createBucket(target.volume(), target.bucket(), options));
             output().done("Bucket " + target.path() + " created.", Show.bucket(bucket));
         }
         ClusterSize.warning(options.replication(), target, settings()).ifPresent(this::warn);

@@ -28,7 +28,10 @@ public final class LinkBucket extends ShellAction {
         Address from = Address.bucket(source);
         Address target = Address.bucket(link);
         try (OzoneClient client = connect(from, target)) {
-            BucketInfo made = client.linkBucket(from.volume(), from.bucket(), target.volume(), target.bucket());
+            BucketInfo made = createIn(
+                    client,
+                    target.volume(),
+                    () -> client.linkBucket(from.volume(), from.bucket(), target.volume(), target.bucket()));
             output().done("Bucket " + target.path() + " is a link to " + from.path() + ".", Show.bucket(made));
         }
     }

@@ -122,6 +122,17 @@ final class CommandLineIT {
     }
 
     @Test
+    void theVolumeOfTheS3BucketsIsCreatedWithItsFirstBucketOrLink() {
+        assertThat(ozone("sh bucket create s3first/one -D ozone.s3g.volume.name=s3first"))
+                .isZero();
+        assertThat(err()).contains("Volume s3first created");
+        assertThat(ozone("sh bucket link s3first/one s3second/one")).isEqualTo(3);
+        assertThat(ozone("sh bucket link s3first/one s3second/one -D ozone.s3g.volume.name=s3second"))
+                .isZero();
+        assertThat(ozone("sh key list s3second/one")).isZero();
+    }
+
+    @Test
     void aLinkGoesWithoutTheKeysOfItsBucket() throws IOException {
         assertThat(ozone("sh volume create linked")).isZero();
         assertThat(ozone("sh volume create linking")).isZero();
