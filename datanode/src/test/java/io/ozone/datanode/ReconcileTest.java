@@ -156,7 +156,7 @@ class ReconcileTest {
     }
 
     /** Changes the rows of a datanode that is not running. */
-    private static void changeRows(Datanodes nodes, int node, BiConsumer<Volume, Batch> change) {
+    static void changeRows(Datanodes nodes, int node, BiConsumer<Volume, Batch> change) {
         try (Volumes volumes = Volumes.open(
                 List.of(nodes.homes.get(node).resolve("data")),
                 FakeScm.CLUSTER,

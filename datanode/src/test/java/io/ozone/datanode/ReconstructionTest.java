@@ -8,6 +8,8 @@ import io.ozone.common.erasure.Coder;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.erasure.StripeLayout;
 import io.ozone.common.rpc.FreePort;
+import io.ozone.datanode.volume.RowKey;
+import io.ozone.datanode.volume.VolumeTables;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.Pipeline;
 import io.ozone.wire.Replication;
@@ -254,6 +256,25 @@ class ReconstructionTest {
 
         assertThat(compute(Schemes.parse("xor-2-1-512k"))).get().asString().contains("container adopt");
         assertThat(report()).isEmpty();
+    }
+
+    @Test
+    void aSourceThatHasLostARowDoesNotProveThatTheBlockWasNeverAcknowledged() {
+        fillAndClose();
+        nodes.server(0).close();
+        ReconcileTest.changeRows(
+                nodes, 0, (volume, batch) -> batch.delete(VolumeTables.BLOCKS, RowKey.of(container, 2)));
+        nodes.restart(0);
+        // The next test writes to this pipeline.
+        WriteRequest.Builder probe = shards(1, 100, false).get(0).toBuilder();
+        probe.getBlockBuilder().setContainerId(CONTAINERS.incrementAndGet());
+        Datanodes.await().ignoreExceptions().untilAsserted(() -> write(List.of(probe.build())));
+
+        assertThat(compute(CODE, List.of(1, 3, 4))).isEmpty();
+
+        assertThat(report().orElseThrow().getLostBlocksList()).containsExactly(2L);
+        assertThat(report().orElseThrow().getKeyCount()).isEqualTo(2);
+        ContainerLifeTest.awaitState(nodes, 0, container, ContainerState.CONTAINER_UNHEALTHY);
     }
 
     @Test

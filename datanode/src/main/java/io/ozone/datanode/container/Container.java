@@ -172,6 +172,7 @@ public final class Container {
         return Comparator.comparing(Container::isDamaged)
                         .reversed()
                         .thenComparing(replica -> replica.state() == ContainerState.CONTAINER_CLOSED)
+                        .thenComparing(replica -> -replica.stats().getLostBlocksCount())
                         .thenComparing(replica -> replica.stats().getBcsid())
                         .thenComparing(replica -> replica.stats().getDeletedTransaction())
                         .compare(this, other)

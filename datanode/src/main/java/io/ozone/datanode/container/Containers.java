@@ -38,6 +38,7 @@ public final class Containers {
     private final Clock clock;
     private final OpenFiles openFiles;
     private final ReplicaRemoval removal;
+    private final RowCounts rowCounts;
     private final Map<Volume, HolePunch> holePunches = new ConcurrentHashMap<>();
     private final Map<Long, Container> containers = new ConcurrentHashMap<>();
     private final Duplicates duplicates = new Duplicates();
@@ -51,6 +52,7 @@ public final class Containers {
         this.volumes = volumes;
         this.clock = clock;
         this.openFiles = new OpenFiles(OPEN_FILES, force);
+        this.rowCounts = new RowCounts(clock);
         this.removal = new ReplicaRemoval(clock, this::changed);
     }
 
@@ -319,6 +321,13 @@ public final class Containers {
     /** What is wrong with the files of a replica, without a look at its data; see {@link ReplicaLoading#inspect}. */
     public static Optional<String> inspect(Container container) {
         return ReplicaLoading.inspect(container);
+    }
+
+    /** Marks a replica that has lost rows as damaged. Call it before its rows are taken for all its blocks. */
+    public void countRows(Container replica) {
+        if (rowCounts.check(replica)) {
+            changed(replica.id());
+        }
     }
 
     DataFile dataFile(Volume volume, Path directory, long id) {

@@ -299,6 +299,15 @@ public final class IncomingReplica implements AutoCloseable {
 
     /** Makes the replica durable; the caller makes it visible, or else erases it. */
     Container complete() {
+        return complete(DurableFiles::syncDirectory);
+    }
+
+    /** The system call. */
+    interface DirectorySync {
+        void sync(Path directory) throws IOException;
+    }
+
+    Container complete(DirectorySync directories) {
         if (source == null || partial != null) {
             throw corrupt("the stream ended too early");
         }
@@ -332,9 +341,7 @@ public final class IncomingReplica implements AutoCloseable {
             volume.store().write(batch);
             volume.store().flush();
             descriptor.write(Descriptor.pathIn(directory, id));
-            DurableFiles.createDirectories(target.getParent());
-            Files.move(directory, target, StandardCopyOption.ATOMIC_MOVE);
-            DurableFiles.syncDirectory(target.getParent());
+            moveTo(target, directories);
         } catch (IOException e) {
             throw failure(e);
         }
@@ -343,6 +350,22 @@ public final class IncomingReplica implements AutoCloseable {
         volume.spaceChanged();
         LOG.info("Container {} is copied: {} bytes in {} blocks", id, stats.getUsedBytes(), stats.getBlockCount());
         return new Container(descriptor, volume, target, containers.dataFile(volume, target, id));
+    }
+
+    private void moveTo(Path target, DirectorySync directories) throws IOException {
+        DurableFiles.createDirectories(target.getParent());
+        Files.move(directory, target, StandardCopyOption.ATOMIC_MOVE);
+        try {
+            directories.sync(target.getParent());
+        } catch (IOException e) {
+            try {
+                // It would block each later copy, and the next start would find a replica without rows.
+                Files.move(target, directory, StandardCopyOption.ATOMIC_MOVE);
+            } catch (IOException second) {
+                e.addSuppressed(second);
+            }
+            throw e;
+        }
     }
 
     /** Removes an unfinished copy. */

@@ -37,6 +37,10 @@ public final class ReplicaMove implements AutoCloseable {
         try {
             synchronized (old) {
                 old.requirePresent();
+                containers.countRows(old);
+                if (old.isDamaged()) {
+                    throw ErrorCode.CONTAINER_UNHEALTHY.failure("Container %d is damaged, and is not moved", old.id());
+                }
                 catchUp(moved);
                 containers.received(old.id(), moved);
                 old.markDeleted();

@@ -52,6 +52,10 @@ final class ExportCall {
             DiskPaces paces,
             ServerCallStreamObserver<ExportReply> receiver) {
         Container container = containers.get(request.getContainerId(), request.getReplicaIndex());
+        if (!request.getOneBlock()) {
+            // A copy counts its own rows, and would hide the loss.
+            containers.countRows(container);
+        }
         container.beginExport();
         ExportCall call;
         try {

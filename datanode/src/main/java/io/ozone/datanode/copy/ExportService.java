@@ -56,7 +56,7 @@ public final class ExportService extends DatanodeCopiesGrpc.DatanodeCopiesImplBa
         }
     }
 
-    private static ListBlocksReply list(Container container, ListBlocksRequest request) {
+    private ListBlocksReply list(Container container, ListBlocksRequest request) {
         if (!request.getAll() && container.isDamaged() && container.replicaIndex() > 0) {
             // A repair would leave out the blocks that it has lost.
             throw ErrorCode.CONTAINER_UNHEALTHY.failure("Container %d is damaged here", container.id());
@@ -64,6 +64,10 @@ public final class ExportService extends DatanodeCopiesGrpc.DatanodeCopiesImplBa
         if (container.isOpen()) {
             throw ErrorCode.INVALID_STATE.failure("Container %d is open here; close it first", container.id());
         }
+        if (request.getCountRows()) {
+            containers.countRows(container);
+        }
+
         // Before the rows: a block that a deletion has removed here must not look as if it had survived that one.
         ContainerStats stats = container.stats();
         NavigableMap<Long, ListedBlock> listed = new TreeMap<>();

@@ -53,6 +53,7 @@ public final class BlockList {
                             .setReplicaIndex(source.getReplicaIndex())
                             .setFromLocalId(from)
                             .setAll(true)
+                            .setCountRows(page == null)
                             .build());
             next = 0;
             intact &= page.getState() == ContainerState.CONTAINER_CLOSED && !page.getLeaving();

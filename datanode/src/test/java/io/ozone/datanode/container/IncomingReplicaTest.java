@@ -31,6 +31,16 @@ class IncomingReplicaTest {
     @TempDir
     Path directory;
 
+    private Volumes open() {
+        return Volumes.open(
+                List.of(directory),
+                "CID-one",
+                new UUID(0, 1).toString(),
+                new SpaceGuard(0, 0, 0, 0),
+                Clock.SYSTEM,
+                new Random(1));
+    }
+
     private static byte[] bytes(long localId) {
         byte[] bytes = new byte[LENGTH];
         new Random(localId).nextBytes(bytes);
@@ -62,13 +72,7 @@ class IncomingReplicaTest {
 
     @Test
     void aCopyThatResumesAfterAChecksumErrorHasAllBlocks() throws IOException {
-        try (Volumes volumes = Volumes.open(
-                List.of(directory),
-                "CID-one",
-                new UUID(0, 1).toString(),
-                new SpaceGuard(0, 0, 0, 0),
-                Clock.SYSTEM,
-                new Random(1))) {
+        try (Volumes volumes = open()) {
             Containers containers = Containers.load(volumes, Clock.SYSTEM);
             try (IncomingReplica replica = containers.receive(1, 0)) {
                 send(replica, 1, 3, 0);
@@ -94,14 +98,28 @@ class IncomingReplicaTest {
     }
 
     @Test
+    void aCopyWhoseLastSyncFailsLeavesRoomForTheNext() {
+        try (Volumes volumes = open()) {
+            Containers containers = Containers.load(volumes, Clock.SYSTEM);
+            try (IncomingReplica replica = containers.receive(1, 0)) {
+                send(replica, 1, 3, 0);
+                assertThatThrownBy(() -> replica.complete(parent -> {
+                            throw new IOException("Too many open files");
+                        }))
+                        .hasMessageContaining("Too many open files");
+            }
+            try (IncomingReplica replica = containers.receive(1, 0)) {
+                send(replica, 1, 3, 0);
+                replica.finish();
+            }
+            assertThat(containers.get(1).report().getKeyCount()).isEqualTo(3);
+            containers.close();
+        }
+    }
+
+    @Test
     void aReplicaReportsAllItsLostBlocksOrIsNotMade() {
-        try (Volumes volumes = Volumes.open(
-                List.of(directory),
-                "CID-one",
-                new UUID(0, 1).toString(),
-                new SpaceGuard(0, 0, 0, 0),
-                Clock.SYSTEM,
-                new Random(1))) {
+        try (Volumes volumes = open()) {
             Containers containers = Containers.load(volumes, Clock.SYSTEM);
             try (IncomingReplica replica = containers.receive(1, 0)) {
                 send(replica, 1, 3, 0);
@@ -124,13 +142,7 @@ class IncomingReplicaTest {
 
     @Test
     void aCopyArrivesWhereAKillLeftAnUnfinishedContainer() throws IOException {
-        try (Volumes volumes = Volumes.open(
-                List.of(directory),
-                "CID-one",
-                new UUID(0, 1).toString(),
-                new SpaceGuard(0, 0, 0, 0),
-                Clock.SYSTEM,
-                new Random(1))) {
+        try (Volumes volumes = open()) {
             // What Containers.create has made before it writes the descriptor.
             Path left = Containers.directory(volumes.working().get(0), 1);
             Files.createDirectories(left);

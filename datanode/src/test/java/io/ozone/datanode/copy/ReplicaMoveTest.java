@@ -29,6 +29,7 @@ import io.ozone.wire.BlockId;
 import io.ozone.wire.ChecksumType;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.datanode.AppliedIndex;
+import io.ozone.wire.datanode.ExportRequest;
 import io.ozone.wire.datanode.Extent;
 import io.ozone.wire.datanode.WriteChunk;
 import io.ozone.wire.scm.VolumeReport;
@@ -190,6 +191,33 @@ class ReplicaMoveTest {
         assertThat(dataFiles()).isEmpty();
     }
 
+    private void loseRow() {
+        Batch batch = old.volume().store().batch();
+        batch.delete(VolumeTables.BLOCKS, RowKey.of(1, 2));
+        old.volume().store().write(batch);
+    }
+
+    @Test
+    void aMoveDoesNotHideALostRow() throws IOException {
+        loseRow();
+        try (ReplicaMove move = copied()) {
+            assertThatThrownBy(move::finish).hasMessageContaining("damaged");
+        }
+
+        assertThat(containers.get(1).isDamaged()).isTrue();
+        assertThat(dataFiles()).containsExactly(old.data().path());
+    }
+
+    @Test
+    void anExportDoesNotHideALostRow() {
+        loseRow();
+        ExportRequest request =
+                ExportRequest.newBuilder().setContainerId(1).setReplicaIndex(4).build();
+
+        assertThatThrownBy(() -> ExportCall.start(containers, request, PIPELINE, null, null))
+                .hasMessageContaining("is damaged here");
+    }
+
     @Test
     void aKillBeforeTheEndLeavesTheOldReplicaAlone() throws IOException {
         copied();
@@ -213,6 +241,20 @@ class ReplicaMoveTest {
                 .map(VolumeReport::getReason)
                 .filter(reason -> !reason.isEmpty())
                 .toList();
+    }
+
+    @Test
+    void ofTwoReplicasTheOneWithoutLostBlocksIsUsed() throws IOException {
+        duplicate();
+        Container used = containers.get(1);
+        BlockChanges.markLost(used, 9);
+        used.volume().store().flush();
+
+        kill();
+        open();
+
+        assertThat(containers.get(1).stats().getLostBlocksList()).isEmpty();
+        assertThat(containers.duplicates().get(0).stats().getLostBlocksList()).containsExactly(9L);
     }
 
     @Test
