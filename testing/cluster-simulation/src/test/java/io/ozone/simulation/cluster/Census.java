@@ -104,7 +104,11 @@ final class Census {
     }
 
     Census(Cluster cluster, Predicate<Long> containers) {
-        for (Daemon datanode : cluster.all(Daemon.Role.DATANODE)) {
+        this(cluster.all(Daemon.Role.DATANODE), containers);
+    }
+
+    Census(List<Daemon> datanodes, Predicate<Long> containers) {
+        for (Daemon datanode : datanodes) {
             for (SimulatedDisk disk : datanode.dataDisks) {
                 for (Path root : List.of(disk.root(), Daemon.unmounted(disk.root()))) {
                     Directories.list(root.resolve("hdds")).forEach(home -> add(datanode, home, containers));

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 
 /**
  * The faults that destroy data. Each happens only when the {@link Census} shows that every acknowledged block survives
- * it, so a block that is lost in the end was destroyed by the cluster itself. The one exception is {@link #rotBlock}.
+ * it, so a block that is lost in the end was destroyed by the cluster itself. The exceptions are {@link #rotBlock}
+ * and {@link #discardClone}.
  */
 final class Destruction {
     private final Cluster cluster;
@@ -142,6 +143,35 @@ final class Destruction {
                     .forEach(outdatedProofs::add);
         }
         return allowed;
+    }
+
+    /**
+     * Accounts for the end of a clone that SCM has accepted, which takes its writes with it. If SCM could hear the
+     * original then, accepting the clone was SCM's fault, and nothing is excused.
+     */
+    void discardClone(Daemon clone, Daemon original, Set<BlockName> inherited, Duration accepted) {
+        if (!tolerance.wasScmDisturbedAt(accepted)) {
+            return;
+        }
+        // The clone has taken the deletions, so the original is now like an old backup.
+        cluster.mayBringBack(original, ledger.usedContainers());
+
+        Census left = new Census(cluster);
+        Census taken = new Census(List.of(clone), any -> true);
+        List<BlockName> blocks = taken.blocks().stream()
+                .filter(block -> !inherited.contains(block) && ledger.mayNeed(block))
+                .toList();
+        for (BlockName block : blocks) {
+            int reserve = left.reserve(block, Copy::intact);
+            wasSevere |= reserve < 1;
+            if (reserve < 0) {
+                journal.note("block %s is lost with %s", block, clone);
+                ledger.giveUp(block);
+            }
+        }
+        if (!blocks.isEmpty()) {
+            record(original, blocks.stream().map(BlockName::container).toList());
+        }
     }
 
     /** Whether a replica that is hit may be the finished target of a move between disks, which replaces this copy. */

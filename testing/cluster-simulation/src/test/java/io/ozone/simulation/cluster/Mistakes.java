@@ -11,12 +11,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 
 /** What administrators do with backups and empty directories. */
 final class Mistakes {
     private final Cluster cluster;
     private final Ledger ledger;
     private final Operator operator;
+    private final Destruction destruction;
+    private final Moments moments;
     private final Random random;
     private final Journal journal;
 
@@ -27,7 +30,9 @@ final class Mistakes {
     /** Whether containers were adopted with the wrong erasure code. They can be read then, but not repaired. */
     boolean hasMistypedCode;
 
-    Mistakes(Cluster cluster, Ledger ledger, Operator operator) {
+    Mistakes(Cluster cluster, Ledger ledger, Operator operator, Destruction destruction, Moments moments) {
+        this.destruction = destruction;
+        this.moments = moments;
         this.ledger = ledger;
         this.cluster = cluster;
         this.operator = operator;
@@ -40,6 +45,7 @@ final class Mistakes {
         if (original.role == Role.OM && cluster.plan.oms() > 1) {
             return; // one member of three can't lead
         }
+        Set<Ledger.BlockName> inherited = new Census(List.of(original), any -> true).blocks();
         Path backup = original.backUp();
         int acknowledged = ledger.acknowledged;
         Scheduler.delay(Duration.ofSeconds(random.nextInt(30, 60)));
@@ -58,6 +64,7 @@ final class Mistakes {
         journal.note("%s starts", clone);
         clone.start();
         Scheduler.delay(span);
+        moments.registration(clone).ifPresent(time -> destruction.discardClone(clone, original, inherited, time));
         clone.shutDownMachine();
         if (original.role == Role.DATANODE) {
             restartIfRefused(original);

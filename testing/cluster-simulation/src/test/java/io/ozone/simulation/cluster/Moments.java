@@ -27,6 +27,7 @@ final class Moments extends TurboFilter {
     private final Map<String, Integer> counts = new HashMap<>();
     private final List<CompletableFuture<Moment>> waiting = new ArrayList<>();
 
+    private final Map<String, Duration> registered = new HashMap<>();
     private boolean sticking;
 
     record Moment(String machine, String line) {}
@@ -38,6 +39,11 @@ final class Moments extends TurboFilter {
     /** While this is on, a third of the threads that log a line stand still there for up to 40 seconds. */
     void setSticking(boolean on) {
         sticking = on;
+    }
+
+    /** When an SCM has first accepted a process of this datanode's machine. */
+    Optional<Duration> registration(Daemon datanode) {
+        return Optional.ofNullable(registered.get(datanode.toString()));
     }
 
     /** Empty when nothing happens for a while. */
@@ -56,6 +62,9 @@ final class Moments extends TurboFilter {
                 && level.isGreaterOrEqual(Level.INFO)
                 && LOGGERS.stream().anyMatch(logger.getName()::startsWith)
                 && !Scheduler.caller().isEmpty()) {
+            if (line.startsWith("Registered with")) {
+                registered.putIfAbsent(Scheduler.caller(), Scheduler.elapsed());
+            }
             int count = counts.merge(line, 1, Integer::sum);
             if (!waiting.isEmpty() && random.nextInt(count) == 0) {
                 waiting.remove(0).complete(new Moment(Scheduler.caller(), line));

@@ -390,7 +390,7 @@ final class Recovery {
         if (departure.getRemaining() > 0
                 && departure.getBlockersList().stream()
                         .allMatch(one -> one.getReason().contains("unused replica")
-                                || (one.getNextStep().contains("--suppress")
+                                || ((one.getNextStep().contains("--suppress") || isStuckEverywhere(one))
                                         && !ledger.usedContainers().contains(one.getContainerId())))) {
             operator.force(leaving);
         }
@@ -399,6 +399,12 @@ final class Recovery {
                         .map(one ->
                                 "container " + one.getContainerId() + ": " + one.getReason() + "; " + one.getNextStep())
                         .toList();
+    }
+
+    /** SCM deletes no copy of a quasi-closed container, so no datanode may be left for a copy of another origin. */
+    private static boolean isStuckEverywhere(ContainerFinding finding) {
+        return finding.getHealth() == ContainerHealth.CONTAINER_QUASI_CLOSED_STUCK_UNDER_REPLICATED
+                && finding.getNextStep().contains("--force to continue with fewer copies");
     }
 
     private Optional<String> findLeak() {

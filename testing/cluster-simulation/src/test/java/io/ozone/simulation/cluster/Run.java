@@ -59,8 +59,8 @@ public final class Run {
         destruction = new Destruction(cluster, ledger, tolerance);
         auditor = new Auditor(cluster, ledger, tolerance, destruction);
         operator = new Operator(cluster, ledger, auditor);
-        mistakes = new Mistakes(cluster, ledger, operator);
         moments = new Moments(random);
+        mistakes = new Mistakes(cluster, ledger, operator, destruction, moments);
         backups = new Backups(cluster, ledger, destruction);
         nemesis = new Nemesis(
                 cluster,

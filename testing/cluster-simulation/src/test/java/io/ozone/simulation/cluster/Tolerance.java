@@ -71,6 +71,13 @@ final class Tolerance {
         current.end = null;
     }
 
+    /** Whether a fault may have kept an SCM from hearing a working datanode at that time. */
+    boolean wasScmDisturbedAt(Duration time) {
+        return disturbances.stream()
+                .filter(one -> one.daemon == null || one.daemon.role == Role.SCM)
+                .anyMatch(one -> one.start.compareTo(time) <= 0 && one.over().compareTo(time) > 0);
+    }
+
     /** When the latest fault of the daemon began. */
     Duration lastFault(Daemon daemon) {
         return faultsOf(daemon)
