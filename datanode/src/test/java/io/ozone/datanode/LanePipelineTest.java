@@ -66,16 +66,49 @@ class LanePipelineTest {
                 write(nodes, pipeline);
             }
 
+            assertAllBlocksOn(nodes, List.of(0, 1, 2));
+        }
+    }
+
+    /** The slower follower and the news of commits lag behind such entries. */
+    @Test
+    void theLastOfManyLoneEntriesReachesEachFollowerAlsoAfterTheOtherHasDied() {
+        try (Datanodes nodes =
+                new Datanodes(directory, 3, Map.of(DatanodeSettings.HTTP_ADDRESS.name(), "127.0.0.1:0"))) {
+            Pipeline pipeline = nodes.pipeline();
             for (int member : List.of(0, 1, 2)) {
-                for (Block block : blocks) {
-                    ByteString read = Datanodes.await()
-                            .pollDelay(Duration.ZERO)
-                            .ignoreException(OzoneException.class)
-                            .until(() -> nodes.read(member, block, 0, block.getLength()), Objects::nonNull);
-                    assertThat(read)
-                            .isEqualTo(Datanodes.data(
-                                    (int) block.getLength(), block.getId().getLocalId()));
-                }
+                Datanodes.await().until(() -> {
+                    writeInTurn(nodes, pipeline);
+                    return nodes.leader(pipeline).orElse(-1) == member || hasLaneCalls(nodes.server(member));
+                });
+            }
+            writeInTurn(nodes, pipeline);
+            assertAllBlocksOn(nodes, List.of(0, 1, 2));
+
+            int leader = nodes.leader(pipeline).orElse(0);
+            nodes.server((leader + 1) % 3).kill();
+            writeInTurn(nodes, pipeline);
+            assertAllBlocksOn(nodes, List.of(leader, (leader + 2) % 3));
+        }
+    }
+
+    private void writeInTurn(Datanodes nodes, Pipeline pipeline) {
+        for (int length : random.ints(30, 1, 10_000).toArray()) {
+            int id = ids.incrementAndGet();
+            blocks.add(nodes.write(pipeline, 1, id, Datanodes.data(length, id)));
+        }
+    }
+
+    private void assertAllBlocksOn(Datanodes nodes, List<Integer> members) {
+        for (int member : members) {
+            for (Block block : blocks) {
+                ByteString read = Datanodes.await()
+                        .pollDelay(Duration.ZERO)
+                        .ignoreException(OzoneException.class)
+                        .until(() -> nodes.read(member, block, 0, block.getLength()), Objects::nonNull);
+                assertThat(read)
+                        .isEqualTo(Datanodes.data(
+                                (int) block.getLength(), block.getId().getLocalId()));
             }
         }
     }

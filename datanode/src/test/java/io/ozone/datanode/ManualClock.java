@@ -7,6 +7,8 @@ import java.util.concurrent.TimeUnit;
 /** Moves only when a test moves it. */
 public final class ManualClock implements Clock {
     public long nanos;
+    /** Passes with each reading of {@link #nanos()}. */
+    public Duration step = Duration.ZERO;
 
     public void advance(Duration time) {
         nanos += time.toNanos();
@@ -19,6 +21,9 @@ public final class ManualClock implements Clock {
 
     @Override
     public long nanos() {
+        if (!step.isZero()) {
+            advance(step);
+        }
         return nanos;
     }
 }

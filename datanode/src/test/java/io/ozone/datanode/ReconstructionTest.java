@@ -4,18 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.grpc.Server;
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.StreamObserver;
 import io.ozone.common.erasure.Coder;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.erasure.StripeLayout;
 import io.ozone.common.rpc.FreePort;
+import io.ozone.common.rpc.Rpc;
 import io.ozone.datanode.volume.RowKey;
 import io.ozone.datanode.volume.VolumeTables;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.Pipeline;
 import io.ozone.wire.Replication;
 import io.ozone.wire.datanode.BlockRow;
+import io.ozone.wire.datanode.DatanodeCopiesGrpc;
 import io.ozone.wire.datanode.DatanodeDataGrpc;
 import io.ozone.wire.datanode.GetBlockRequest;
+import io.ozone.wire.datanode.ListBlocksReply;
+import io.ozone.wire.datanode.ListBlocksRequest;
 import io.ozone.wire.datanode.ReadRequest;
 import io.ozone.wire.datanode.Stripes;
 import io.ozone.wire.datanode.WriteRequest;
@@ -30,6 +37,7 @@ import io.ozone.wire.scm.PipelineReport;
 import io.ozone.wire.scm.ReconcileContainerCommand;
 import io.ozone.wire.scm.ShardSource;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -69,6 +77,8 @@ class ReconstructionTest {
     private final long container = CONTAINERS.incrementAndGet();
     /** The index whose datanode does not answer; 0 = none. */
     private int silent;
+
+    private int portOfSilent = FreePort.on("127.0.0.1");
     /** The index that SCM does not call whole; 0 = none. */
     private int notWhole;
 
@@ -191,7 +201,7 @@ class ReconstructionTest {
                 .setDatanode(
                         index == silent
                                 ? nodes.server(index - 1).self().toBuilder()
-                                        .setReplicationPort(FreePort.on("127.0.0.1"))
+                                        .setReplicationPort(portOfSilent)
                                         .build()
                                 : nodes.server(index - 1).self())
                 .setReplicaIndex(index)
@@ -275,6 +285,37 @@ class ReconstructionTest {
         assertThat(report().orElseThrow().getLostBlocksList()).containsExactly(2L);
         assertThat(report().orElseThrow().getKeyCount()).isEqualTo(2);
         ContainerLifeTest.awaitState(nodes, 0, container, ContainerState.CONTAINER_UNHEALTHY);
+    }
+
+    @Test
+    void aSourceThatIsDamagedAtALaterPageProvesNoAbsence() throws IOException {
+        fillAndClose();
+        damage(4, 2);
+        notWhole = 4;
+        Server source = NettyServerBuilder.forAddress(
+                        new InetSocketAddress(nodes.server(0).self().getHost(), 0))
+                .addService(new DatanodeCopiesGrpc.DatanodeCopiesImplBase() {
+                    @Override
+                    public void listBlocks(ListBlocksRequest request, StreamObserver<ListBlocksReply> replies) {
+                        boolean first = request.getFromLocalId() == 0;
+                        ListBlocksReply.Builder page = ListBlocksReply.newBuilder()
+                                .setTruncated(first)
+                                .setState(first ? ContainerState.CONTAINER_CLOSED : ContainerState.CONTAINER_UNHEALTHY);
+                        page.addBlocksBuilder().setLocalId(first ? 1 : 3);
+                        Rpc.reply(replies, page.build());
+                    }
+                })
+                .build()
+                .start();
+        try {
+            silent = 1;
+            portOfSilent = source.getPort();
+            assertThat(compute()).isEmpty();
+        } finally {
+            source.shutdownNow();
+        }
+
+        assertThat(report().orElseThrow().getLostBlocksList()).containsExactly(2L);
     }
 
     @Test

@@ -37,7 +37,10 @@ public final class ReplicaMove implements AutoCloseable {
         try {
             synchronized (old) {
                 old.requirePresent();
-                containers.countRows(old);
+                // The copy has counted its own rows, and would hide that the old replica has lost one.
+                if (old.updateChecksum()) {
+                    containers.changed(old.id());
+                }
                 if (old.isDamaged()) {
                     throw ErrorCode.CONTAINER_UNHEALTHY.failure("Container %d is damaged, and is not moved", old.id());
                 }
@@ -74,7 +77,7 @@ public final class ReplicaMove implements AutoCloseable {
             BlockChanges.delete(moved, new BlockDeletion(deleted, transaction, 0), "", 0, null);
             moved.volume().store().flush();
         }
-        if (moved.isDamaged() || ContentChecksum.ofAll(moved) != ContentChecksum.ofAll(old)) {
+        if (moved.isDamaged() || ContentChecksum.ofAll(moved) != old.stats().getDataChecksum()) {
             throw ErrorCode.INVALID_STATE.failure(
                     "Container %d has got other blocks while it was moved, or the new disk has failed", old.id());
         }

@@ -168,7 +168,10 @@ public final class Reconstruction {
                 .map(list -> list.source().getReplicaIndex())
                 .distinct()
                 .count();
-        if (!deletedMeanwhile && (knownAsLost || lacking.isEmpty() || indexes >= needed)) {
+        // A source may have found a lost row since its first page.
+        boolean provedAbsent =
+                lists.stream().anyMatch(list -> !having.contains(list) && (list.isIntact() || !list.listsDeleted()));
+        if (!deletedMeanwhile && (knownAsLost || !provedAbsent || indexes >= needed)) {
             LOG.error(
                     "Block {}/{} is lost: fewer than {} of its shards can be read{}",
                     command.getContainerId(),

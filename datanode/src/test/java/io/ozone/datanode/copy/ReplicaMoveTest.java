@@ -209,6 +209,19 @@ class ReplicaMoveTest {
     }
 
     @Test
+    void aSlowCountOfRowsIsNotRepeatedAtOnce() {
+        clock.step = Duration.ofMinutes(1);
+        containers.countRows(old);
+        loseRow();
+
+        containers.countRows(old);
+        assertThat(old.isDamaged()).isFalse();
+        clock.advance(Duration.ofHours(2));
+        containers.countRows(old);
+        assertThat(old.isDamaged()).isTrue();
+    }
+
+    @Test
     void anExportDoesNotHideALostRow() {
         loseRow();
         ExportRequest request =
