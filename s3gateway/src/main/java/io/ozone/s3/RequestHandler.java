@@ -139,6 +139,7 @@ final class RequestHandler extends Handler.Abstract {
         }
         Operation found = find(exchange, caller);
         exchange.context().operation(found.name(exchange));
+        exchange.dropHeaders(field -> HeaderRules.hasNoEffect(found.match(), field));
         HeaderRules.check(found.match(), exchange.headers());
         ObjectKeys.requireShort(exchange.target().key());
         Identity bound = caller.boundTo(exchange.basis());

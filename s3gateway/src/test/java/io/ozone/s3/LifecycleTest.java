@@ -54,6 +54,17 @@ class LifecycleTest extends GatewayTest {
     }
 
     @Test
+    void theMinimumSizeOfTransitionsIsAcceptedAndReturned() {
+        s3.putBucketLifecycleConfiguration(request -> request.bucket(bucket)
+                .transitionDefaultMinimumObjectSize("all_storage_classes_128K")
+                .lifecycleConfiguration(lifecycle -> lifecycle.rules(expiring("all", "", 1))));
+
+        assertThat(s3.getBucketLifecycleConfiguration(request -> request.bucket(bucket))
+                        .transitionDefaultMinimumObjectSizeAsString())
+                .isEqualTo("all_storage_classes_128K");
+    }
+
+    @Test
     void theRulesComeBackAsTheyWereSet() {
         LifecycleRule[] rules = {
             rule("old", rule -> rule.prefix("old/").expiration(expiration -> expiration.days(31))),

@@ -13,7 +13,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
@@ -148,6 +150,13 @@ public final class Exchange {
     /** Gives each header one value, so that policies and operations read the same. Call it after authentication. */
     public void normalizeHeaders() {
         headers = HeaderText.normalized(headers);
+    }
+
+    /** Hides request headers from policies and operations. Call it after authentication. */
+    public void dropHeaders(Predicate<HttpField> unwanted) {
+        if (headers.stream().anyMatch(unwanted)) {
+            headers = HttpFields.from(headers.stream().filter(unwanted.negate()).toArray(HttpField[]::new));
+        }
     }
 
     public RequestBody body() {

@@ -40,6 +40,23 @@ public final class HeaderRules {
     /** Conditions that RFC 9110 13.1.3 and 13.1.5 have ignored in a GET of what has no date, such as a list. */
     private static final Set<String> OF_DATED = Set.of("if-modified-since", "if-range");
 
+    /** Clients with fixed extra headers send these with every request. */
+    private static final Set<String> OF_NEW_OBJECTS = Set.of(
+            "x-amz-acl",
+            "x-amz-grant-*",
+            "x-amz-meta-*",
+            "x-amz-tagging",
+            "x-amz-storage-class",
+            "x-amz-website-redirect-location");
+
+    private static final Set<String> METHODS_THAT_STORE = Set.of("PUT", "POST");
+    /** An upload has got its properties when it began. */
+    private static final Set<String> WITHOUT_PROPERTIES =
+            Set.of("UploadPart", "CompleteMultipartUpload", "DeleteObjects");
+
+    /** It concerns only the transitions of a lifecycle, and these are refused. */
+    public static final String TRANSITION_MINIMUM = "x-amz-transition-default-minimum-object-size";
+
     private static final String AMAZON = "x-amz-";
 
     private HeaderRules() {}
@@ -58,6 +75,25 @@ public final class HeaderRules {
                         name, name.endsWith("-customer-key") ? "…" : field.getValue(), match.name());
             }
         }
+    }
+
+    /** Whether a known header can't change this operation's result. It then must not satisfy a policy's condition. */
+    public static boolean hasNoEffect(Match match, HttpField field) {
+        String name = field.getLowerCaseName();
+        if (!name.startsWith(AMAZON)
+                || COMMON.contains(name)
+                || declared(match.headers(), name)
+                || asksForNothing(name, field)) {
+            return false;
+        }
+        boolean setsNoProperties =
+                !METHODS_THAT_STORE.contains(match.method()) || WITHOUT_PROPERTIES.contains(match.name());
+        return switch (name) {
+            case "x-amz-checksum-mode", TRANSITION_MINIMUM -> true;
+            case "x-amz-checksum-type" -> setsNoProperties || "FULL_OBJECT".equals(field.getValue());
+            case "x-amz-checksum-algorithm" -> setsNoProperties;
+            default -> setsNoProperties && declared(OF_NEW_OBJECTS, name);
+        };
     }
 
     /** Whether a header can change what is done. @param name lower case */

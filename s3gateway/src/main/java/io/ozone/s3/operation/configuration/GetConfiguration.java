@@ -6,6 +6,7 @@ import io.ozone.s3.auth.Identity;
 import io.ozone.s3.configuration.StoredConfiguration;
 import io.ozone.s3.http.Exchange;
 import io.ozone.s3.http.Level;
+import io.ozone.s3.operation.HeaderRules;
 import io.ozone.s3.operation.Match;
 import io.ozone.s3.operation.Operation;
 import io.ozone.wire.om.BucketConfigurationKind;
@@ -44,6 +45,10 @@ final class GetConfiguration implements Operation {
 
     @Override
     public void serve(Exchange exchange, Identity caller) {
+        if (kind == StoredConfiguration.LIFECYCLE.kind()) {
+            // Terraform waits until it reads this default of AWS.
+            exchange.setHeader(HeaderRules.TRANSITION_MINIMUM, "all_storage_classes_128K");
+        }
         exchange.answer(200, document(exchange.target().bucket(), caller));
     }
 
