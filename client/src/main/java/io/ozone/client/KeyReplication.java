@@ -26,7 +26,7 @@ record KeyReplication(String type, String scheme) {
      * @return null = the client's settings name no replication
      * @throws OzoneException CONFIGURATION when the settings name an unknown replication
      */
-    private Replication configured() {
+    Replication configured() {
         // The type RATIS alone leaves the number of copies to the cluster.
         if (scheme.isEmpty() && (type.isEmpty() || type.equalsIgnoreCase("RATIS"))) {
             return null;

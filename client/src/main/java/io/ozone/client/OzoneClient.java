@@ -15,6 +15,7 @@ import io.ozone.common.tls.ClientCredentials;
 import io.ozone.common.tls.Credentials;
 import io.ozone.wire.ClusterSpace;
 import io.ozone.wire.KeyValue;
+import io.ozone.wire.Replication;
 import io.ozone.wire.om.AclObject;
 import io.ozone.wire.om.BucketAccess;
 import io.ozone.wire.om.BucketConfiguration;
@@ -673,6 +674,16 @@ public final class OzoneClient implements AutoCloseable {
                 .map(row -> new ServiceInfo(
                         row.getName(), row.getNodeId(), row.getHost(), ports(row.getPortsList()), row.getLeader()))
                 .toList();
+    }
+
+    /** The replication of a new key if neither its write nor its bucket names one. */
+    public Replication defaultReplication() {
+        Replication configured = datanodes.writeOptions().replication().configured();
+        return configured != null
+                ? configured
+                : om.query(OmQuery.newBuilder().setServiceList(ServiceListQuery.getDefaultInstance()))
+                        .getServices()
+                        .getDefaultReplication();
     }
 
     private static Map<String, Integer> ports(List<KeyValue> pairs) {

@@ -3,6 +3,7 @@ package io.ozone.filesystem;
 import com.google.protobuf.ByteString;
 import io.ozone.client.BucketChange;
 import io.ozone.client.BucketFiles;
+import io.ozone.client.BucketInfo;
 import io.ozone.client.FileEntry;
 import io.ozone.client.OzoneClient;
 import io.ozone.client.PathAttributes;
@@ -41,6 +42,9 @@ record Attributes(Namespace names, OzoneClient client, OpenFiles openFiles) {
         AttributeChange.Builder change = AttributeChange.newBuilder();
         boolean newOwner =
                 owner != null && !owner.equals(stored.map(FileEntry::owner).orElse(client.user()));
+        if (owner != null && newOwner && at.isBucket()) {
+            requireOwnerOfSource(at, owner);
+        }
         if (group != null
                 && (newOwner || !group.equals(stored.map(EntryStatus::groupOf).orElse("")))) {
             change.setGroup(group);
@@ -55,6 +59,15 @@ record Attributes(Namespace names, OzoneClient client, OpenFiles openFiles) {
             client.setBucket(at.volume(), at.bucket(), BucketChange.NONE.withOwner(owner));
         } else if (newOwner && at.isVolume()) {
             client.setVolume(at.volume(), VolumeChange.NONE.withOwner(owner));
+        }
+    }
+
+    /** A link is not followed, or {@code -chown -R} of a volume would give away any bucket that its user has linked. */
+    private void requireOwnerOfSource(Location at, String owner) {
+        BucketInfo source = names.source(at);
+        Location real = new Location(source.volume(), source.name(), "");
+        if (!real.equals(at) && !source.owner().equals(owner)) {
+            throw ErrorCode.INVALID_BUCKET_STATE.failure("%s is a link; change the owner of %s first", at, real);
         }
     }
 

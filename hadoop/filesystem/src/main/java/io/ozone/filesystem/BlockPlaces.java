@@ -17,7 +17,7 @@ final class BlockPlaces {
         long offset = 0;
         for (var location : blocks) {
             long end = offset + location.getBlock().getLength();
-            if (end > start && offset < start + length) {
+            if (end > start && offset - start < length) {
                 List<Datanode> replicas = location.getPipeline().getMembersList();
                 String[] names = names(replicas, replica -> Units.format(replica.getHost(), replica.getDataPort()));
                 places.add(new BlockLocation(

@@ -68,4 +68,9 @@ public abstract class ClusterFileContext extends DelegateToFileSystem {
     public List<String> listXAttrs(Path path) throws IOException {
         return files.listXAttrs(path);
     }
+
+    @Override
+    public void msync() {
+        files.msync();
+    }
 }

@@ -4,6 +4,7 @@ import io.ozone.client.ClientSettings;
 import io.ozone.client.FileEntry;
 import io.ozone.client.KeyInfo;
 import io.ozone.client.KeyOutputStream;
+import io.ozone.client.OzoneBucket;
 import io.ozone.client.OzoneClient;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -33,6 +34,7 @@ import org.apache.hadoop.fs.FSDataInputStream;
 import org.apache.hadoop.fs.FSDataOutputStream;
 import org.apache.hadoop.fs.FileChecksum;
 import org.apache.hadoop.fs.FileStatus;
+import org.apache.hadoop.fs.FsServerDefaults;
 import org.apache.hadoop.fs.LocatedFileStatus;
 import org.apache.hadoop.fs.Options;
 import org.apache.hadoop.fs.Path;
@@ -52,6 +54,8 @@ import org.slf4j.LoggerFactory;
 public abstract class ClusterFileSystem extends AttributeCalls implements Recoverable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterFileSystem.class);
 
+    private static final short USUAL_COPIES = 3;
+
     private final String scheme;
     private final Function<String, Mount> mounts;
     private final OpenFiles openFiles = new OpenFiles();
@@ -65,8 +69,11 @@ public abstract class ClusterFileSystem extends AttributeCalls implements Recove
 
     private boolean isSecure;
     private String service;
+    private ProgramUser caller;
     private Connection connection;
     private OzoneClient client;
+    private FileDefaults defaults;
+    private volatile boolean verifies = true;
     private volatile Namespace namespace;
 
     /** @param mounts what an authority means */
@@ -85,11 +92,12 @@ public abstract class ClusterFileSystem extends AttributeCalls implements Recove
         top = mount.top();
         Failures.translate(name, () -> {
             Settings settings = ClientConfiguration.settings(configuration, mount.om());
-            ProgramUser caller = ProgramUser.current(settings);
+            caller = ProgramUser.current(settings);
             connection = Connection.open(settings, caller);
             client = connection.as(caller);
             namespace =
                     new Namespace(client, settings.get(ClientSettings.DEFAULT_BUCKET_LAYOUT), top.isRoot(), openFiles);
+            defaults = new FileDefaults(client, settings);
             user = client.user();
             isSecure = caller.token() != null || settings.get(SecuritySettings.ENABLED);
             service = ProgramUser.service(settings);
@@ -198,8 +206,16 @@ public abstract class ClusterFileSystem extends AttributeCalls implements Recove
         statistics.incrementReadOps(1);
         return call(file, (names, path, at) -> {
             KeyInfo found = names.file(at);
-            return new FSDataInputStream(new FileInput(path, names.bucket(at), found, statistics));
+            OzoneBucket bucket =
+                    verifies ? names.bucket(at) : connection.unverified(caller).bucket(at.volume(), at.bucket());
+            return new FSDataInputStream(new FileInput(path, bucket, found, statistics));
         });
+    }
+
+    /** Hadoop's own method first asks for the default replication, which no {@code create} uses. */
+    @Override
+    public FSDataOutputStream create(Path file, boolean overwrite) throws IOException {
+        return create(file, overwrite, getConf().getInt("io.file.buffer.size", 4096), USUAL_COPIES, blockSize);
     }
 
     @Override
@@ -451,10 +467,14 @@ public abstract class ClusterFileSystem extends AttributeCalls implements Recove
 
     @Override
     public ContentSummary getContentSummary(Path path) throws IOException {
-        return Totals.of(
-                getFileStatus(path),
-                this::list,
-                call(path, (names, qualified, at) -> names.space().quotas(at)));
+        statistics.incrementReadOps(1);
+        return call(path, (names, qualified, at) -> {
+            FileEntry entry = names.get(at);
+            return new Totals(names, at, name -> temporary.locate("/" + name))
+                    .of(entry)
+                    .erasureCodingPolicy(status(qualified, entry).codeName())
+                    .build();
+        });
     }
 
     @Override
@@ -527,11 +547,38 @@ public abstract class ClusterFileSystem extends AttributeCalls implements Recove
         return blockSize;
     }
 
-    /** Buckets decide how many copies there are; this is what most have. */
     @Override
     @SuppressWarnings("deprecation")
     public short getDefaultReplication() {
-        return 3;
+        return getDefaultReplication(pathOf(top));
+    }
+
+    /** Hadoop allows no IOException here, so the call that follows reports a failure. */
+    @Override
+    public short getDefaultReplication(Path file) {
+        try {
+            return call(file, (names, path, at) -> defaults.copies(at));
+        } catch (IOException | IllegalArgumentException e) {
+            LOG.debug("The replication of {} is unknown", file, e);
+            return USUAL_COPIES;
+        }
+    }
+
+    @Override
+    @SuppressWarnings("deprecation")
+    public FsServerDefaults getServerDefaults() throws IOException {
+        return getServerDefaults(pathOf(top));
+    }
+
+    @Override
+    public FsServerDefaults getServerDefaults(Path file) throws IOException {
+        return defaults.all(getDefaultReplication(file), getConf().getInt("io.file.buffer.size", 4096), isSecure);
+    }
+
+    /** For the files that are opened afterwards. */
+    @Override
+    public void setVerifyChecksum(boolean verify) {
+        verifies = verify;
     }
 
     /** Every answer is current already. */

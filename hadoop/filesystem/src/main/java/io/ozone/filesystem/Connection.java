@@ -1,7 +1,9 @@
 package io.ozone.filesystem;
 
+import io.ozone.client.ClientSettings;
 import io.ozone.client.OzoneClient;
 import io.ozone.common.settings.Settings;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,9 +17,14 @@ final class Connection implements AutoCloseable {
 
     private final List<Object> key;
     private final OzoneClient client;
+    private final Settings settings;
+    /** Null until a file is read without verifying its checksums. */
+    private OzoneClient unverified;
+
     private int users;
 
-    private Connection(List<Object> key, OzoneClient client) {
+    private Connection(List<Object> key, Settings settings, OzoneClient client) {
+        this.settings = settings;
         this.key = key;
         this.client = client;
     }
@@ -28,7 +35,7 @@ final class Connection implements AutoCloseable {
         synchronized (OPEN) {
             Connection connection = OPEN.get(key);
             if (connection == null) {
-                connection = new Connection(key, user.connect(settings));
+                connection = new Connection(key, settings, user.connect(settings));
                 OPEN.put(key, connection);
             }
             connection.users++;
@@ -38,6 +45,18 @@ final class Connection implements AutoCloseable {
 
     OzoneClient as(ProgramUser user) {
         return user.on(client);
+    }
+
+    OzoneClient unverified(ProgramUser user) throws IOException {
+        synchronized (OPEN) {
+            if (users == 0) {
+                throw new IOException("The file system is closed");
+            }
+            if (unverified == null) {
+                unverified = user.connect(settings.with(ClientSettings.VERIFY_CHECKSUM, false));
+            }
+            return user.on(unverified);
+        }
     }
 
     @Override
@@ -50,5 +69,8 @@ final class Connection implements AutoCloseable {
             OPEN.remove(key);
         }
         client.close();
+        if (unverified != null) {
+            unverified.close();
+        }
     }
 }

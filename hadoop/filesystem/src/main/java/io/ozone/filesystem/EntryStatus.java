@@ -14,7 +14,6 @@ final class EntryStatus extends FileStatus implements EtagSource {
 
     private final String etag;
     private final String codeName;
-    private final long storedBytes;
 
     /** @param blockSize bytes that one task of a job should read */
     EntryStatus(Path path, FileEntry entry, long blockSize) {
@@ -39,17 +38,11 @@ final class EntryStatus extends FileStatus implements EtagSource {
                 Schemes.isStriped(entry.replication()));
         this.codeName = isErasureCoded() ? Schemes.name(entry.replication()) : entry.isDirectory() ? "" : "Replicated";
         this.etag = entry.isDirectory() ? null : entry.etag();
-        this.storedBytes = entry.isDirectory() ? 0 : Schemes.storedBytes(entry.length(), entry.replication());
     }
 
     /** HDFS, too, says 1 for an erasure-coded file. */
-    private static int copies(Replication replication) {
+    static int copies(Replication replication) {
         return Schemes.isStriped(replication) ? 1 : replication.getFactor();
-    }
-
-    /** With copies or parity. */
-    long storedBytes() {
-        return storedBytes;
     }
 
     /** As {@code -ls -e} shows it. */

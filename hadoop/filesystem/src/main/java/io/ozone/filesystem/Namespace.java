@@ -21,6 +21,8 @@ import io.ozone.wire.om.BucketLayout;
 import io.ozone.wire.om.FileAttributes;
 import io.ozone.wire.om.Modes;
 import java.io.FileNotFoundException;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -46,7 +48,7 @@ final class Namespace {
 
     FileEntry get(Location at) {
         if (at.isRoot()) {
-            return directory("", "", 0, 0, FileAttributes.getDefaultInstance());
+            return directory("", "", 0, 0, FileAttributes.getDefaultInstance(), null);
         }
         if (at.isVolume()) {
             return find(() -> entry(client.volume(at.volume())));
@@ -85,11 +87,52 @@ final class Namespace {
             return page(client.listVolumes("", "", startAfter, 0), Namespace::entry);
         }
         if (at.isVolume()) {
-            return find(() -> page(client.listBuckets(at.volume(), "", startAfter, 0), Namespace::entry));
+            return find(
+                    () -> page(client.listBuckets(at.volume(), "", startAfter, 0), bucket -> entry(followed(bucket))));
         }
         return find(() -> located
                 ? files(at).listWithLocations(at.path(), startAfter, 0)
                 : files(at).list(at.path(), startAfter, 0));
+    }
+
+    /** A listed link lacks the properties of its bucket. */
+    private BucketInfo followed(BucketInfo listed) {
+        try {
+            return listed.isLink() ? client.bucketInfo(listed.volume(), listed.name()) : listed;
+        } catch (OzoneException e) {
+            if (isMissing(e) || e.code() == ErrorCode.PERMISSION_DENIED) {
+                return listed;
+            }
+            throw e;
+        }
+    }
+
+    /** All buckets and links of a volume. */
+    List<BucketInfo> buckets(Location volume) {
+        List<BucketInfo> buckets = new ArrayList<>();
+        Page<BucketInfo> page;
+        do {
+            page = client.listBuckets(
+                    volume.volume(),
+                    "",
+                    buckets.isEmpty() ? "" : buckets.get(buckets.size() - 1).name(),
+                    0);
+            buckets.addAll(page.items());
+        } while (page.truncated());
+        return buckets;
+    }
+
+    /** The bucket at the end of all links. */
+    BucketInfo source(Location bucket) {
+        Set<Location> seen = new HashSet<>();
+        for (Location at = bucket; seen.add(at); ) {
+            BucketInfo found = client.bucketInfo(at.volume(), at.bucket());
+            if (!found.isLink()) {
+                return found;
+            }
+            at = Location.ROOT.resolve(found.source());
+        }
+        throw ErrorCode.BUCKET_NOT_FOUND.failure("The links behind %s form a loop; delete one of them", bucket);
     }
 
     /** Creates a directory and the missing ones above it. Does nothing when it exists. */
@@ -308,7 +351,7 @@ final class Namespace {
     }
 
     /** There is nothing of a name that nothing can have. */
-    private static <T> T find(Supplier<T> call) {
+    static <T> T find(Supplier<T> call) {
         try {
             return call.get();
         } catch (OzoneException e) {
@@ -397,16 +440,32 @@ final class Namespace {
 
     private static FileEntry entry(VolumeInfo volume) {
         return directory(
-                volume.name(), volume.owner(), volume.createdMillis(), volume.modifiedMillis(), volume.attributes());
+                volume.name(),
+                volume.owner(),
+                volume.createdMillis(),
+                volume.modifiedMillis(),
+                volume.attributes(),
+                null);
     }
 
     private static FileEntry entry(BucketInfo bucket) {
         return directory(
-                bucket.name(), bucket.owner(), bucket.createdMillis(), bucket.modifiedMillis(), bucket.attributes());
+                bucket.name(),
+                bucket.owner(),
+                bucket.createdMillis(),
+                bucket.modifiedMillis(),
+                bucket.attributes(),
+                bucket.replication());
     }
 
+    /** @param replication null = it has none */
     private static FileEntry directory(
-            String name, String owner, long createdMillis, long modifiedMillis, FileAttributes attributes) {
+            String name,
+            String owner,
+            long createdMillis,
+            long modifiedMillis,
+            FileAttributes attributes,
+            Replication replication) {
         return new FileEntry(
                 name,
                 true,
@@ -414,7 +473,7 @@ final class Namespace {
                 createdMillis,
                 attributes.getEntriesMillis() == 0 ? modifiedMillis : attributes.getEntriesMillis(),
                 owner,
-                Replication.getDefaultInstance(),
+                replication == null ? Replication.getDefaultInstance() : replication,
                 "",
                 0,
                 false,

@@ -1,51 +1,96 @@
 package io.ozone.filesystem;
 
-import java.io.IOException;
+import io.ozone.client.FileEntry;
+import io.ozone.client.FilePage;
+import io.ozone.client.KeyPage;
+import io.ozone.common.erasure.Schemes;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
+import io.ozone.wire.Replication;
+import java.util.function.Function;
 import org.apache.hadoop.fs.ContentSummary;
-import org.apache.hadoop.fs.FileStatus;
-import org.apache.hadoop.fs.Path;
-import org.apache.hadoop.fs.RemoteIterator;
 
 /** Counts what is in a directory and below, with one page of each level in memory. */
 final class Totals {
-    /** Lists a directory. */
-    interface Lister {
-        RemoteIterator<? extends FileStatus> list(Path directory) throws IOException;
-    }
+    private final Namespace names;
+    private final Location top;
+    private final Function<String, Location> inRoot;
 
-    private final Lister lister;
     private long files;
     private long directories;
     private long bytes;
     private long replicatedBytes;
 
-    private Totals(Lister lister) {
-        this.lister = lister;
+    /** @param inRoot what a name in the root stands for */
+    Totals(Namespace names, Location top, Function<String, Location> inRoot) {
+        this.names = names;
+        this.top = top;
+        this.inRoot = inRoot;
     }
 
-    static ContentSummary of(FileStatus top, Lister lister, ContentSummary.Builder quotas) throws IOException {
-        Totals totals = new Totals(lister);
-        totals.add(top);
-        return quotas.erasureCodingPolicy(top instanceof EntryStatus entry ? entry.codeName() : "")
-                .length(totals.bytes)
-                .fileCount(totals.files)
-                .directoryCount(totals.directories)
-                .spaceConsumed(totals.replicatedBytes)
-                .build();
+    ContentSummary.Builder of(FileEntry entry) {
+        add(top, entry);
+        return names.space()
+                .quotas(top)
+                .length(bytes)
+                .fileCount(files)
+                .directoryCount(directories)
+                .spaceConsumed(replicatedBytes);
     }
 
-    private void add(FileStatus status) throws IOException {
-        if (!status.isDirectory()) {
-            files++;
-            bytes += status.getLen();
-            replicatedBytes += status instanceof EntryStatus entry
-                    ? entry.storedBytes()
-                    : status.getLen() * status.getReplication();
-            return;
+    private void add(Location at, FileEntry entry) {
+        if (entry.isDirectory()) {
+            addDirectory(at);
+        } else {
+            addFile(entry.length(), entry.replication());
         }
+    }
+
+    private void addDirectory(Location at) {
         directories++;
-        for (RemoteIterator<? extends FileStatus> entries = lister.list(status.getPath()); entries.hasNext(); ) {
-            add(entries.next());
+        try {
+            if (at.isVolume()) {
+                names.buckets(at).stream()
+                        .filter(bucket -> !bucket.isLink())
+                        .forEach(bucket -> addDirectory(at.resolve(bucket.name())));
+            } else {
+                addEntries(at);
+            }
+        } catch (OzoneException e) {
+            if (at.isBucket() && e.code() == ErrorCode.INVALID_BUCKET_STATE) {
+                addKeys(at);
+            } else if (Namespace.isMissing(e) && !at.equals(top)) {
+                // What others delete meanwhile is no error, unless it is all that was asked for.
+                names.get(top);
+            } else {
+                throw e;
+            }
         }
+    }
+
+    private void addEntries(Location at) {
+        String next = "";
+        do {
+            FilePage page = names.list(at, next);
+            page.entries()
+                    .forEach(entry -> add(at.isRoot() ? inRoot.apply(entry.name()) : at.resolve(entry.name()), entry));
+            next = page.next();
+        } while (!next.isEmpty());
+    }
+
+    /** For a bucket without directories. */
+    private void addKeys(Location bucket) {
+        String next = "";
+        do {
+            KeyPage page = names.bucket(bucket).list("", next, "", 0);
+            page.keys().forEach(key -> addFile(key.length(), key.replication()));
+            next = page.next();
+        } while (!next.isEmpty());
+    }
+
+    private void addFile(long length, Replication replication) {
+        files++;
+        bytes += length;
+        replicatedBytes += Schemes.storedBytes(length, replication);
     }
 }

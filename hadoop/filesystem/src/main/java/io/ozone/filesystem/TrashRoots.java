@@ -1,11 +1,15 @@
 package io.ozone.filesystem;
 
+import io.ozone.client.BucketInfo;
 import io.ozone.client.FileEntry;
 import io.ozone.client.FilePage;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Finds the directories of deleted files: {@code .Trash/<user>} in each bucket, as nothing is renamed to another. */
 final class TrashRoots {
@@ -16,6 +20,8 @@ final class TrashRoots {
     private final String user;
 
     private final List<Location> found = new ArrayList<>();
+    private final Set<Location> links = new LinkedHashSet<>();
+    private final Set<Location> searched = new HashSet<>();
 
     private TrashRoots(Namespace names, String user) {
         this.names = names;
@@ -36,18 +42,29 @@ final class TrashRoots {
     static List<Location> in(Namespace names, Location top, String user) {
         TrashRoots roots = new TrashRoots(names, user);
         roots.search(top);
+        // Last, for buckets in volumes that the user may not list.
+        roots.links.forEach(roots::search);
         return roots.found;
     }
 
     private void search(Location at) {
         try {
-            if (!at.isBucket()) {
+            if (at.isRoot()) {
                 list(at).forEach(this::search);
-                return;
+            } else if (at.isVolume()) {
+                for (BucketInfo bucket : names.buckets(at)) {
+                    Location child = at.resolve(bucket.name());
+                    if (bucket.isLink()) {
+                        links.add(child);
+                    } else {
+                        search(child);
+                    }
+                }
+            } else if (searched.add(links.contains(at) ? sourceOf(at) : at)) {
+                list(at.resolve(TRASH)).stream()
+                        .filter(trash -> user.isEmpty() || trash.name().equals(user))
+                        .forEach(found::add);
             }
-            list(at.resolve(TRASH)).stream()
-                    .filter(trash -> user.isEmpty() || trash.name().equals(user))
-                    .forEach(found::add);
         } catch (OzoneException e) {
             // It has no trash, has no directories at all, or is private to other users.
             if (!Namespace.isMissing(e)
@@ -56,6 +73,11 @@ final class TrashRoots {
                 throw e;
             }
         }
+    }
+
+    private Location sourceOf(Location link) {
+        BucketInfo source = names.source(link);
+        return new Location(source.volume(), source.name(), "");
     }
 
     private List<Location> list(Location at) {

@@ -291,6 +291,7 @@ class ClusterFileSystemTest {
         FileContext bucket = FileContext.getFileContext(URI.create("o3fs://bucket1.vol1." + om), configuration);
         bucket.rename(new Path("/fresh"), new Path("/old"), Options.Rename.OVERWRITE);
         FileContext cluster = FileContext.getFileContext(uri, configuration);
+        cluster.msync();
         assertThat(cluster.getFileStatus(new Path(BUCKET, "old")).getLen()).isEqualTo(5);
         assertThat(cluster.util().exists(new Path(BUCKET, "fresh"))).isFalse();
     }

@@ -90,6 +90,7 @@ class ErasureCodedFileTest {
             crc.update(bytes);
             assertThat(ByteBuffer.wrap(files.getFileChecksum(file).getBytes()).getInt())
                     .isEqualTo((int) crc.getValue());
+            assertThat(files.getFileChecksum(file, bytes.length)).isEqualTo(files.getFileChecksum(file));
             cluster.killDatanode(0);
             try (FSDataInputStream in = files.open(file)) {
                 in.seek(7);
