@@ -24,9 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("soak")
 class SyncFiguresIT {
-    private static final String WARM_UP = System.getProperty("syncs.warmup", "20000");
-    private static final String ROUND = System.getProperty("syncs.round", "5000");
-    private static final String LONG_RUN = System.getProperty("syncs.long", "50000");
+    private static final String WARM_UP = System.getProperty("syncs.warmup", "60000");
+    private static final String ROUND = System.getProperty("syncs.round", "24000");
+    private static final String LONG_RUN = System.getProperty("syncs.long", "250000");
 
     private static final String SERVERS = "org.apache.hadoop.hdfs.server.";
 

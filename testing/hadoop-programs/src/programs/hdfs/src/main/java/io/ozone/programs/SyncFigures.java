@@ -16,11 +16,14 @@ import org.apache.hadoop.fs.FSDataOutputStream;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 
-/** Measures hsync on two file systems. Each measurement runs on both before the next measurement starts. */
+/** Measures hsync on two file systems. They take short turns, because a machine's speed changes within seconds. */
 public final class SyncFigures {
     private static final int RECORD_BYTES = 1024;
     private static final int THREADS = 8;
-    private static final int ROUNDS = 3;
+    private static final int FILES = 6;
+    private static final int SYNCS_IN_TURN = 400;
+    private static final int PAUSE_MILLIS = 50;
+    private static final int READS = 5;
     private static final long WARM_UP_READ_BYTES = 4L << 30;
     private static final byte[] RECORD = new byte[RECORD_BYTES];
 
@@ -31,11 +34,8 @@ public final class SyncFigures {
     private final FileSystem files;
     private final Path directory;
 
-    private interface Measurement {
-        double on(SyncFigures system) throws Exception;
-    }
-
-    private record Cost(double firstMillis, double lastMillis) {}
+    /** Milliseconds for a write and its sync. */
+    private record Costs(double ozone, double hdfs) {}
 
     private SyncFigures(String uri) throws IOException {
         directory = new Path(uri);
@@ -49,88 +49,117 @@ public final class SyncFigures {
         int warmUp = Integer.parseInt(arguments[2]);
         int round = Integer.parseInt(arguments[3]);
         int longRun = Integer.parseInt(arguments[4]);
-        for (SyncFigures system : List.of(ozone, hdfs)) {
-            system.syncRate(1, warmUp);
-            system.syncRate(THREADS, warmUp);
+        if (round < FILES * SYNCS_IN_TURN || round % SYNCS_IN_TURN != 0 || longRun <= 2 * round) {
+            throw new IllegalArgumentException("a round must be a multiple of " + SYNCS_IN_TURN + ", at least "
+                    + FILES * SYNCS_IN_TURN + ", and less than half of the long run");
         }
+
+        syncNewFiles(ozone, hdfs, THREADS, warmUp / 2);
+        syncNewFiles(ozone, hdfs, 1, warmUp);
         System.out.printf(Locale.ROOT, "| %-32s | %10s | %10s | %10s |%n", "", "Ozone", "HDFS", "Ozone/HDFS");
-        compare("hsync/s, 1 thread", ozone, hdfs, system -> system.syncRate(1, round));
-        compare("hsync/s, " + THREADS + " threads", ozone, hdfs, system -> system.syncRate(THREADS, round));
-
-        Cost ours = ozone.writeSynced(longRun);
-        Cost theirs = hdfs.writeSynced(longRun);
-        print("ms/hsync, first tenth of " + longRun, ours.firstMillis, theirs.firstMillis);
-        print("ms/hsync, last tenth", ours.lastMillis, theirs.lastMillis);
-        print("last / first", ours.lastMillis / ours.firstMillis, theirs.lastMillis / theirs.firstMillis);
-
-        for (SyncFigures system : List.of(ozone, hdfs)) {
-            system.writeAtOnce(longRun);
-            // These reads warm up the JVMs and the page cache.
-            for (long read = 0; read < WARM_UP_READ_BYTES; read += (long) longRun * RECORD_BYTES) {
-                system.readRate("synced", longRun);
-                system.readRate("plain", longRun);
-            }
+        for (int threads : List.of(1, THREADS)) {
+            Costs costs = syncNewFiles(ozone, hdfs, threads, round);
+            print("hsync/s, threads: " + threads, 1000 / costs.ozone, 1000 / costs.hdfs);
         }
-        double[] synced = compare("read MB/s, synced file", ozone, hdfs, system -> system.readRate("synced", longRun));
-        double[] plain =
-                compare("read MB/s, written at once", ozone, hdfs, system -> system.readRate("plain", longRun));
-        print("synced / written at once", synced[0] / plain[0], synced[1] / plain[1]);
+
+        try (FSDataOutputStream ours = ozone.begin("synced");
+                FSDataOutputStream theirs = hdfs.begin("synced")) {
+            Costs first = syncInTurns(ours, theirs, 1, round);
+            print("ms/hsync, first of " + longRun, first.ozone, first.hdfs);
+            sync(ours, longRun - 2 * round - 1);
+            Costs last = syncInTurns(ours, theirs, 1, round);
+            print("ms/hsync, last", last.ozone, last.hdfs);
+            print("last / first", last.ozone / first.ozone, last.hdfs / first.hdfs);
+        }
+        System.out.println(
+                "HDFS leaves out the middle of the long run, and only shows changes in the machine's speed.");
+        ozone.compareReads(longRun);
     }
 
-    /** Prints and returns the medians of alternating rounds. */
-    private static double[] compare(String name, SyncFigures ozone, SyncFigures hdfs, Measurement measurement)
-            throws Exception {
-        double[] ours = new double[ROUNDS];
-        double[] theirs = new double[ROUNDS];
-        for (int i = 0; i < ROUNDS; i++) {
-            ours[i] = measurement.on(ozone);
-            theirs[i] = measurement.on(hdfs);
+    /** Uses several files, because their pipelines and leaders differ. */
+    private static Costs syncNewFiles(SyncFigures ozone, SyncFigures hdfs, int threads, int syncs) throws Exception {
+        Costs mean = new Costs(0, 0);
+        for (int i = 0; i < FILES; i++) {
+            try (FSDataOutputStream ours = ozone.begin("rate");
+                    FSDataOutputStream theirs = hdfs.begin("rate")) {
+                Costs file = syncInTurns(ours, theirs, threads, syncs / FILES);
+                mean = new Costs(mean.ozone + file.ozone / FILES, mean.hdfs + file.hdfs / FILES);
+            }
         }
-        Arrays.sort(ours);
-        Arrays.sort(theirs);
-        print(name, ours[ROUNDS / 2], theirs[ROUNDS / 2]);
-        return new double[] {ours[ROUNDS / 2], theirs[ROUNDS / 2]};
+        return mean;
+    }
+
+    private static Costs syncInTurns(FSDataOutputStream ozone, FSDataOutputStream hdfs, int threads, int syncs)
+            throws Exception {
+        ExecutorService pool = Executors.newFixedThreadPool(threads);
+        try {
+            int turns = syncs / SYNCS_IN_TURN;
+            double ours = 0;
+            double theirs = 0;
+            for (int i = 0; i < turns; i++) {
+                ours += takeTurn(ozone, pool, threads);
+                theirs += takeTurn(hdfs, pool, threads);
+            }
+            return new Costs(ours / turns, theirs / turns);
+        } finally {
+            pool.shutdown();
+        }
+    }
+
+    private static double takeTurn(FSDataOutputStream out, ExecutorService pool, int threads) throws Exception {
+        Callable<Void> writer = () -> {
+            sync(out, SYNCS_IN_TURN / threads);
+            return null;
+        };
+        // The other system finishes the work that it has put off.
+        Thread.sleep(PAUSE_MILLIS);
+        long start = System.nanoTime();
+        for (Future<Void> done : pool.invokeAll(Collections.nCopies(threads, writer))) {
+            done.get();
+        }
+        return 1000 * secondsSince(start) / SYNCS_IN_TURN;
     }
 
     private static void print(String name, double ozone, double hdfs) {
         System.out.printf(Locale.ROOT, "| %-32s | %10.2f | %10.2f | %10.2f |%n", name, ozone, hdfs, ozone / hdfs);
     }
 
-    private double syncRate(int threads, int syncs) throws Exception {
-        ExecutorService pool = Executors.newFixedThreadPool(threads);
-        try (FSDataOutputStream out = files.create(new Path(directory, "rate"))) {
-            // The first sync allocates a block.
-            sync(out, 1);
-            int each = syncs / threads;
-            Callable<Double> writer = () -> sync(out, each);
-            long start = System.nanoTime();
-            for (Future<Double> done : pool.invokeAll(Collections.nCopies(threads, writer))) {
-                done.get();
-            }
-            return each * threads / secondsSince(start);
-        } finally {
-            pool.shutdown();
-        }
+    /** Creates a file with one record, because the first sync allocates a block. */
+    private FSDataOutputStream begin(String name) throws IOException {
+        FSDataOutputStream out = files.create(new Path(directory, name));
+        sync(out, 1);
+        return out;
     }
 
-    private Cost writeSynced(int records) throws IOException {
-        int tenth = records / 10;
-        try (FSDataOutputStream out = files.create(new Path(directory, "synced"))) {
-            sync(out, 1);
-            double first = sync(out, tenth);
-            sync(out, records - 2 * tenth - 1);
-            return new Cost(first, sync(out, tenth));
-        }
-    }
-
-    /** Returns the mean time of a write and its sync, in milliseconds. */
-    private static double sync(FSDataOutputStream out, int records) throws IOException {
-        long start = System.nanoTime();
+    private static void sync(FSDataOutputStream out, int records) throws IOException {
         for (int i = 0; i < records; i++) {
             out.write(RECORD);
             out.hsync();
         }
-        return 1000 * secondsSince(start) / records;
+    }
+
+    private void compareReads(int records) throws IOException {
+        writeAtOnce(records);
+        // These reads warm up the JVMs and the page cache.
+        for (long read = 0; read < WARM_UP_READ_BYTES; read += (long) records * RECORD_BYTES) {
+            readRate("synced", records);
+            readRate("plain", records);
+        }
+
+        double[] synced = new double[READS];
+        double[] plain = new double[READS];
+        for (int i = 0; i < READS; i++) {
+            synced[i] = readRate("synced", records);
+            plain[i] = readRate("plain", records);
+        }
+        Arrays.sort(synced);
+        Arrays.sort(plain);
+        System.out.printf(
+                Locale.ROOT,
+                "Read MB/s, synced / written at once: %.0f / %.0f = %.2f%n",
+                synced[READS / 2],
+                plain[READS / 2],
+                synced[READS / 2] / plain[READS / 2]);
     }
 
     private void writeAtOnce(int records) throws IOException {
