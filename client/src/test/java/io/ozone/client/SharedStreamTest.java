@@ -29,6 +29,7 @@ class SharedStreamTest {
     private final FakeCluster cluster = new FakeCluster();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final KeyOutputStream out = cluster.bucket.put("k", PutOptions.DEFAULT);
+    private final AtomicInteger writes = new AtomicInteger();
     private final CompletableFuture<Void> arrived = new CompletableFuture<>();
     private final CompletableFuture<Void> released = new CompletableFuture<>();
 
@@ -50,6 +51,26 @@ class SharedStreamTest {
         assertThat(syncedBytes()).isEqualTo(2);
         out.close();
         assertThat(cluster.read("k")).containsExactly(1, 2, 3, 4, 5);
+    }
+
+    @Test
+    void waitingSyncsShareOneWriteAndASyncOfNothingIsFree() throws Exception {
+        out.write(1);
+        List<Future<?>> syncs = new ArrayList<>(List.of(heldSync()));
+        for (int i = 0; i < 5; i++) {
+            out.write(2);
+            syncs.add(start(out::sync));
+        }
+        released.complete(null);
+        for (Future<?> sync : syncs) {
+            sync.get();
+        }
+        int commands = cluster.om.commands.size();
+        out.sync();
+
+        assertThat(writes).hasValue(2);
+        assertThat(cluster.om.commands).hasSize(commands);
+        assertThat(syncedBytes()).isEqualTo(6);
     }
 
     @Test
@@ -120,6 +141,7 @@ class SharedStreamTest {
     /** Starts a sync, and returns when its chunk waits at the datanode for {@link #released}. */
     private Future<?> heldSync() {
         cluster.first.suffer((request, applied) -> {
+            writes.addAndGet(applied ? 0 : 1);
             arrived.complete(null);
             released.join();
         });

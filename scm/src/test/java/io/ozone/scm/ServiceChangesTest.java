@@ -133,6 +133,14 @@ class ServiceChangesTest {
     }
 
     @Test
+    void aDecommissionIsRefusedWhenTheRestCannotHoldAnErasureCode() {
+        start(5, Schemes.parse("rs-3-2"));
+
+        assertThatThrownBy(() -> scm.setState(holders().get(0), DECOMMISSIONING))
+                .hasMessageContaining("4 datanodes would stay");
+    }
+
+    @Test
     void aCopyOnASilentDatanodeReleasesNobody() {
         start(3, Schemes.THREE_COPIES);
         List<SimulatedDatanode> leaving = holders().subList(0, 1);

@@ -184,6 +184,7 @@ final class StoredDataIT {
 
     private static void checkKeys(OzoneBucket bucket) throws IOException {
         assertThat(bucket.list("", "", "", 0).keys()).extracting(KeyInfo::name).contains("empty", "large", "small");
+        assertThat(bucket.list("", "", "", 0).keys()).extracting(KeyInfo::etag).doesNotContain("");
         assertThat(read(bucket, "empty")).isEmpty();
         assertThat(read(bucket, "small")).isEqualTo(content("small", 4096));
         assertThat(read(bucket, "large")).isEqualTo(content("large", 1 << 20));

@@ -2,6 +2,9 @@ package io.ozone.integration.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ozone.client.OzoneClient;
+import io.ozone.client.PutOptions;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -119,5 +122,23 @@ final class HeadObjectIT extends Conformance {
         assertThat(s3.headObject(r -> r.bucket(versioned).key("key").versionId(first))
                         .versionId())
                 .isEqualTo(first);
+    }
+
+    @Test
+    void aKeyOfAnotherClientHasAnEtagThatChangesWithIt(SharedCluster cluster) {
+        try (OzoneClient client = cluster.ozone()) {
+            client.bucket("s3v", bucket).put("key", ByteBuffer.wrap(new byte[] {1}), PutOptions.DEFAULT);
+            String first = s3.headObject(r -> r.bucket(bucket).key("key")).eTag();
+
+            assertThat(first).matches("\"[0-9a-f]{32}(-1)?\"");
+            assertThat(s3.listObjectsV2(r -> r.bucket(bucket)).contents().get(0).eTag())
+                    .isEqualTo(first);
+            assertThat(s3.getObjectAsBytes(r -> r.bucket(bucket).key("key").ifMatch(first))
+                            .response()
+                            .eTag())
+                    .isEqualTo(first);
+            client.bucket("s3v", bucket).put("key", ByteBuffer.wrap(new byte[] {2}), PutOptions.DEFAULT);
+            refuses(412, () -> s3.headObject(r -> r.bucket(bucket).key("key").ifMatch(first)));
+        }
     }
 }
