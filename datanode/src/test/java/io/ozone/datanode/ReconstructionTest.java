@@ -10,6 +10,7 @@ import io.grpc.stub.StreamObserver;
 import io.ozone.common.erasure.Coder;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.erasure.StripeLayout;
+import io.ozone.common.error.ErrorCode;
 import io.ozone.common.rpc.FreePort;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.datanode.volume.RowKey;
@@ -20,6 +21,8 @@ import io.ozone.wire.Replication;
 import io.ozone.wire.datanode.BlockRow;
 import io.ozone.wire.datanode.DatanodeCopiesGrpc;
 import io.ozone.wire.datanode.DatanodeDataGrpc;
+import io.ozone.wire.datanode.ExportReply;
+import io.ozone.wire.datanode.ExportRequest;
 import io.ozone.wire.datanode.GetBlockRequest;
 import io.ozone.wire.datanode.ListBlocksReply;
 import io.ozone.wire.datanode.ListBlocksRequest;
@@ -79,8 +82,8 @@ class ReconstructionTest {
     private int silent;
 
     private int portOfSilent = FreePort.on("127.0.0.1");
-    /** The index that SCM does not call whole; 0 = none. */
-    private int notWhole;
+    /** The indexes that SCM does not call whole. */
+    private List<Integer> notWhole = List.of();
 
     @BeforeAll
     static void start(@TempDir Path directory) {
@@ -205,7 +208,7 @@ class ReconstructionTest {
                                         .build()
                                 : nodes.server(index - 1).self())
                 .setReplicaIndex(index)
-                .setWhole(index != notWhole));
+                .setWhole(!notWhole.contains(index)));
         nodes.scm.send(
                 nodes.server(TARGET).uuid(),
                 DatanodeCommand.newBuilder().setCopyContainer(copy).build());
@@ -291,18 +294,72 @@ class ReconstructionTest {
     void aSourceThatIsDamagedAtALaterPageProvesNoAbsence() throws IOException {
         fillAndClose();
         damage(4, 2);
-        notWhole = 4;
+        notWhole = List.of(4);
+
+        assertThat(computeWithPages(firstPage(1), lastPage(ContainerState.CONTAINER_UNHEALTHY, 3)))
+                .isEmpty();
+
+        assertThat(report().orElseThrow().getLostBlocksList()).containsExactly(2L);
+    }
+
+    @Test
+    void noReplicaIsMadeWhenTheOnlyListTurnsOutDamaged() throws IOException {
+        fillAndClose();
+        notWhole = List.of(3, 4, 5);
+
+        assertThat(computeWithPages(firstPage(1), lastPage(ContainerState.CONTAINER_UNHEALTHY, 3)))
+                .get()
+                .asString()
+                .contains("intact any more");
+    }
+
+    @Test
+    void aListedBlockThatIsGoneIsNotTakenForDeleted() throws IOException {
+        fillAndClose();
+        damage(4, 2);
+
+        assertThat(computeWithPages(firstPage(2), lastPage(ContainerState.CONTAINER_CLOSED, 3)))
+                .get()
+                .asString()
+                .contains("has lost block 2");
+    }
+
+    @Test
+    void aBlockThatIsDeletedAfterItWasListedIsNotLost() throws IOException {
+        fillAndClose();
+        damage(4, 2);
+        ListBlocksReply.Builder later = lastPage(ContainerState.CONTAINER_CLOSED, 2);
+        later.getBlocksBuilder(0).setDeleted(true);
+
+        assertThat(computeWithPages(firstPage(2), later)).isEmpty();
+
+        assertThat(report().orElseThrow().getLostBlocksList()).isEmpty();
+    }
+
+    private static ListBlocksReply.Builder firstPage(long localId) {
+        return lastPage(ContainerState.CONTAINER_CLOSED, localId).setTruncated(true);
+    }
+
+    private static ListBlocksReply.Builder lastPage(ContainerState state, long localId) {
+        ListBlocksReply.Builder page = ListBlocksReply.newBuilder().setState(state);
+        page.addBlocksBuilder().setLocalId(localId);
+        return page;
+    }
+
+    /** The first index lists these pages, and then finds no block. */
+    private Optional<String> computeWithPages(ListBlocksReply.Builder first, ListBlocksReply.Builder later)
+            throws IOException {
         Server source = NettyServerBuilder.forAddress(
                         new InetSocketAddress(nodes.server(0).self().getHost(), 0))
                 .addService(new DatanodeCopiesGrpc.DatanodeCopiesImplBase() {
                     @Override
                     public void listBlocks(ListBlocksRequest request, StreamObserver<ListBlocksReply> replies) {
-                        boolean first = request.getFromLocalId() == 0;
-                        ListBlocksReply.Builder page = ListBlocksReply.newBuilder()
-                                .setTruncated(first)
-                                .setState(first ? ContainerState.CONTAINER_CLOSED : ContainerState.CONTAINER_UNHEALTHY);
-                        page.addBlocksBuilder().setLocalId(first ? 1 : 3);
-                        Rpc.reply(replies, page.build());
+                        Rpc.reply(replies, (request.getFromLocalId() == 0 ? first : later).build());
+                    }
+
+                    @Override
+                    public void export(ExportRequest request, StreamObserver<ExportReply> replies) {
+                        Rpc.fail(replies, ErrorCode.BLOCK_NOT_FOUND.failure("There is no such block"));
                     }
                 })
                 .build()
@@ -310,12 +367,10 @@ class ReconstructionTest {
         try {
             silent = 1;
             portOfSilent = source.getPort();
-            assertThat(compute()).isEmpty();
+            return compute();
         } finally {
             source.shutdownNow();
         }
-
-        assertThat(report().orElseThrow().getLostBlocksList()).containsExactly(2L);
     }
 
     @Test
@@ -413,7 +468,7 @@ class ReconstructionTest {
         List<WriteRequest> shards = shards(8, 900_000, false);
         write(List.of(shards.get(0), shards.get(2)));
         fillAndClose();
-        notWhole = 4;
+        notWhole = List.of(4);
         assertThat(compute(CODE, List.of(1, 3, 4))).isEmpty();
         assertThat(report().orElseThrow().getLostBlocksList()).containsExactly(8L);
 

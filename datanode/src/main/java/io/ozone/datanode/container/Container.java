@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -66,6 +67,8 @@ public final class Container {
     private final NextSegments nextSegments = new NextSegments();
 
     private final AtomicInteger exports = new AtomicInteger();
+
+    private final AtomicInteger rowLosses = new AtomicInteger();
 
     private volatile Descriptor descriptor;
     private volatile ContainerStats stats;
@@ -172,11 +175,24 @@ public final class Container {
         return Comparator.comparing(Container::isDamaged)
                         .reversed()
                         .thenComparing(replica -> replica.state() == ContainerState.CONTAINER_CLOSED)
-                        .thenComparing(replica -> -replica.stats().getLostBlocksCount())
+                        .thenComparing(replica -> replica.keptLostBlocksOf(replica == this ? other : this))
                         .thenComparing(replica -> replica.stats().getBcsid())
                         .thenComparing(replica -> replica.stats().getDeletedTransaction())
                         .compare(this, other)
                 > 0;
+    }
+
+    private long keptLostBlocksOf(Container other) {
+        return other.stats().getLostBlocksList().stream()
+                .filter(localId -> !isOffline() && row(localId).isPresent())
+                .count();
+    }
+
+    /** Whether each block that the other has lost is kept, deleted or lost here, and so not taken for garbage. */
+    boolean knowsLostBlocksOf(Container other) {
+        Set<Long> lost = Set.copyOf(stats.getLostBlocksList());
+        return other.stats().getLostBlocksList().stream()
+                .allMatch(localId -> lost.contains(localId) || hasOrDeleted(localId));
     }
 
     /** Whether the replica can't be written now, and a later start may find it open and in need of its log. */
@@ -278,6 +294,9 @@ public final class Container {
                         damage("it has the rows of " + rows.getBlockCount() + " of its " + before.getBlockCount()
                                 + " blocks");
                     }
+                    if (lostRows) {
+                        rowLosses.incrementAndGet();
+                    }
                     ContainerStats after = before.toBuilder()
                             .setDataChecksum(rows.getDataChecksum())
                             .setChecksumOfStripes(rows.getChecksumOfStripes())
@@ -295,6 +314,11 @@ public final class Container {
             }
         }
         return false;
+    }
+
+    /** How often this process has found that rows were lost. A repair does not reset it. */
+    int rowLosses() {
+        return rowLosses.get();
     }
 
     public Volume volume() {

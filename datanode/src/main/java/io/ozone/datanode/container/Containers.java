@@ -330,6 +330,11 @@ public final class Containers {
         }
     }
 
+    /** See {@link RowCounts#expect}. */
+    public void expectBlock(Container replica, long localId) {
+        rowCounts.expect(replica, localId);
+    }
+
     DataFile dataFile(Volume volume, Path directory, long id) {
         return new DataFile(
                 DataFile.pathIn(directory, id), openFiles, holePunches.computeIfAbsent(volume, any -> new HolePunch()));
@@ -419,7 +424,7 @@ public final class Containers {
         removal.erase(replica, leftover);
     }
 
-    private void keepUnused(Container replica, OzoneException reason) {
+    void keepUnused(Container replica, RuntimeException reason) {
         duplicates.add(open(replica.descriptor(), replica.volume(), replica.directory()));
         containers.remove(replica.id(), replica);
         replica.markDeleted();

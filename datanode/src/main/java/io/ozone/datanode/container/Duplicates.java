@@ -43,7 +43,7 @@ public final class Duplicates {
             }
         }
         // Rows that are lost prove nothing.
-        return blocks >= duplicate.stats().getBlockCount();
+        return blocks >= duplicate.stats().getBlockCount() && used.knowsLostBlocksOf(duplicate);
     }
 
     private static boolean isKept(CommittedBlocks.Row row, Container used) {

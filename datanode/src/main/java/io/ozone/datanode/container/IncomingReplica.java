@@ -292,6 +292,14 @@ public final class IncomingReplica implements AutoCloseable {
         expected = bytes;
     }
 
+    /** Makes it a replica that has lost rows: it is damaged, and claims no commit. */
+    void markIncomplete() {
+        source = source.toBuilder()
+                .setState(ContainerState.CONTAINER_UNHEALTHY)
+                .clearStats()
+                .build();
+    }
+
     /** Makes the replica durable and visible. */
     public void finish() {
         containers.received(id, complete());

@@ -1,28 +1,51 @@
 package io.ozone.datanode.container;
 
 import io.ozone.common.error.ErrorCode;
-import io.ozone.datanode.volume.RowKey;
+import io.ozone.common.error.OzoneException;
 import io.ozone.datanode.volume.Volume;
-import io.ozone.datanode.volume.VolumeTables;
+import io.ozone.wire.ContainerState;
+import io.ozone.wire.datanode.ExportedReplica;
 import java.util.ArrayList;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Moves a closed replica to another volume of this datanode. The old one serves until the new one is durable. After a
  * crash in between there are two, and the datanode uses the one that has applied more deletions ({@link Duplicates}).
  */
 public final class ReplicaMove implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaMove.class);
+
     private final Containers containers;
     private final Container old;
     private final IncomingReplica copy;
+    private final long firstChecksum;
+    private final int firstRowLosses;
 
     /** @param old that no pipeline's log concerns any more */
     public ReplicaMove(Containers containers, Container old, Volume target) {
         this.containers = containers;
         this.old = old;
+        this.firstRowLosses = old.rowLosses();
+        ExportedReplica described = recount();
+        if (described.getState() == ContainerState.CONTAINER_UNHEALTHY) {
+            throw ErrorCode.CONTAINER_UNHEALTHY.failure("Container %d is damaged, and is not moved", old.id());
+        }
+        this.firstChecksum = ContentChecksum.of(described.getStats());
         this.copy = containers.receiveOwn(old, target);
         old.beginExport();
-        copy.begin(old.describe());
+        copy.begin(described);
+    }
+
+    /** The copy counts its own rows, and would hide that the old replica has lost one. */
+    private ExportedReplica recount() {
+        synchronized (old) {
+            if (old.updateChecksum()) {
+                containers.changed(old.id());
+            }
+            return old.describe();
+        }
     }
 
     /** Takes the old replica's blocks. */
@@ -32,31 +55,44 @@ public final class ReplicaMove implements AutoCloseable {
 
     /** After the last block. */
     public void finish() {
+        if (ContentChecksum.ofRows(copy.volume(), old.id()).getDataChecksum() != firstChecksum && mayHaveLostRows()) {
+            copy.markIncomplete();
+        }
         Container moved = copy.complete();
-        boolean switched = false;
         try {
             synchronized (old) {
                 old.requirePresent();
-                // The copy has counted its own rows, and would hide that the old replica has lost one.
-                if (old.updateChecksum()) {
-                    containers.changed(old.id());
-                }
-                if (old.isDamaged()) {
-                    throw ErrorCode.CONTAINER_UNHEALTHY.failure("Container %d is damaged, and is not moved", old.id());
-                }
                 catchUp(moved);
                 containers.received(old.id(), moved);
                 old.markDeleted();
-                switched = true;
+            }
+        } catch (RuntimeException e) {
+            giveUp(moved, e);
+            throw e;
+        }
+        containers.eraseAfterMove(old);
+    }
+
+    private boolean mayHaveLostRows() {
+        try {
+            recount();
+            return old.isOffline() || old.rowLosses() != firstRowLosses;
+        } catch (OzoneException e) {
+            LOG.warn("The rows of container {} can't be counted: {}", old.id(), e.getMessage());
+            return true;
+        }
+    }
+
+    private void giveUp(Container moved, RuntimeException reason) {
+        try {
+            if (!old.isDeleted() && (old.isDamaged() || mayHaveLostRows())) {
+                // It may have the last intact copy of a block.
+                containers.keepUnused(moved, reason);
+            } else {
+                containers.eraseAfterMove(moved);
             }
         } finally {
-            try {
-                containers.eraseAfterMove(switched ? old : moved);
-            } finally {
-                if (!switched) {
-                    containers.received(old.id(), null);
-                }
-            }
+            containers.received(old.id(), null);
         }
     }
 
@@ -67,19 +103,21 @@ public final class ReplicaMove implements AutoCloseable {
             List<Long> deleted = new ArrayList<>();
             for (CommittedBlocks blocks = new CommittedBlocks(moved, 0); blocks.hasNext(); ) {
                 long localId = blocks.next().localId();
-                if (old.volume()
-                        .store()
-                        .get(VolumeTables.BLOCKS, RowKey.of(old.id(), localId))
-                        .isEmpty()) {
+                if (old.row(localId).isEmpty() && DeletedBlocks.contains(old, localId)) {
                     deleted.add(localId);
                 }
             }
+            moved.stats().getLostBlocksList().stream()
+                    .filter(localId -> DeletedBlocks.contains(old, localId))
+                    .forEach(deleted::add);
             BlockChanges.delete(moved, new BlockDeletion(deleted, transaction, 0), "", 0, null);
             moved.volume().store().flush();
         }
-        if (moved.isDamaged() || ContentChecksum.ofAll(moved) != old.stats().getDataChecksum()) {
+        if (moved.isDamaged()
+                || ContentChecksum.ofAll(moved) != ContentChecksum.of(old.stats())
+                || !moved.knowsLostBlocksOf(old)) {
             throw ErrorCode.INVALID_STATE.failure(
-                    "Container %d has got other blocks while it was moved, or the new disk has failed", old.id());
+                    "Container %d has got or lost blocks while it was moved, or a disk has failed", old.id());
         }
     }
 

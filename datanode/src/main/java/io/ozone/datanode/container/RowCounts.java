@@ -44,6 +44,13 @@ final class RowCounts {
         return changed;
     }
 
+    /** Drops a slow count if the replica lacks a block that a peer expects. It may have lost the row since. */
+    void expect(Container replica, long localId) {
+        if (slowCountNanos.containsKey(replica) && !replica.hasOrDeleted(localId)) {
+            slowCountNanos.remove(replica);
+        }
+    }
+
     private static boolean lacksRows(Container replica) {
         long missing = replica.stats().getBlockCount();
         try (Cursor<RowKey, BlockRow> rows =

@@ -52,7 +52,9 @@ final class ExportCall {
             DiskPaces paces,
             ServerCallStreamObserver<ExportReply> receiver) {
         Container container = containers.get(request.getContainerId(), request.getReplicaIndex());
-        if (!request.getOneBlock()) {
+        if (request.getOneBlock()) {
+            containers.expectBlock(container, request.getFromLocalId());
+        } else {
             // A copy counts its own rows, and would hide the loss.
             containers.countRows(container);
         }

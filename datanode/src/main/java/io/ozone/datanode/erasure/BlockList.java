@@ -1,6 +1,7 @@
 package io.ozone.datanode.erasure;
 
 import io.grpc.StatusRuntimeException;
+import io.ozone.common.error.ErrorCode;
 import io.ozone.common.lane.Lanes;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.common.settings.Units;
@@ -29,14 +30,19 @@ public final class BlockList {
     private boolean intact = true;
 
     public BlockList(Lanes lanes, ShardSource source, long containerId) {
-        this(lanes, source, containerId, 0);
+        this(lanes, source, containerId, 0, false);
     }
 
-    BlockList(Lanes lanes, ShardSource source, long containerId, long fromLocalId) {
+    /** For a caller that relies on the absence of blocks. The source first reads all its rows to count them. */
+    public static BlockList counted(Lanes lanes, ShardSource source, long containerId, long fromLocalId) {
+        return new BlockList(lanes, source, containerId, fromLocalId, true);
+    }
+
+    private BlockList(Lanes lanes, ShardSource source, long containerId, long fromLocalId, boolean countRows) {
         this.lanes = lanes;
         this.source = source;
         this.containerId = containerId;
-        load(fromLocalId);
+        load(fromLocalId, countRows);
         this.first = page;
     }
 
@@ -44,7 +50,7 @@ public final class BlockList {
         return Units.format(source.getDatanode().getHost(), source.getDatanode().getReplicationPort());
     }
 
-    private void load(long from) {
+    private void load(long from, boolean countRows) {
         try {
             page = DatanodeCopiesGrpc.newBlockingStub(lanes.grpc(address(source)))
                     .withDeadlineAfter(SECONDS, TimeUnit.SECONDS)
@@ -53,7 +59,7 @@ public final class BlockList {
                             .setReplicaIndex(source.getReplicaIndex())
                             .setFromLocalId(from)
                             .setAll(true)
-                            .setCountRows(page == null)
+                            .setCountRows(countRows)
                             .build());
             next = 0;
             intact &= page.getState() == ContainerState.CONTAINER_CLOSED && !page.getLeaving();
@@ -108,10 +114,31 @@ public final class BlockList {
         return next < page.getBlocksCount() ? page.getBlocks(next).getLocalId() : Long.MAX_VALUE;
     }
 
+    /** Whether a block that the list lacks is not one that its replica has lost. An earlier release can't tell. */
+    boolean provesAbsence() {
+        return intact || !listsDeleted();
+    }
+
+    /**
+     * Asks again for the next block, which the source has listed and then not found.
+     *
+     * @throws OzoneException NOT_READY unless the source has deleted it. The list is useless then.
+     */
+    void requireDeletion() {
+        if (!listsDeleted()) {
+            return;
+        }
+        long localId = peek();
+        load(localId, false);
+        if (peek() != localId || !entry().getDeleted()) {
+            throw ErrorCode.NOT_READY.failure("%s has lost block %d since it listed it", address(source), localId);
+        }
+    }
+
     public void advance() {
         long last = peek();
         if (++next == page.getBlocksCount() && page.getTruncated()) {
-            load(last + 1);
+            load(last + 1, false);
         }
     }
 }

@@ -89,6 +89,9 @@ public final class Reconstruction {
             }
             replica.computedUpTo(localId + 1);
             having.forEach(BlockList::advance);
+            if (lists.stream().noneMatch(BlockList::provesAbsence)) {
+                throw ErrorCode.CONTAINER_UNHEALTHY.failure("no replica that lists the blocks is intact any more");
+            }
         }
         replica.finish();
     }
@@ -126,8 +129,8 @@ public final class Reconstruction {
     }
 
     private BlockList list(ShardSource source) {
-        BlockList list = new BlockList(lanes, source, command.getContainerId(), replica.nextLocalId());
-        if (list.listsDeleted() && !list.isIntact()) {
+        BlockList list = BlockList.counted(lanes, source, command.getContainerId(), replica.nextLocalId());
+        if (!list.provesAbsence()) {
             throw ErrorCode.CONTAINER_UNHEALTHY.failure("its replica is not intact any more");
         }
         return list;
@@ -161,16 +164,20 @@ public final class Reconstruction {
             throw (mayReturn ? ErrorCode.NOT_READY : ErrorCode.IO_ERROR)
                     .failure("fewer than %d shards of block %d can be read now%s", needed, localId, reasons);
         }
-        boolean deletedMeanwhile = having.stream()
-                .map(list -> result.failures().get(list.source()))
-                .anyMatch(failure -> failure != null && failure.code() == ErrorCode.BLOCK_NOT_FOUND);
+        boolean deletedMeanwhile = false;
+        for (BlockList list : having) {
+            OzoneException failure = result.failures().get(list.source());
+            if (failure != null && failure.code() == ErrorCode.BLOCK_NOT_FOUND) {
+                list.requireDeletion();
+                deletedMeanwhile = true;
+            }
+        }
         long indexes = having.stream()
                 .map(list -> list.source().getReplicaIndex())
                 .distinct()
                 .count();
         // A source may have found a lost row since its first page.
-        boolean provedAbsent =
-                lists.stream().anyMatch(list -> !having.contains(list) && (list.isIntact() || !list.listsDeleted()));
+        boolean provedAbsent = lists.stream().anyMatch(list -> !having.contains(list) && list.provesAbsence());
         if (!deletedMeanwhile && (knownAsLost || !provedAbsent || indexes >= needed)) {
             LOG.error(
                     "Block {}/{} is lost: fewer than {} of its shards can be read{}",

@@ -75,7 +75,7 @@ final class Peers {
         List<BlockList> lists = new ArrayList<>();
         for (ShardSource peer : List.copyOf(answering)) {
             try {
-                lists.add(new BlockList(lanes, peer, container.id()));
+                lists.add(BlockList.counted(lanes, peer, container.id(), 0));
             } catch (OzoneException e) {
                 failed(peer, e);
             }

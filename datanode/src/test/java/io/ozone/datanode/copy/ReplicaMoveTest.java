@@ -109,7 +109,10 @@ class ReplicaMoveTest {
     }
 
     private ReplicaMove copied() {
-        ReplicaMove move = new ReplicaMove(containers, old, other);
+        return copyBlocks(new ReplicaMove(containers, old, other));
+    }
+
+    private ReplicaMove copyBlocks(ReplicaMove move) {
         ReplicaPages pages = new ReplicaPages(old, 0, Long.MAX_VALUE);
         for (ReplicaPages.Page page = pages.next(); !page.reply().getEnd(); page = pages.next()) {
             ByteBuffer data = ByteBuffer.allocate(page.bytes());
@@ -200,12 +203,107 @@ class ReplicaMoveTest {
     @Test
     void aMoveDoesNotHideALostRow() throws IOException {
         loseRow();
-        try (ReplicaMove move = copied()) {
-            assertThatThrownBy(move::finish).hasMessageContaining("damaged");
-        }
+        assertThatThrownBy(this::copied).hasMessageContaining("damaged");
 
         assertThat(containers.get(1).isDamaged()).isTrue();
         assertThat(dataFiles()).containsExactly(old.data().path());
+    }
+
+    @Test
+    void aCopyReplacesASourceThatHasRottedSince() throws IOException {
+        try (ReplicaMove move = copied()) {
+            old.write(10, ByteBuffer.allocate(10));
+            old.damage("a bit has flipped");
+            move.finish();
+        }
+
+        assertAfterAKill(other, 1L, 2L, 3L);
+    }
+
+    @Test
+    void aRowThatIsLostAfterItWasCopiedIsNotTakenForDeleted() throws IOException {
+        try (ReplicaMove move = copied()) {
+            loseRow();
+            BlockChanges.delete(old, new BlockDeletion(List.of(3L), 7, 0), PIPELINE, 0, null);
+            move.finish();
+        }
+
+        assertAfterAKill(other, 1L, 2L);
+    }
+
+    @Test
+    void aCopyThatDiffersFromItsDamagedSourceIsKept() {
+        try (ReplicaMove move = copied()) {
+            loseRow();
+            old.updateChecksum();
+            assertThatThrownBy(move::finish).hasMessageContaining("lost blocks");
+        }
+        kill();
+        open();
+
+        assertThat(containers.get(1).state()).isEqualTo(ContainerState.CONTAINER_CLOSED);
+        assertThat(containers.get(1).stats().getBlockCount()).isEqualTo(3);
+    }
+
+    @Test
+    void aCopyThatHasMissedALostRowIsDamaged() {
+        try (ReplicaMove move = new ReplicaMove(containers, old, other)) {
+            loseRow();
+            assertThatThrownBy(copyBlocks(move)::finish).hasMessageContaining("lost blocks");
+        }
+        kill();
+        open();
+
+        assertThat(containers.get(1).isDamaged()).isTrue();
+        assertThat(containers.duplicates()).singleElement().matches(Container::isDamaged);
+    }
+
+    @Test
+    void aMoveDoesNotForgetALostBlock() {
+        try (ReplicaMove move = copied()) {
+            BlockChanges.markLost(old, 9);
+            assertThatThrownBy(move::finish).hasMessageContaining("lost blocks");
+        }
+
+        assertThat(containers.get(1).stats().getLostBlocksList()).containsExactly(9L);
+    }
+
+    @Test
+    void aCopyIsKeptWhenItsSourceHasLostRowsUnnoticed() {
+        try (ReplicaMove move = copied()) {
+            Batch batch = old.volume().store().batch();
+            batch.deletePrefix(VolumeTables.BLOCKS, RowKey.of(1));
+            old.volume().store().write(batch);
+            BlockChanges.delete(old, new BlockDeletion(List.of(2L), 7, 0), PIPELINE, 0, null);
+            assertThatThrownBy(move::finish).hasMessageContaining("lost blocks");
+        }
+        kill();
+        open();
+
+        assertThat(containers.get(1).stats().getBlockCount()).isEqualTo(2);
+    }
+
+    @Test
+    void aLostBlockThatIsDeletedMeanwhileIsNotLostAnyMore() {
+        BlockChanges.markLost(old, 9);
+        try (ReplicaMove move = copied()) {
+            BlockChanges.delete(old, new BlockDeletion(List.of(9L), 7, 0), PIPELINE, 0, null);
+            move.finish();
+        }
+
+        assertThat(containers.get(1).stats().getLostBlocksList()).isEmpty();
+    }
+
+    @Test
+    void aSlowCountIsRepeatedWhenAPeerMissesABlock() {
+        clock.step = Duration.ofMinutes(1);
+        containers.countRows(old);
+        loseRow();
+
+        containers.expectBlock(old, 2);
+        containers.countRows(old);
+
+        assertThat(old.isDamaged()).isTrue();
     }
 
     @Test
@@ -260,14 +358,25 @@ class ReplicaMoveTest {
     void ofTwoReplicasTheOneWithoutLostBlocksIsUsed() throws IOException {
         duplicate();
         Container used = containers.get(1);
-        BlockChanges.markLost(used, 9);
+        BlockChanges.delete(used, new BlockDeletion(List.of(2L), 0, 0), PIPELINE, 0, null);
+        BlockChanges.markLost(used, 2);
         used.volume().store().flush();
 
         kill();
         open();
 
         assertThat(containers.get(1).stats().getLostBlocksList()).isEmpty();
-        assertThat(containers.duplicates().get(0).stats().getLostBlocksList()).containsExactly(9L);
+        assertThat(containers.duplicates().get(0).stats().getLostBlocksList()).containsExactly(2L);
+    }
+
+    @Test
+    void aDuplicateStaysWhileOnlyItKnowsOfALostBlock() throws IOException {
+        duplicate();
+        BlockChanges.markLost(containers.duplicates().get(0), 9);
+
+        cleanUp();
+
+        assertThat(dataFiles()).hasSize(2);
     }
 
     @Test
