@@ -192,7 +192,10 @@ class MultipartWireTest extends GatewayTest {
         Answer answer = exchange("PUT", part(id, 1), Map.of("x-amz-copy-source-range", "bytes=0-1"), "hello");
         assertError(answer, 501, "NotImplemented");
         assertError(exchange("PUT", part(id, 1), Map.of("x-amz-copy-source", "nothing"), ""), 400, "InvalidArgument");
-        assertError(exchange("PUT", part(id, 1), Map.of("x-amz-meta-colour", "red"), "hello"), 501, "NotImplemented");
+        assertError(
+                exchange("PUT", part(id, 1), Map.of("x-amz-metadata-directive", "COPY"), "hello"),
+                501,
+                "NotImplemented");
         assertNoParts(id);
     }
 
