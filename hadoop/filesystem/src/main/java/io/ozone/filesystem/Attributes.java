@@ -50,6 +50,7 @@ record Attributes(Namespace names, OzoneClient client, OpenFiles openFiles) {
             change.setGroup(group);
         }
         if (newOwner && at.isInBucket()) {
+            requireTrustedLinks(at);
             change.setOwner(owner);
         }
         if (newOwner || change.hasGroup()) {
@@ -68,6 +69,19 @@ record Attributes(Namespace names, OzoneClient client, OpenFiles openFiles) {
         Location real = new Location(source.volume(), source.name(), "");
         if (!real.equals(at) && !source.owner().equals(owner)) {
             throw ErrorCode.INVALID_BUCKET_STATE.failure("%s is a link; change the owner of %s first", at, real);
+        }
+    }
+
+    /** {@code -chown -R} descends into a link that has the new owner already. */
+    private void requireTrustedLinks(Location at) {
+        List<BucketInfo> chain = names.chain(at);
+        BucketInfo source = chain.get(chain.size() - 1);
+        for (BucketInfo link : chain) {
+            if (!link.owner().equals(source.owner()) && !link.owner().equals(client.user())) {
+                throw ErrorCode.INVALID_BUCKET_STATE.failure(
+                        "%s lies behind a link of %s to a bucket of %s; change its owner as %s",
+                        at, link.owner(), source.owner(), new Location(source.volume(), source.name(), at.path()));
+            }
         }
     }
 

@@ -557,7 +557,7 @@ public abstract class ClusterFileSystem extends AttributeCalls implements Recove
     @Override
     public short getDefaultReplication(Path file) {
         try {
-            return call(file, (names, path, at) -> defaults.copies(at));
+            return call(file == null ? pathOf(top) : file, (names, path, at) -> defaults.copies(at));
         } catch (IOException | IllegalArgumentException e) {
             LOG.debug("The replication of {} is unknown", file, e);
             return USUAL_COPIES;

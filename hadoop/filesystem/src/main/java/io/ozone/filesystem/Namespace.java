@@ -124,11 +124,19 @@ final class Namespace {
 
     /** The bucket at the end of all links. */
     BucketInfo source(Location bucket) {
+        List<BucketInfo> chain = chain(bucket);
+        return chain.get(chain.size() - 1);
+    }
+
+    /** The links on the way to a bucket, and then the bucket. */
+    List<BucketInfo> chain(Location bucket) {
+        List<BucketInfo> chain = new ArrayList<>();
         Set<Location> seen = new HashSet<>();
         for (Location at = bucket; seen.add(at); ) {
             BucketInfo found = client.bucketInfo(at.volume(), at.bucket());
+            chain.add(found);
             if (!found.isLink()) {
-                return found;
+                return chain;
             }
             at = Location.ROOT.resolve(found.source());
         }

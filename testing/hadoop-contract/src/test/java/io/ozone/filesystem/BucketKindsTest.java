@@ -100,6 +100,20 @@ class BucketKindsTest {
     }
 
     @Test
+    void aFileIsNotHandedOverThroughTheLinkOfAThirdUser() throws IOException {
+        Path linked = new Path(LINK, "file");
+        files.setOwner(FILE.getParent(), "bob", null);
+        files.setOwner(linked, "anna", null);
+        files.setOwner(LINK, "bob", null);
+        files.setOwner(FILE.getParent(), "anna", null);
+
+        assertThatThrownBy(() -> files.setOwner(linked, "bob", null))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("/kinds/tree/file");
+        assertThat(files.getFileStatus(FILE).getOwner()).isEqualTo("anna");
+    }
+
+    @Test
     void theTrashOfALinkedBucketIsFoundOnce() throws IOException {
         files.mkdirs(files.getTrashRoot(FILE));
 
@@ -116,6 +130,7 @@ class BucketKindsTest {
 
         assertThat(files.getDefaultReplication(new Path(VOLUME, "three/new"))).isEqualTo((short) 3);
         assertThat(files.getDefaultReplication(new Path(VOLUME, "absent/new"))).isOne();
+        assertThat(files.getDefaultReplication(null)).isOne();
         assertThat(files.getServerDefaults(FILE))
                 .extracting(
                         FsServerDefaults::getReplication,
