@@ -24,7 +24,7 @@ public final class DuplicateCleanup implements PeriodicTasks.Task {
 
     private final Containers containers;
     private final DiskPace pace;
-    /** Each duplicate is compared once after a start. */
+    /** Each duplicate is compared once after a start, when the replica in use is not damaged. */
     private final Set<Container> compared = new HashSet<>();
 
     public DuplicateCleanup(Containers containers, DiskPace pace) {
@@ -36,7 +36,7 @@ public final class DuplicateCleanup implements PeriodicTasks.Task {
     public void run() {
         for (Container duplicate : containers.duplicates()) {
             Optional<Container> used = containers.find(duplicate.id());
-            if (used.isEmpty() || compared.contains(duplicate)) {
+            if (used.isEmpty() || used.get().isDamaged() || compared.contains(duplicate)) {
                 continue;
             }
             try {

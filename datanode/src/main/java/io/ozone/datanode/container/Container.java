@@ -183,9 +183,15 @@ public final class Container {
     }
 
     private long keptLostBlocksOf(Container other) {
-        return other.stats().getLostBlocksList().stream()
-                .filter(localId -> !isOffline() && row(localId).isPresent())
-                .count();
+        try {
+            return other.stats().getLostBlocksList().stream()
+                    .filter(localId -> !isOffline() && row(localId).isPresent())
+                    .count();
+        } catch (OzoneException e) {
+            // The caller may be loading the other replica's disk, which must not fail for this one.
+            LOG.warn("The rows of container {} in {} can't be read: {}", id, directory, e.getMessage());
+            return 0;
+        }
     }
 
     /** Whether each block that the other has lost is kept, deleted or lost here, and so not taken for garbage. */

@@ -380,6 +380,21 @@ class ReplicaMoveTest {
     }
 
     @Test
+    void aDuplicateIsComparedWhenTheOtherIsRepaired() throws IOException {
+        duplicate();
+        DuplicateCleanup cleanup =
+                new DuplicateCleanup(containers, new DiskPace(0, new ClientDelay(Clock.SYSTEM), Clock.SYSTEM));
+        containers.get(1).damage("a read has failed");
+        cleanup.run();
+        assertThat(dataFiles()).hasSize(2);
+
+        containers.get(1).change(ReplicaEvent.MEND);
+        cleanup.run();
+
+        assertThat(dataFiles()).hasSize(1);
+    }
+
+    @Test
     void anIdenticalDuplicateIsDeleted() throws IOException {
         duplicate();
 
