@@ -76,11 +76,15 @@ record Attributes(Namespace names, OzoneClient client, OpenFiles openFiles) {
     private void requireTrustedLinks(Location at) {
         List<BucketInfo> chain = names.chain(at);
         BucketInfo source = chain.get(chain.size() - 1);
-        for (BucketInfo link : chain) {
-            if (!link.owner().equals(source.owner()) && !link.owner().equals(client.user())) {
-                throw ErrorCode.INVALID_BUCKET_STATE.failure(
-                        "%s lies behind a link of %s to a bucket of %s; change its owner as %s",
-                        at, link.owner(), source.owner(), new Location(source.volume(), source.name(), at.path()));
+        for (BucketInfo link : chain.subList(0, chain.size() - 1)) {
+            // The owner of a volume can give its links to anybody.
+            for (String user :
+                    List.of(link.owner(), client.volume(link.volume()).owner())) {
+                if (!user.equals(source.owner()) && !user.equals(client.user())) {
+                    throw ErrorCode.INVALID_BUCKET_STATE.failure(
+                            "%s lies behind a link of %s to a bucket of %s; change its owner as %s",
+                            at, user, source.owner(), new Location(source.volume(), source.name(), at.path()));
+                }
             }
         }
     }

@@ -114,6 +114,14 @@ class BucketKindsTest {
     }
 
     @Test
+    void aFileIsNotHandedOverThroughALinkInTheVolumeOfAThirdUser() throws IOException {
+        files.setOwner(VOLUME, "bob", null);
+
+        assertThatThrownBy(() -> files.setOwner(new Path(LINK, "file"), "bob", null))
+                .hasMessageContaining("a link of bob");
+    }
+
+    @Test
     void theTrashOfALinkedBucketIsFoundOnce() throws IOException {
         files.mkdirs(files.getTrashRoot(FILE));
 
