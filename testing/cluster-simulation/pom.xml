@@ -40,6 +40,10 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <argLine>${test.compiler} ${replay.jvm.args} ${simulation.jvm.args} -Djdk.attach.allowAttachSelf=true ${memory.jvm.args} -XX:-PrintWarnings</argLine>
+          <environmentVariables>
+            <!-- Only one thread runs, and daemons restart all the time: one arena, which keeps its pages, and reused stacks. -->
+            <GLIBC_TUNABLES>glibc.malloc.arena_max=1:glibc.malloc.hugetlb=1:glibc.malloc.trim_threshold=1073741824:glibc.malloc.mmap_threshold=33554432:glibc.pthread.stack_cache_size=1073741824</GLIBC_TUNABLES>
+          </environmentVariables>
         </configuration>
       </plugin>
     </plugins>

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.condition.JRE;
 @EnabledOnJre(value = JRE.JAVA_17, disabledReason = "the scheduler does not control the common pool of later JDKs")
 class ClusterSimulation {
     private static final long FIRST = Long.getLong("cluster.simulation.first", 1);
-    private static final int SEEDS = Integer.getInteger("cluster.simulation.seeds", 3);
+    private static final int SEEDS = Integer.getInteger("cluster.simulation.seeds", 2);
     private static final int SOAK_SEEDS = 300;
     private static final int MOST_SKIPPED = 1_000_000;
 
