@@ -1,0 +1,90 @@
+"""The loads, and their measurement with wrk."""
+import json
+import os
+import random
+import subprocess
+import sys
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
+from pathlib import Path
+
+from . import s3
+from .store import Store
+
+BUCKET = "/benchmark"
+SMALL = 4 << 10
+FILLING_CLIENTS = 16
+MOST_VERIFIED_KEYS = 2000
+
+
+@dataclass(frozen=True)
+class Load:
+    name: str
+    method: str
+    size: int
+    keys: int
+    clients: tuple[int, ...]
+
+
+def all_loads(spread_keys: int) -> list[Load]:
+    """Writes go over the same keys again and again."""
+    return [
+        Load("PUT 4 KB", "PUT", SMALL, 2000, (1, 8, 32)),
+        Load("GET 4 KB", "GET", SMALL, 2000, (1, 8, 32)),
+        Load("GET spread", "GET", SMALL, spread_keys, (1, 8, 32)),
+        Load("PUT 1 MB", "PUT", 1 << 20, 64, (1, 8, 32)),
+        Load("GET 1 MB", "GET", 1 << 20, 64, (1, 8, 32)),
+        # Requests that wrk cuts off at its end cost time and don't count, so there are few large ones at once.
+        Load("PUT 64 MB", "PUT", 64 << 20, 1, (1, 2)),
+        Load("GET 64 MB", "GET", 64 << 20, 1, (1, 2, 4)),
+    ]
+
+
+@dataclass(frozen=True)
+class Result:
+    count: int
+    seconds: float
+    p50_ms: float
+    p99_ms: float
+    processor_ms: dict[str, float]
+    resident_mb: float
+
+    @property
+    def rate(self) -> float:
+        return self.count / self.seconds
+
+
+class Objects:
+    """The keys of one size, which all have the same random bytes."""
+
+    def __init__(self, store: Store, size: int, keys: int) -> None:
+        self.store = store
+        self.paths = [f"{BUCKET}/{keys}-of-{size}/{n}" for n in range(keys)]
+        self.body = store.directory / f"body-{keys}-of-{size}"
+        content = os.urandom(size)
+        self.body.write_bytes(content)
+        shares = [self.paths[first:first + 100] for first in range(0, keys, 100)]
+        with ThreadPoolExecutor(FILLING_CLIENTS) as clients:
+            list(clients.map(lambda share: list(s3.call(store.endpoint, "PUT", share, content)), shares))
+
+    def load(self, method: str, clients: int, seconds: int) -> Result:
+        endpoint, paths = self.store.endpoint, self.store.directory / "paths"
+        # A short load reaches only the first keys, and the next one must not find them in a cache.
+        random.shuffle(self.paths)
+        paths.write_text("".join(s3.presign(endpoint, method, path) + "\n" for path in self.paths))
+        before = self.store.processor_ms()
+        printed = subprocess.check_output(
+            ["wrk", "-t1", f"-c{clients}", f"-d{seconds}", "--timeout", "30", "-s", Path(__file__).with_suffix(".lua"),
+             f"http://{endpoint}", "--", method, paths, self.body], text=True)
+        after = self.store.processor_ms()
+        figures = json.loads(printed.splitlines()[-1])
+        if figures.pop("errors") or not figures["count"]:
+            sys.exit(f"{method} has failed, or none has ended:\n{printed}")
+        return Result(**figures, resident_mb=self.store.resident_mb(),
+                      processor_ms={kind: (after[kind] - before[kind]) / figures["count"] for kind in after})
+
+    def verify(self) -> None:
+        content, paths = self.body.read_bytes(), self.paths[:MOST_VERIFIED_KEYS]
+        for path, read in zip(paths, s3.call(self.store.endpoint, "GET", paths)):
+            if read != content:
+                sys.exit(f"{path} reads back with other bytes")
