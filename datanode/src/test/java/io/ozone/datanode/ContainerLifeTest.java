@@ -126,6 +126,31 @@ class ContainerLifeTest {
     }
 
     @Test
+    void aLeaderWhoseReplicaIsMissingClosesThoseOfTheFollowers() throws IOException {
+        try (Datanodes nodes = new Datanodes(directory, 3, Map.of())) {
+            Pipeline pipeline = nodes.pipeline();
+            Block block = nodes.write(pipeline, 5, 1, Datanodes.data(10, 1));
+            int damaged = nodes.leader(pipeline).orElseThrow();
+            int follower = (damaged + 1) % 3;
+            nodes.server(damaged).close();
+            Files.move(find(find(nodes.homes.get(damaged), "containerDir0"), "5"), directory.resolve("lost"));
+            nodes.restart(damaged);
+            awaitState(nodes, damaged, 5, ContainerState.CONTAINER_UNHEALTHY);
+
+            String uuid = nodes.server(damaged).uuid();
+            Datanodes.await().ignoreExceptions().untilAsserted(() -> {
+                nodes.scm.send(uuid, close(5, pipeline.getId(), false));
+                nodes.server(nodes.leader(pipeline).orElseThrow()).transferLeadership(pipeline.getId(), uuid);
+                assertThat(nodes.scm.container(nodes.server(follower).uuid(), 5).map(ContainerReport::getState))
+                        .contains(ContainerState.CONTAINER_CLOSED);
+            });
+
+            assertThat(nodes.read(follower, block, 0, 10)).isEqualTo(Datanodes.data(10, 1));
+            awaitState(nodes, damaged, 5, ContainerState.CONTAINER_UNHEALTHY);
+        }
+    }
+
+    @Test
     void aClosedContainerTakesNoMoreAndStaysClosed() {
         try (Datanodes nodes = new Datanodes(directory, 3, Map.of())) {
             Pipeline pipeline = nodes.pipeline();

@@ -22,6 +22,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -40,6 +42,9 @@ public final class Commands implements AutoCloseable {
     private final Containers containers;
     private final Pipelines pipelines;
     private final ReplicaRemover remover;
+    /** Without an intact replica, SCM repeats its command for ever. One entry in the log is enough. */
+    private final Set<Long> closedWhileDamaged = ConcurrentHashMap.newKeySet();
+
     private final ContainerCopies copies;
     private final Reconciler reconciler;
     private final PendingReports pendingReports;
@@ -172,16 +177,16 @@ public final class Commands implements AutoCloseable {
         Optional<Container> found = containers.find(id);
         if (found.isPresent()) {
             Container container = found.get();
+            if (container.isDamaged()
+                    && pipelines.contains(command.getPipelineId())
+                    && pipelines.leads(command.getPipelineId())
+                    && closedWhileDamaged.add(id)) {
+                // The intact replicas of the followers close only through the log.
+                proposeClose(command.getPipelineId(), id);
+            }
             if (container.isOpen() && pipelines.contains(container.pipelineId())) {
                 if (pipelines.leads(container.pipelineId())) {
-                    pipelines.close(container.pipelineId(), id).whenComplete((index, failure) -> {
-                        if (failure != null) {
-                            LOG.warn(
-                                    "Container {} could not be closed: {}",
-                                    id,
-                                    Rpc.unwrap(failure).getMessage());
-                        }
-                    });
+                    proposeClose(container.pipelineId(), id);
                     return;
                 }
                 if (!command.getPipelineId().isEmpty()) {
@@ -199,6 +204,23 @@ public final class Commands implements AutoCloseable {
         // Report the replica even when nothing changed: SCM sends the command because it does not know the
         // state.
         pendingReports.containerChanged(id);
+    }
+
+    private void proposeClose(String pipelineId, long id) {
+        try {
+            pipelines.close(pipelineId, id).whenComplete((index, failure) -> {
+                if (failure != null) {
+                    closeFailed(id, failure);
+                }
+            });
+        } catch (OzoneException e) {
+            closeFailed(id, e);
+        }
+    }
+
+    private void closeFailed(long id, Throwable failure) {
+        closedWhileDamaged.remove(id);
+        LOG.warn("Container {} could not be closed: {}", id, Rpc.unwrap(failure).getMessage());
     }
 
     private void remove(DeleteReplicaCommand command, long term) {
