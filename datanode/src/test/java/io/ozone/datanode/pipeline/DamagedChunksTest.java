@@ -9,6 +9,8 @@ import io.ozone.common.checksum.Checksums;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.SharedBuffer;
 import io.ozone.datanode.container.Container;
+import io.ozone.datanode.container.Provenance;
+import io.ozone.datanode.container.ReplicaEvent;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.ChecksumType;
 import io.ozone.wire.ContainerState;
@@ -96,6 +98,18 @@ class DamagedChunksTest extends OneMemberPipeline {
         assertThat(container().updateChecksum())
                 .as("the statistics differ from the rows")
                 .isFalse();
+    }
+
+    @Test
+    void aRepeatedCloseDoesNotCallASalvagedReplicaComplete() {
+        pipelines.close(id, 1).join();
+        container().damage("it has lost rows");
+        container().change(ReplicaEvent.SALVAGE, Provenance.WITHOUT_LOG);
+
+        pipelines.close(id, 1).join();
+
+        assertThat(container().state()).isEqualTo(ContainerState.CONTAINER_QUASI_CLOSED);
+        assertThat(container().provenance().incomplete()).isTrue();
     }
 
     @Test
