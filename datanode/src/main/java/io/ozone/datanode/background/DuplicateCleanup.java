@@ -8,10 +8,11 @@ import io.ozone.datanode.scan.DiskReader;
 import io.ozone.datanode.scan.ReplicaScan;
 import io.ozone.datanode.volume.DiskPace;
 import io.ozone.server.PeriodicTasks;
+import io.ozone.wire.scm.ContainerReport;
 import java.io.IOException;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,8 +25,8 @@ public final class DuplicateCleanup implements PeriodicTasks.Task {
 
     private final Containers containers;
     private final DiskPace pace;
-    /** Each duplicate is compared once after a start, when the replica in use is not damaged. */
-    private final Set<Container> compared = new HashSet<>();
+    /** What the replica in use was like at each duplicate's last comparison. A merge may have completed it since. */
+    private final Map<Container, ContainerReport> compared = new HashMap<>();
 
     public DuplicateCleanup(Containers containers, DiskPace pace) {
         this.containers = containers;
@@ -36,14 +37,15 @@ public final class DuplicateCleanup implements PeriodicTasks.Task {
     public void run() {
         for (Container duplicate : containers.duplicates()) {
             Optional<Container> used = containers.find(duplicate.id());
-            if (used.isEmpty() || used.get().isDamaged() || compared.contains(duplicate)) {
+            ContainerReport before = used.map(Container::report).orElse(null);
+            if (before == null || before.equals(compared.get(duplicate))) {
                 continue;
             }
             try {
                 if (Duplicates.isRedundant(duplicate, used.get()) && isIntact(used.get())) {
                     containers.deleteDuplicate(duplicate, used.get());
                 }
-                compared.add(duplicate);
+                compared.put(duplicate, before);
             } catch (IOException | OzoneException e) {
                 LOG.warn("The two replicas of container {} can't be compared now: {}", duplicate.id(), e.toString());
             }

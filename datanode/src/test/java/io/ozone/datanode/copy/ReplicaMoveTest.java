@@ -395,6 +395,24 @@ class ReplicaMoveTest {
     }
 
     @Test
+    void aDuplicateIsComparedAgainWhenTheOtherHasGotItsBlock() throws IOException {
+        duplicate();
+        DuplicateCleanup cleanup =
+                new DuplicateCleanup(containers, new DiskPace(0, new ClientDelay(Clock.SYSTEM), Clock.SYSTEM));
+        Container used = containers.get(1);
+        var row =
+                used.block(BlockId.newBuilder().setContainerId(1).setLocalId(2).build(), 0);
+        BlockChanges.delete(used, new BlockDeletion(List.of(2L), 0, 0), PIPELINE, 0, null);
+        cleanup.run();
+        assertThat(dataFiles()).hasSize(2);
+
+        assertThat(BlockChanges.restore(used, 2, row)).isTrue();
+        cleanup.run();
+
+        assertThat(dataFiles()).hasSize(1);
+    }
+
+    @Test
     void anIdenticalDuplicateIsDeleted() throws IOException {
         duplicate();
 
