@@ -77,6 +77,7 @@ public final class DatanodeServer implements AutoCloseable {
     /** One for each task, beside those of the disks: a task that waits for a broken disk holds up no other. */
     private static final int TASK_THREADS = 4;
 
+    private static final long MEGABYTE = 1 << 20;
     private static final String MOUNTS = "volume-mounts";
 
     private final Settings settings;
@@ -322,8 +323,7 @@ public final class DatanodeServer implements AutoCloseable {
                     volumes,
                     containers,
                     detachment::detach,
-                    new DiskPace(
-                            (long) settings.get(DatanodeSettings.DISK_BALANCER_MEGABYTES) << 20, clientDelay, clock),
+                    new DiskPace(settings.get(DatanodeSettings.DISK_BALANCER_MEGABYTES) * MEGABYTE, clientDelay, clock),
                     settings.get(DatanodeSettings.DISK_BALANCER_THRESHOLD) / 100);
             tasks.add("balance", settings.get(DatanodeSettings.DISK_BALANCER_INTERVAL), balancer);
             metrics.gauge(

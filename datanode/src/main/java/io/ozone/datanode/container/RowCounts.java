@@ -12,9 +12,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Finds lost block rows before the next scan does, by comparing a replica's rows with its count of blocks. */
 final class RowCounts {
     /** A peer may give up during a longer count. Its next attempt must not wait for another one. */
-    private static final Duration SLOW = Duration.ofSeconds(10);
+    private static final long SLOW_NANOS = 10_000_000_000L;
 
-    private static final Duration SLOW_COUNT_HOLDS = Duration.ofHours(2);
+    private static final long SLOW_COUNT_HOLDS_SECONDS = 2 * 3_600;
 
     private final Clock clock;
     private final Map<Container, Long> slowCountNanos = new ConcurrentHashMap<>();
@@ -26,7 +26,10 @@ final class RowCounts {
     /** Marks a replica that has lost rows as damaged, and returns whether its report has changed. */
     boolean check(Container replica) {
         long start = clock.nanos();
-        slowCountNanos.values().removeIf(counted -> start - counted > SLOW_COUNT_HOLDS.toNanos());
+        slowCountNanos
+                .values()
+                .removeIf(counted -> start - counted
+                        > Duration.ofSeconds(SLOW_COUNT_HOLDS_SECONDS).toNanos());
         if (replica.isOpen() || replica.isDamaged() || slowCountNanos.containsKey(replica)) {
             return false;
         }
@@ -38,7 +41,7 @@ final class RowCounts {
                 changed = replica.updateChecksum();
             }
         }
-        if (clock.nanos() - start > SLOW.toNanos()) {
+        if (clock.nanos() - start > SLOW_NANOS) {
             slowCountNanos.put(replica, start);
         }
         return changed;

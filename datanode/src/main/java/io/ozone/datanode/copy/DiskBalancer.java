@@ -107,6 +107,7 @@ public final class DiskBalancer implements PeriodicTasks.Task {
 
     private void move(Container container, Volume target) {
         try (ReplicaMove move = new ReplicaMove(containers, container, target)) {
+            LOG.info("Container {} moves from {} to {}", container.id(), container.volume(), target);
             ChunkReader reader = new ChunkReader(containers, container);
             ReplicaPages pages = new ReplicaPages(container, 0, Long.MAX_VALUE);
             for (ReplicaPages.Page page = pages.next(); !page.reply().getEnd(); page = pages.next()) {

@@ -304,7 +304,11 @@ final class Destruction {
             }
             if (cut) {
                 byte[] bytes = Directories.read(file);
-                Directories.run(() -> Files.write(file, Arrays.copyOf(bytes, bytes.length / 2)));
+                // The last byte of a data file may belong to no block.
+                int length = file.equals(replica.dataFile()) && random.nextBoolean()
+                        ? Math.max(0, bytes.length - 1)
+                        : bytes.length / 2;
+                Directories.run(() -> Files.write(file, Arrays.copyOf(bytes, length)));
             } else {
                 Directories.delete(file);
             }

@@ -58,6 +58,10 @@ final class Disruptions {
             case LOST_MESSAGES -> during(span, Plan.oneOf(random, 0.01, 0.05), network::reset);
             case DUPLICATED_MESSAGES -> during(span, 0.1, network::duplicate);
             case NOISY_NETWORK -> during(span, Plan.oneOf(random, 0.03, 0.3), network::flip);
+            case OTHER_FILES ->
+                cluster.daemons.stream()
+                        .flatMap(daemon -> daemon.dataDisks.stream())
+                        .forEach(disk -> disk.setOtherBytes(random.nextInt(1 << 20)));
             case ROTTEN_BLOCK -> destruction.rotBlock();
             case DEPARTURE_OF_FAILED -> operator.releaseFailed(span);
             case BALANCING -> operator.balance();

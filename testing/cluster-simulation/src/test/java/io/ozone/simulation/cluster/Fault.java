@@ -24,6 +24,8 @@ enum Fault {
     SLOW_DISK(Target.ANY),
     DISK_ERRORS(Target.ANY),
     FULL_DISK(Target.ANY),
+    /** Other programs take or free space on the data disks, so that the balancers move replicas. */
+    OTHER_FILES(Target.NONE),
     NO_FILE_HANDLES(Target.ANY),
     /** An interrupt of one thread closes a file for all that use it. */
     CLOSED_FILES(Target.DATANODE),

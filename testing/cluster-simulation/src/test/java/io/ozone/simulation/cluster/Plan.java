@@ -154,6 +154,7 @@ record Plan(
         // Blocks then grow by several segments.
         values.put("ozone.client.stream.buffer.max.size", oneOf(random, "8KB", "24KB", "24KB", "64MB"));
         values.put("ozone.client.elastic.byte.buffer.pool.max.size", oneOf(random, "10KB", "256MB", "256MB"));
+        values.put("ozone.client.checksum.type", oneOf(random, "CRC32C", "CRC32C", "CRC32C", "CRC32"));
         return values;
     }
 

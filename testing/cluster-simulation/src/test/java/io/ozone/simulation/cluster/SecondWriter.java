@@ -107,6 +107,12 @@ final class SecondWriter {
             chunks.addAll(List.of(chunk.build(), chunk.build()));
             chunk.setOffset(Plan.oneOf(random, 0, bytes.length, bytes.length));
         }
+        if (!continues && copy.row().getLength() > 1 && random.nextInt(3) == 0) {
+            // An empty last chunk, which would cut the segment short.
+            chunk.setOffset(copy.row().getLength() - 1)
+                    .clearData()
+                    .setChecksum(Checksums.compute(type, 1024, ByteString.EMPTY.asReadOnlyByteBuffer()));
+        }
         if (copy.row().hasStripes()) {
             chunk.setStripes(copy.row().getStripes());
         }

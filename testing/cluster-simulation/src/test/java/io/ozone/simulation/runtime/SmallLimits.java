@@ -15,11 +15,19 @@ public final class SmallLimits {
     /** Small in all seeds. Otherwise a low bandwidth would only delay the start of a copy, and not stretch it. */
     private static final String LEAST_COPY = "io/ozone/datanode/copy/ContainerCopies.LEAST_BYTES";
 
+    /** Small in all seeds, as the other timers are. */
+    private static final String COUNT_HOLDS = "io/ozone/datanode/container/RowCounts.SLOW_COUNT_HOLDS_SECONDS";
+
     private static final Map<String, Integer> SMALL = new TreeMap<>(Map.ofEntries(
             Map.entry("io/ozone/common/lane/BufferPool.LONGEST_ON_HEAP", 2_048),
+            Map.entry("io/ozone/datanode/DatanodeServer.MEGABYTE", 500),
             Map.entry("io/ozone/datanode/container/CommittedBlocks.ROWS_AT_A_TIME", 2),
             Map.entry("io/ozone/datanode/container/Containers.OPEN_FILES", 3),
             Map.entry("io/ozone/datanode/container/IncomingReplica.SYNC_BYTES", 16_000),
+            Map.entry("io/ozone/datanode/container/NextSegments.MOST_BLOCKS", 1),
+            Map.entry("io/ozone/datanode/container/RowCounts.SLOW_NANOS", -1),
+            Map.entry(COUNT_HOLDS, 5),
+            Map.entry("io/ozone/datanode/container/ShortSegments.LONGEST", 1_024),
             Map.entry("io/ozone/datanode/container/SegmentRuns.SEGMENTS", 2),
             Map.entry("io/ozone/datanode/copy/ExportService.BLOCKS_IN_REPLY", 3),
             Map.entry("io/ozone/datanode/copy/ReplicaPages.PAGE_BYTES", 7_000),
@@ -42,6 +50,7 @@ public final class SmallLimits {
         CHOSEN.clear();
         SMALL.keySet().stream().filter(any -> random.nextBoolean()).forEach(CHOSEN::add);
         CHOSEN.add(LEAST_COPY);
+        CHOSEN.add(COUNT_HOLDS);
     }
 
     static Set<String> constants() {
