@@ -265,6 +265,26 @@ class ReconcileTest {
     }
 
     @Test
+    void aMissingDataFileIsWrittenAgain() throws IOException {
+        try (Datanodes nodes = new Datanodes(directory, 2, FAST)) {
+            fill(nodes);
+            nodes.server(0).close();
+            Files.delete(file(nodes, 0));
+            nodes.restart(0);
+            ContainerLifeTest.awaitState(nodes, 0, CONTAINER, ContainerState.CONTAINER_UNHEALTHY);
+
+            Datanodes.await().until(() -> {
+                reconcile(nodes, 0, 1);
+                return isClosed(nodes, 0);
+            });
+
+            nodes.server(0).kill();
+            nodes.restart(0);
+            assertWhole(nodes, 0);
+        }
+    }
+
+    @Test
     void aLostBlockIsFetchedAndSurvivesARestart() {
         try (Datanodes nodes = new Datanodes(directory, 2, FAST)) {
             fill(nodes);

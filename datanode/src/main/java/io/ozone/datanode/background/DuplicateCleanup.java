@@ -25,7 +25,7 @@ public final class DuplicateCleanup implements PeriodicTasks.Task {
 
     private final Containers containers;
     private final DiskPace pace;
-    /** What the replica in use was like at each duplicate's last comparison. A merge may have completed it since. */
+    /** What the replica in use was like when it could not replace the duplicate. A merge may have completed it since. */
     private final Map<Container, ContainerReport> compared = new HashMap<>();
 
     public DuplicateCleanup(Containers containers, DiskPace pace) {
@@ -42,10 +42,12 @@ public final class DuplicateCleanup implements PeriodicTasks.Task {
                 continue;
             }
             try {
-                if (Duplicates.isRedundant(duplicate, used.get()) && isIntact(used.get())) {
+                if (!Duplicates.isRedundant(duplicate, used.get())) {
+                    compared.put(duplicate, before);
+                } else if (isIntact(used.get())) {
                     containers.deleteDuplicate(duplicate, used.get());
+                    compared.remove(duplicate);
                 }
-                compared.put(duplicate, before);
             } catch (IOException | OzoneException e) {
                 LOG.warn("The two replicas of container {} can't be compared now: {}", duplicate.id(), e.toString());
             }

@@ -467,7 +467,7 @@ public final class Container {
         }
     }
 
-    private long endOfBlocks() {
+    long endOfBlocks() {
         long end = 0;
         for (CommittedBlocks blocks = new CommittedBlocks(this, 0); blocks.hasNext(); ) {
             end = blocks.next().block().getChunksList().stream()

@@ -3,6 +3,7 @@ package io.ozone.datanode.container;
 import com.sun.nio.file.ExtendedOpenOption;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.server.DurableFiles;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -209,6 +210,28 @@ public final class DataFile {
     /** Clears a failed {@link #sync}. The caller has written everything since the last successful one again. */
     public void resetSync() throws IOException {
         sync.reset();
+    }
+
+    /** Puts an empty file in the place of a missing one, unless this process can still read that one. */
+    void createIfMissing() throws IOException {
+        lock.writeLock().lock();
+        try {
+            if (!closed && (channel == null || !channel.isOpen()) && Files.notExists(path)) {
+                closeChannels();
+                Files.createFile(path);
+                sync.reset();
+                try {
+                    DurableFiles.syncDirectory(path.getParent());
+                } catch (IOException e) {
+                    // The next attempt must not take the file's name for durable.
+                    Files.delete(path);
+                    throw e;
+                }
+                LOG.warn("{} was missing, and is written again from other replicas", path);
+            }
+        } finally {
+            lock.writeLock().unlock();
+        }
     }
 
     /** Frees the space of a range, which reads as zeros afterwards. */

@@ -256,18 +256,22 @@ final class EntryApplier {
                 .filter(container -> container.isWrittenBy(pipelineId))
                 .ifPresent(container -> {
                     damagedChunks.resolve(container, at.getTerm(), at.getIndex());
-                    // A replica whose entries are skipped may lack blocks, and so may one that was salvaged since.
-                    boolean changed = snapshot.isDropped(containerId)
-                                    || container.provenance().incomplete()
-                            ? container.change(ReplicaEvent.QUASI_CLOSE, Provenance.WITHOUT_LOG)
-                            : container.change(
-                                    ReplicaEvent.CLOSE, new Provenance("", false, at.getTerm(), at.getIndex()));
-                    if (changed) {
+                    if (close(container, at)) {
                         snapshot.closed(container);
                     }
                     containers.changed(containerId);
                 });
         return Message.EMPTY;
+    }
+
+    private boolean close(Container container, AppliedIndex at) {
+        boolean dropped = snapshot.isDropped(container.id());
+        synchronized (container) {
+            // A replica whose entries are skipped may lack blocks, and so may one that was salvaged since.
+            return dropped || container.provenance().incomplete()
+                    ? container.change(ReplicaEvent.QUASI_CLOSE, Provenance.WITHOUT_LOG)
+                    : container.change(ReplicaEvent.CLOSE, new Provenance("", false, at.getTerm(), at.getIndex()));
+        }
     }
 
     /**

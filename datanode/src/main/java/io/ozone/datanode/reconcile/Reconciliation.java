@@ -7,6 +7,7 @@ import io.ozone.datanode.container.BlockChanges;
 import io.ozone.datanode.container.ChunkRun;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
+import io.ozone.datanode.container.DamagedFile;
 import io.ozone.datanode.container.DataFile;
 import io.ozone.datanode.container.Provenance;
 import io.ozone.datanode.container.ReplicaEvent;
@@ -121,6 +122,9 @@ final class Reconciliation {
 
     /** Reads all data, and returns whether all of it is intact now. */
     private boolean repairChunks() throws IOException {
+        if (container.isDamaged()) {
+            DamagedFile.prepare(container, peers.count() > 0);
+        }
         int repaired = 0;
         int left = 0;
         try (disk) {
