@@ -100,6 +100,7 @@ final class Auditor {
     private void checkHealthy(ContainerInfo info, BlockName block, Census census, Duration start) {
         journal.count("healthy blocks");
         long holders = info.getReplicasList().stream()
+                .filter(listed -> listed.getReport().getState() != ContainerState.CONTAINER_UNHEALTHY)
                 .filter(listed -> isOnClone(listed)
                         || !lacks(cluster.datanode(listed.getDatanode().getUuid()), block, census, start))
                 .map(listed -> listed.getReport().getReplicaIndex() > 0

@@ -151,6 +151,12 @@ final class Backups {
             restore(cluster.all(Role.SCM).get(0), Restore::scm);
         }
         long reached = restore(cluster.all(Role.OM).get(0), restore -> restore.om(until));
+        // After a gap in the log, a new history begins, and the backup lacks the states in between.
+        if (!newest
+                && (reached > until
+                        || (reached < until && archive().histories(Group.OM).size() == 1))) {
+            journal.violation("the restore has reached %s", Instant.ofEpochMilli(reached));
+        }
         // Faults may destroy more of a block that no key has than its replication tolerates.
         ledger.rewind(
                 newest ? Long.MAX_VALUE : reached,

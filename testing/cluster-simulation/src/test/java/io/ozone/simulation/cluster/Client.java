@@ -152,13 +152,7 @@ final class Client {
 
     /** Hadoop compares copies of a file by the stored checksums. */
     private void checkChecksums(Key key, KeyInfo info, byte[] bytes) {
-        List<DataChecksum> stored;
-        try {
-            stored = bucket.checksums(info);
-        } catch (OzoneException e) {
-            journal.detail("the checksums of %s can't be read: %s", key.name, e.getMessage());
-            return;
-        }
+        List<DataChecksum> stored = bucket.checksums(info);
         journal.count("checksums");
         boolean right = stored.stream().mapToLong(DataChecksum::length).sum() == bytes.length;
         ByteBuffer rest = ByteBuffer.wrap(bytes);
