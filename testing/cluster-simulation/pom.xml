@@ -19,6 +19,8 @@
     <replay.jvm.args>-XX:+UnlockExperimentalVMOptions -XX:hashCode=2 -XX:ActiveProcessorCount=1</replay.jvm.args>
     <!-- Each turn runs other code on other data, so huge pages pay. Only Linux has that option. -->
     <memory.jvm.args>-Xmx2g -Xmn512m -XX:MaxDirectMemorySize=4g -XX:+UseSerialGC -XX:ReservedCodeCacheSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</memory.jvm.args>
+    <!-- The optimizing compiler shares the core, and takes much less of it when it inlines as little as in a daemon. -->
+    <inlining.jvm.args>-XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=800</inlining.jvm.args>
     <!-- For a profiler or a coverage agent. -->
     <simulation.jvm.args/>
   </properties>
@@ -39,7 +41,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>${test.compiler} ${replay.jvm.args} ${simulation.jvm.args} -Djdk.attach.allowAttachSelf=true ${memory.jvm.args} -XX:-PrintWarnings</argLine>
+          <argLine>${test.compiler} ${inlining.jvm.args} ${replay.jvm.args} ${simulation.jvm.args} -Djdk.attach.allowAttachSelf=true ${memory.jvm.args} -XX:-PrintWarnings</argLine>
           <environmentVariables>
             <!-- Only one thread runs, and daemons restart all the time: one arena, which keeps its pages, and reused stacks. -->
             <GLIBC_TUNABLES>glibc.malloc.arena_max=1:glibc.malloc.hugetlb=1:glibc.malloc.trim_threshold=1073741824:glibc.malloc.mmap_threshold=33554432:glibc.pthread.stack_cache_size=1073741824</GLIBC_TUNABLES>
