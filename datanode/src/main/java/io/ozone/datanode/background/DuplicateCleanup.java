@@ -25,7 +25,7 @@ public final class DuplicateCleanup implements PeriodicTasks.Task {
 
     private final Containers containers;
     private final DiskPace pace;
-    /** What the replica in use was like when it could not replace the duplicate. A merge may have completed it since. */
+    /** The report of the replica in use when it could not replace the duplicate. A merge may complete it later. */
     private final Map<Container, ContainerReport> compared = new HashMap<>();
 
     public DuplicateCleanup(Containers containers, DiskPace pace) {
