@@ -84,6 +84,9 @@ public final class Container {
     /** Whether the replica is damaged only in memory, so that the next start may find it open and intact. */
     private volatile boolean unrecorded;
 
+    /** Whether the descriptor on disk still has the state from before the damage. Guarded by this. */
+    private boolean descriptorLags;
+
     private volatile boolean hadDamagedChunk;
 
     /** Completes when all data writes queued so far have ended. Guarded by this. */
@@ -277,6 +280,27 @@ public final class Container {
         changed.write(Descriptor.pathIn(directory, id));
         descriptor = changed;
         unrecorded = false;
+        descriptorLags = false;
+    }
+
+    /**
+     * Call it before a change that would hide the damage from the next start.
+     *
+     * @throws OzoneException IO_ERROR when the damage is known only in memory, and can't be recorded now
+     */
+    synchronized void requireRecordedDamage() {
+        requirePresent();
+        if (isOffline()) {
+            throw ErrorCode.IO_ERROR.failure("The disk of container %d has failed, or its log is missing", id);
+        }
+        try {
+            if (descriptorLags) {
+                record(descriptor);
+            }
+        } catch (IOException e) {
+            throw new OzoneException(
+                    ErrorCode.IO_ERROR, "The damage of container " + id + " can't be recorded: " + e, e);
+        }
     }
 
     /**
@@ -295,13 +319,14 @@ public final class Container {
                 }
                 if (stats.equals(before)) {
                     boolean lostRows = rows.getBlockCount() < before.getBlockCount();
-                    if (lostRows && !isDamaged()) {
-                        // The state comes first: the corrected count hides the loss.
-                        damage("it has the rows of " + rows.getBlockCount() + " of its " + before.getBlockCount()
-                                + " blocks");
-                    }
                     if (lostRows) {
+                        if (!isDamaged()) {
+                            damage("it has the rows of " + rows.getBlockCount() + " of its " + before.getBlockCount()
+                                    + " blocks");
+                        }
                         rowLosses.incrementAndGet();
+                        // The state comes first: the corrected count hides the loss.
+                        requireRecordedDamage();
                     }
                     ContainerStats after = before.toBuilder()
                             .setDataChecksum(rows.getDataChecksum())
@@ -547,6 +572,7 @@ public final class Container {
             if (event == ReplicaEvent.DAMAGE) {
                 // Readers must verify checksums even when the descriptor can't be written.
                 unrecorded = true;
+                descriptorLags = true;
                 descriptor = changed;
             }
             record(changed);

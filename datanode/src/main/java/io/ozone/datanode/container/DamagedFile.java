@@ -1,37 +1,81 @@
 package io.ozone.datanode.container;
 
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
+import io.ozone.datanode.volume.RowKey;
+import io.ozone.datanode.volume.VolumeTables;
+import io.ozone.kv.Cursor;
+import io.ozone.kv.Table;
+import io.ozone.wire.datanode.ChunkRow;
+import io.ozone.wire.datanode.Extent;
+import io.ozone.wire.datanode.ReclaimRow;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
-/** Makes the data file of a damaged replica fit for a repair in place. */
+/**
+ * Makes the data file of a damaged replica fit for a repair in place. A write behind the end of a short file leaves
+ * holes, which read as zeros. Only the replica's state and the checksums of its chunks then show the damage.
+ */
 @NullMarked
 public final class DamagedFile {
     private DamagedFile() {}
 
-    /** @param hasPeers whether other replicas can fill a new file */
-    public static void prepare(Container replica, boolean hasPeers) throws IOException {
+    /** Why the file is not as the replica's rows say, without a look at its data; empty = it is. */
+    public static Optional<String> findFlaw(Container replica) {
+        return ReplicaLoading.findFlaw(replica);
+    }
+
+    /**
+     * @param refill whether other replicas will fill a new file
+     * @throws OzoneException when the file must not be written
+     */
+    public static void prepare(Container replica, boolean refill) throws IOException {
+        replica.requireRecordedDamage();
         // If the statistics are lost too, neither they nor a short file keep new blocks out of the old extents.
         replica.reserveUpTo(replica.endOfBlocks());
+        reserveFreed(replica, VolumeTables.RECLAIM, ReclaimRow::getExtent);
+        reserveFreed(replica, VolumeTables.FRAGMENTS, Function.identity());
+
         DataFile file = replica.data();
-        if (Files.exists(file.path())) {
+        boolean exists = Files.exists(file.path());
+        if (exists) {
             // The operator may have put another file in its place. The scan reads that one, and so must all others.
             file.suspend();
-        } else if (hasPeers && hasAllChecksums(replica)) {
+        }
+        requireChecksumsBehind(replica, exists ? file.size() : 0);
+        if (!exists && refill) {
             replica.volume().requireReadable();
             replica.volume().requireSpace(replica.stats().getUsedBytes());
             file.createIfMissing();
         }
     }
 
-    /** Without a checksum, the zeros of a new file would pass for a chunk's data. */
-    private static boolean hasAllChecksums(Container replica) {
-        for (CommittedBlocks blocks = new CommittedBlocks(replica, 0); blocks.hasNext(); ) {
-            if (blocks.next().block().getChunksList().stream()
-                    .anyMatch(chunk -> chunk.getChecksum().getValues().isEmpty())) {
-                return false;
+    /** The space of deleted blocks may be freed later, together with a block that was stored there. */
+    private static <V> void reserveFreed(Container replica, Table<RowKey, V> table, Function<V, Extent> extentOf) {
+        try (Cursor<RowKey, V> rows = replica.volume().store().scan(table, RowKey.of(replica.id()), null)) {
+            while (rows.next()) {
+                Extent extent = extentOf.apply(rows.value());
+                replica.reserveUpTo(extent.getPosition() + extent.getLength());
             }
         }
-        return true;
+    }
+
+    private static void requireChecksumsBehind(Container replica, long fileEnd) {
+        for (CommittedBlocks blocks = new CommittedBlocks(replica, 0); blocks.hasNext(); ) {
+            CommittedBlocks.Row row = blocks.next();
+            for (ChunkRow chunk : row.block().getChunksList()) {
+                if (chunk.getExtent().getLength() > 0
+                        && ChunkRun.end(chunk) > fileEnd
+                        && chunk.getChecksum().getValues().isEmpty()) {
+                    throw ErrorCode.CONTAINER_UNHEALTHY.failure(
+                            "%s lacks block %d, which has no checksums, and can't be repaired in place. SCM replaces"
+                                    + " the replica when another datanode has room for a copy",
+                            replica.data().path(), row.localId());
+                }
+            }
+        }
     }
 }

@@ -183,7 +183,7 @@ final class ReplicaLoading {
      * Checks that the data file and the rows belong together. An open replica's file may be shorter: its pipeline's log
      * has the rest.
      */
-    private static Optional<String> findFlaw(Container container) {
+    static Optional<String> findFlaw(Container container) {
         long end = container.isOpen() ? 0 : container.stats().getEnd();
         try {
             long length = container.data().size();

@@ -72,6 +72,10 @@ final class Reconciliation {
     }
 
     void run() throws IOException {
+        DamagedFile.findFlaw(container).ifPresent(this::damage);
+        if (container.isDamaged()) {
+            DamagedFile.prepare(container, !command.getMergeOnly() && peers.count() > 0);
+        }
         boolean verified = !command.getMergeOnly() && repairChunks();
         container.updateChecksum();
         Merge.Outcome outcome = merge();
@@ -122,9 +126,6 @@ final class Reconciliation {
 
     /** Reads all data, and returns whether all of it is intact now. */
     private boolean repairChunks() throws IOException {
-        if (container.isDamaged()) {
-            DamagedFile.prepare(container, peers.count() > 0);
-        }
         int repaired = 0;
         int left = 0;
         try (disk) {

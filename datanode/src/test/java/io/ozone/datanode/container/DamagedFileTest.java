@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.ozone.common.checksum.Checksums;
 import io.ozone.common.time.Clock;
+import io.ozone.datanode.volume.RowKey;
 import io.ozone.datanode.volume.SpaceGuard;
+import io.ozone.datanode.volume.VolumeTables;
 import io.ozone.datanode.volume.Volumes;
+import io.ozone.kv.Batch;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.ChecksumType;
 import io.ozone.wire.datanode.AppliedIndex;
@@ -81,9 +84,79 @@ class DamagedFileTest {
         loseFile(ChecksumType.CHECKSUM_NONE);
         restart();
 
+        assertThatThrownBy(() -> DamagedFile.prepare(replica, true)).hasMessageContaining("no checksums");
+        assertThat(replica.data().path()).doesNotExist();
+    }
+
+    @Test
+    void aShortFileIsNotExtendedOverChunksWithoutChecksums() throws IOException {
+        loseFile(ChecksumType.CHECKSUM_NONE);
+        Files.write(replica.data().path(), new byte[DATA.size() - 1]);
+        restart();
+
+        assertThatThrownBy(() -> DamagedFile.prepare(replica, true)).hasMessageContaining("no checksums");
+    }
+
+    @Test
+    void aNewFileWaitsUntilTheDamageIsRecorded() throws IOException {
+        loseFile(ChecksumType.CHECKSUM_CRC32C);
+        Path obstacle = blockDescriptor();
+        restart();
+        assertThatThrownBy(() -> DamagedFile.prepare(replica, true)).hasMessageContaining("can't be recorded");
+        assertThat(replica.data().path()).doesNotExist();
+
+        Files.delete(obstacle);
+        DamagedFile.prepare(replica, true);
+        replica.write(0, ByteBuffer.allocate(DATA.size()));
+        restart();
+
+        assertThat(replica.isDamaged()).isTrue();
+    }
+
+    @Test
+    void theCountKeepsShowingALostRowUntilTheDamageIsRecorded() throws IOException {
+        loseRow();
+        blockDescriptor();
+
+        assertThatThrownBy(replica::updateChecksum).hasMessageContaining("can't be recorded");
+
+        assertThat(replica.stats().getBlockCount()).isEqualTo(1);
+    }
+
+    @Test
+    void theCountKeepsShowingALostRowOnAFailedDisk() throws IOException {
+        loseRow();
+        replica.volume().fail("it was slow");
+
+        assertThatThrownBy(replica::updateChecksum).hasMessageContaining("has failed");
+
+        assertThat(replica.stats().getBlockCount()).isEqualTo(1);
+    }
+
+    private void loseRow() throws IOException {
+        loseFile(ChecksumType.CHECKSUM_CRC32C);
+        Files.move(away, replica.data().path());
+        Batch batch = replica.volume().store().batch();
+        batch.delete(VolumeTables.BLOCKS, RowKey.of(1, 1));
+        replica.volume().store().write(batch);
+    }
+
+    /** Makes writes of the descriptor fail, also for root, until the returned file is deleted. */
+    private Path blockDescriptor() throws IOException {
+        Path temporary = Files.createDirectory(Path.of(Descriptor.pathIn(replica.directory(), 1) + ".tmp"));
+        return Files.createFile(temporary.resolve("obstacle"));
+    }
+
+    @Test
+    void newBlocksStayOutOfSpaceThatIsStillToBeFreed() throws IOException {
+        loseFile(ChecksumType.CHECKSUM_CRC32C);
+        BlockChanges.delete(replica, BlockDeletion.of(List.of(1L)), PIPELINE, 0, null);
+        replica.commit(replica.volume().store().batch(), replica.stats().getDefaultInstanceForType());
+        restart();
+
         DamagedFile.prepare(replica, true);
 
-        assertThat(replica.data().path()).doesNotExist();
+        assertThat(replica.allocate(1)).isGreaterThanOrEqualTo(DATA.size());
     }
 
     @Test
