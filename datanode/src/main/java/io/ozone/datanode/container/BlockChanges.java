@@ -270,6 +270,28 @@ public final class BlockChanges {
         }
     }
 
+    /**
+     * Frees the chunks of uncommitted blocks in a replica that closes. Committed rows and the marks of lost blocks stay:
+     * a merge may have fetched the same block from a member that has committed it.
+     */
+    static void dropUncommitted(Container container) {
+        List<Long> localIds = container.openBlocks().localIds();
+        if (localIds.isEmpty()) {
+            return;
+        }
+        String pipelineId = container.pipelineId();
+        Store store = container.volume().store();
+        long applied = store.get(VolumeTables.APPLIED, pipelineId)
+                .map(AppliedIndex::getIndex)
+                .orElse(0L);
+        Batch batch = store.batch();
+        ContainerStats.Builder stats = container.stats().toBuilder();
+        for (long localId : localIds) {
+            free(container, container.openBlocks().remove(batch, localId), pipelineId, applied, batch, stats);
+        }
+        container.commit(batch, stats.build());
+    }
+
     /** Deletes blocks that a peer has deleted. No pipeline's log concerns the replica any more. */
     public static void deleteAsPeer(Container container, List<Long> localIds) {
         synchronized (container) {

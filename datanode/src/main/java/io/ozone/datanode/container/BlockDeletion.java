@@ -8,8 +8,4 @@ import java.util.List;
  * @param transaction Storage Container Manager's id; 0 = it did not ask for the deletion
  * @param previous the container's transaction before this one, which must be applied first; 0 = none
  */
-public record BlockDeletion(List<Long> localIds, long transaction, long previous) {
-    static BlockDeletion of(List<Long> localIds) {
-        return new BlockDeletion(localIds, 0, 0);
-    }
-}
+public record BlockDeletion(List<Long> localIds, long transaction, long previous) {}

@@ -9,7 +9,6 @@ import io.ozone.kv.Batch;
 import io.ozone.kv.Cursor;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.ContainerState;
-import io.ozone.wire.datanode.AppliedIndex;
 import io.ozone.wire.datanode.BlockRow;
 import io.ozone.wire.datanode.ChunkRow;
 import io.ozone.wire.datanode.ContainerStats;
@@ -21,7 +20,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -292,6 +290,12 @@ public final class Container {
         requirePresent();
         if (isOffline()) {
             throw ErrorCode.IO_ERROR.failure("The disk of container %d has failed, or its log is missing", id);
+        }
+        if (unrecorded && !descriptorLags && !Files.notExists(Descriptor.pathIn(directory, id))) {
+            // It may become readable again, and is the only record of an open replica's pipeline.
+            throw ErrorCode.IO_ERROR.failure(
+                    "%s was unreadable at the start. Make it readable and restart the datanode, or move it away",
+                    Descriptor.pathIn(directory, id));
         }
         try {
             if (descriptorLags) {
@@ -564,7 +568,7 @@ public final class Container {
         nextSegments.clear();
         try {
             if (event != ReplicaEvent.DAMAGE) {
-                dropOpenBlocks();
+                BlockChanges.dropUncommitted(this);
                 data.sync();
                 volume.store().flush();
             }
@@ -587,18 +591,6 @@ public final class Container {
                 stats.getUsedBytes(),
                 stats.getBlockCount());
         return true;
-    }
-
-    /** Deletes uncommitted blocks: in a container that is no longer open, nothing can commit them. */
-    private void dropOpenBlocks() {
-        List<Long> open = openBlocks.localIds();
-        if (!open.isEmpty()) {
-            long applied = volume.store()
-                    .get(VolumeTables.APPLIED, pipelineId())
-                    .map(AppliedIndex::getIndex)
-                    .orElse(0L);
-            BlockChanges.delete(this, BlockDeletion.of(open), pipelineId(), applied, null);
-        }
     }
 
     /**

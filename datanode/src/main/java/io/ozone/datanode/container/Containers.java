@@ -52,7 +52,7 @@ public final class Containers {
         this.volumes = volumes;
         this.clock = clock;
         this.openFiles = new OpenFiles(OPEN_FILES, force);
-        this.rowCounts = new RowCounts(clock);
+        this.rowCounts = new RowCounts(clock, this::updateChecksum);
         this.removal = new ReplicaRemoval(clock, this::changed);
     }
 
@@ -325,8 +325,18 @@ public final class Containers {
 
     /** Marks a replica that has lost rows as damaged. Call it before its rows are taken for all its blocks. */
     public void countRows(Container replica) {
-        if (rowCounts.check(replica)) {
-            changed(replica.id());
+        rowCounts.check(replica);
+    }
+
+    /** Calls {@link Container#updateChecksum}, and reports a change. A call that fails may have found damage too. */
+    public void updateChecksum(Container replica) {
+        boolean changed = true;
+        try {
+            changed = replica.updateChecksum();
+        } finally {
+            if (changed) {
+                changed(replica.id());
+            }
         }
     }
 

@@ -33,12 +33,9 @@ public final class DamagedFile {
      * @throws OzoneException when the file must not be written
      */
     public static void prepare(Container replica, boolean refill) throws IOException {
-        replica.requireRecordedDamage();
-        // If the statistics are lost too, neither they nor a short file keep new blocks out of the old extents.
-        replica.reserveUpTo(replica.endOfBlocks());
-        reserveFreed(replica, VolumeTables.RECLAIM, ReclaimRow::getExtent);
-        reserveFreed(replica, VolumeTables.FRAGMENTS, Function.identity());
-
+        if (findFlaw(replica).isPresent()) {
+            replica.requireRecordedDamage();
+        }
         DataFile file = replica.data();
         boolean exists = Files.exists(file.path());
         if (exists) {
@@ -53,8 +50,18 @@ public final class DamagedFile {
         }
     }
 
-    /** The space of deleted blocks may be freed later, together with a block that was stored there. */
-    private static <V> void reserveFreed(Container replica, Table<RowKey, V> table, Function<V, Extent> extentOf) {
+    /**
+     * Keeps new blocks out of all old extents, even if the statistics are lost and the file is short. Bytes without a
+     * row may be all that is left of a block, and the space of deleted and uncommitted blocks may be freed later.
+     */
+    public static void reserveOldExtents(Container replica) throws IOException {
+        replica.reserveUpTo(Math.max(replica.data().size(), replica.endOfBlocks()));
+        reserve(replica, VolumeTables.OPEN_CHUNKS, ChunkRow::getExtent);
+        reserve(replica, VolumeTables.RECLAIM, ReclaimRow::getExtent);
+        reserve(replica, VolumeTables.FRAGMENTS, Function.identity());
+    }
+
+    private static <V> void reserve(Container replica, Table<RowKey, V> table, Function<V, Extent> extentOf) {
         try (Cursor<RowKey, V> rows = replica.volume().store().scan(table, RowKey.of(replica.id()), null)) {
             while (rows.next()) {
                 Extent extent = extentOf.apply(rows.value());

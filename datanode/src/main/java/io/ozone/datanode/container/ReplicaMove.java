@@ -41,9 +41,7 @@ public final class ReplicaMove implements AutoCloseable {
     /** The copy counts its own rows, and would hide that the old replica has lost one. */
     private ExportedReplica recount() {
         synchronized (old) {
-            if (old.updateChecksum()) {
-                containers.changed(old.id());
-            }
+            containers.updateChecksum(old);
             return old.describe();
         }
     }

@@ -8,6 +8,7 @@ import io.ozone.wire.datanode.BlockRow;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /** Finds lost block rows before the next scan does, by comparing a replica's rows with its count of blocks. */
 final class RowCounts {
@@ -17,34 +18,34 @@ final class RowCounts {
     private static final long SLOW_COUNT_HOLDS_SECONDS = 2 * 3_600;
 
     private final Clock clock;
+    private final Consumer<Container> updateChecksum;
     private final Map<Container, Long> slowCountNanos = new ConcurrentHashMap<>();
 
-    RowCounts(Clock clock) {
+    RowCounts(Clock clock, Consumer<Container> updateChecksum) {
         this.clock = clock;
+        this.updateChecksum = updateChecksum;
     }
 
-    /** Marks a replica that has lost rows as damaged, and returns whether its report has changed. */
-    boolean check(Container replica) {
+    /** Marks a replica that has lost rows as damaged. */
+    void check(Container replica) {
         long start = clock.nanos();
         slowCountNanos
                 .values()
                 .removeIf(counted -> start - counted
                         > Duration.ofSeconds(SLOW_COUNT_HOLDS_SECONDS).toNanos());
         if (replica.isOpen() || replica.isDamaged() || slowCountNanos.containsKey(replica)) {
-            return false;
+            return;
         }
 
-        boolean changed = false;
         if (lacksRows(replica)) {
             // A deletion under way looks the same, and the lock shuts it out.
             synchronized (replica) {
-                changed = replica.updateChecksum();
+                updateChecksum.accept(replica);
             }
         }
         if (clock.nanos() - start > SLOW_NANOS) {
             slowCountNanos.put(replica, start);
         }
-        return changed;
     }
 
     /** Drops a slow count if the replica lacks a block that a peer expects. It may have lost the row since. */

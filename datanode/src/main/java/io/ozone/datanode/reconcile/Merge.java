@@ -6,6 +6,7 @@ import io.ozone.datanode.container.BlockChanges;
 import io.ozone.datanode.container.CommittedBlocks;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.ContentChecksum;
+import io.ozone.datanode.container.DamagedFile;
 import io.ozone.datanode.container.DeletedBlocks;
 import io.ozone.datanode.erasure.BlockList;
 import io.ozone.datanode.pipeline.Detachment;
@@ -173,8 +174,7 @@ final class Merge {
             throw ErrorCode.NOT_READY.failure("not all members of its pipeline have applied the log yet");
         }
         container.writesDone().join();
-        // The statistics may be lost, and bytes without a row may be all that is left of a block.
-        container.reserveUpTo(container.data().size());
+        DamagedFile.reserveOldExtents(container);
         detached = true;
     }
 

@@ -244,9 +244,7 @@ public final class Scrubber implements AutoCloseable {
 
         private void updateChecksum(Container container) {
             try {
-                if (container.updateChecksum()) {
-                    containers.changed(container.id());
-                }
+                containers.updateChecksum(container);
             } catch (OzoneException e) {
                 // A store that is damaged elsewhere may refuse the write, which says nothing about this replica.
                 LOG.warn("The checksum of container {} can't be updated now", container.id(), e);

@@ -209,7 +209,7 @@ class BlockChangesTest {
         add(chunk(2, 0, "second", true));
         add(chunk(3, 0, "open", false));
         for (int i = 0; i < 2; i++) {
-            BlockChanges.delete(container, BlockDeletion.of(List.of(1L, 3L, 99L)), PIPELINE, 50, null);
+            BlockChanges.delete(container, new BlockDeletion(List.of(1L, 3L, 99L), 0, 0), PIPELINE, 50, null);
             assertThat(container.stats().getBlockCount()).isEqualTo(1);
             assertThat(container.stats().getUsedBytes()).isEqualTo(6);
             assertThat(toReclaim())
@@ -411,10 +411,11 @@ class BlockChangesTest {
     void aDeletionThatMeetsAnErrorOfTheStoreFreesEverythingWhenItIsRepeated() {
         add(chunk(1, 0, "one", false));
         DamagedRows.put(container.volume(), VolumeTables.BLOCKS, 1, 2);
-        assertThatThrownBy(() -> BlockChanges.delete(container, BlockDeletion.of(List.of(1L, 2L)), PIPELINE, 2, null))
+        assertThatThrownBy(() ->
+                        BlockChanges.delete(container, new BlockDeletion(List.of(1L, 2L), 0, 0), PIPELINE, 2, null))
                 .satisfies(e -> is(e, ErrorCode.CORRUPT));
 
-        BlockChanges.delete(container, BlockDeletion.of(List.of(1L)), PIPELINE, 2, null);
+        BlockChanges.delete(container, new BlockDeletion(List.of(1L), 0, 0), PIPELINE, 2, null);
 
         assertThat(toReclaim()).hasSize(1);
     }

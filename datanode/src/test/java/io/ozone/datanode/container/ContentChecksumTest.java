@@ -121,6 +121,6 @@ class ContentChecksumTest {
     }
 
     private static void delete(Container container, long id) {
-        BlockChanges.delete(container, BlockDeletion.of(List.of(id)), PIPELINE, 50, null);
+        BlockChanges.delete(container, new BlockDeletion(List.of(id), 0, 0), PIPELINE, 50, null);
     }
 }

@@ -1,6 +1,7 @@
 package io.ozone.datanode.container;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
@@ -14,6 +15,8 @@ import io.ozone.kv.Batch;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.ChecksumType;
 import io.ozone.wire.datanode.AppliedIndex;
+import io.ozone.wire.datanode.BlockRow;
+import io.ozone.wire.datanode.ChunkRow;
 import io.ozone.wire.datanode.Extent;
 import io.ozone.wire.datanode.WriteChunk;
 import java.io.IOException;
@@ -21,6 +24,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
@@ -52,6 +56,12 @@ class DamagedFileTest {
     }
 
     private void loseFile(ChecksumType type) throws IOException {
+        writeChunk(type, true);
+        replica.change(ReplicaEvent.CLOSE);
+        away = Files.move(replica.data().path(), directory.resolve("away"));
+    }
+
+    private void writeChunk(ChecksumType type, boolean endOfBlock) throws IOException {
         open();
         replica.write(0, DATA.asReadOnlyByteBuffer());
         BlockChanges.addChunk(
@@ -60,12 +70,10 @@ class DamagedFileTest {
                         .setBlock(BlockId.newBuilder().setContainerId(1).setLocalId(1))
                         .setExtent(Extent.newBuilder().setLength(DATA.size()))
                         .setChecksum(Checksums.compute(type, 16_384, DATA.asReadOnlyByteBuffer()))
-                        .setEndOfBlock(true)
+                        .setEndOfBlock(endOfBlock)
                         .build(),
                 PIPELINE,
                 AppliedIndex.newBuilder().setIndex(1).build());
-        replica.change(ReplicaEvent.CLOSE);
-        away = Files.move(replica.data().path(), directory.resolve("away"));
     }
 
     private void restart() {
@@ -117,9 +125,12 @@ class DamagedFileTest {
     void theCountKeepsShowingALostRowUntilTheDamageIsRecorded() throws IOException {
         loseRow();
         blockDescriptor();
+        List<Long> reported = new ArrayList<>();
+        containers.onChange(reported::add);
 
-        assertThatThrownBy(replica::updateChecksum).hasMessageContaining("can't be recorded");
+        assertThatThrownBy(() -> containers.countRows(replica)).hasMessageContaining("can't be recorded");
 
+        assertThat(reported).containsExactly(1L);
         assertThat(replica.stats().getBlockCount()).isEqualTo(1);
     }
 
@@ -131,6 +142,51 @@ class DamagedFileTest {
         assertThatThrownBy(replica::updateChecksum).hasMessageContaining("has failed");
 
         assertThat(replica.stats().getBlockCount()).isEqualTo(1);
+    }
+
+    @Test
+    void aNewFileWaitsWhileAnUnreadableDescriptorMayComeBack() throws IOException {
+        loseFile(ChecksumType.CHECKSUM_CRC32C);
+        Path descriptor = Descriptor.pathIn(replica.directory(), 1);
+        Files.writeString(descriptor, "unreadable");
+        restart();
+        assertThatThrownBy(() -> DamagedFile.prepare(replica, true)).hasMessageContaining("Make it readable");
+        assertThat(replica.data().path()).doesNotExist();
+
+        Files.delete(descriptor);
+        DamagedFile.prepare(replica, true);
+
+        assertThat(replica.data().path()).exists();
+    }
+
+    @Test
+    void chunksOfAFullFileAreRepairedWithoutAWritableDescriptor() throws IOException {
+        writeChunk(ChecksumType.CHECKSUM_CRC32C, true);
+        replica.change(ReplicaEvent.CLOSE);
+        blockDescriptor();
+        replica.damage("a bit has flipped");
+
+        assertThatCode(() -> DamagedFile.prepare(replica, true)).doesNotThrowAnyException();
+    }
+
+    @Test
+    void aRepairedReplicaKeepsTheFetchedBlockThatItHadBegunItself() throws IOException {
+        writeChunk(ChecksumType.CHECKSUM_CRC32C, false);
+        replica.damage("a write has failed");
+        Extent extent = Extent.newBuilder()
+                .setPosition(replica.allocate(DATA.size()))
+                .setLength(DATA.size())
+                .build();
+        BlockRow fetched = BlockRow.newBuilder()
+                .setLength(DATA.size())
+                .addChunks(ChunkRow.newBuilder().setExtent(extent))
+                .build();
+        assertThat(BlockChanges.restore(replica, 1, fetched)).isTrue();
+
+        replica.change(ReplicaEvent.MEND);
+
+        assertThat(replica.row(1)).contains(fetched);
+        assertThat(replica.stats().getUsedBytes()).isEqualTo(DATA.size());
     }
 
     private void loseRow() throws IOException {
@@ -150,11 +206,12 @@ class DamagedFileTest {
     @Test
     void newBlocksStayOutOfSpaceThatIsStillToBeFreed() throws IOException {
         loseFile(ChecksumType.CHECKSUM_CRC32C);
-        BlockChanges.delete(replica, BlockDeletion.of(List.of(1L)), PIPELINE, 0, null);
+        BlockChanges.delete(replica, new BlockDeletion(List.of(1L), 0, 0), PIPELINE, 0, null);
         replica.commit(replica.volume().store().batch(), replica.stats().getDefaultInstanceForType());
         restart();
 
         DamagedFile.prepare(replica, true);
+        DamagedFile.reserveOldExtents(replica);
 
         assertThat(replica.allocate(1)).isGreaterThanOrEqualTo(DATA.size());
     }
@@ -200,6 +257,7 @@ class DamagedFileTest {
         restart();
 
         DamagedFile.prepare(replica, true);
+        DamagedFile.reserveOldExtents(replica);
 
         assertThat(replica.allocate(1)).isEqualTo(DATA.size());
     }
