@@ -233,6 +233,29 @@ class RepairTest {
         assertThat(scm.container(container).getState()).isEqualTo(ContainerState.CONTAINER_CLOSED);
     }
 
+    @Test
+    void aCompleteReplicaClosesAContainerWhenNoMemberIsLeftToWaitFor() {
+        BlockLocation block = scm.awaitBlock(Schemes.THREE_COPIES);
+        long container = block.getBlock().getId().getContainerId();
+        List<SimulatedDatanode> members = endPipeline(block);
+        members.get(0).replicas.put(container, quasiClosed(block, false));
+        members.get(1).replicas.put(container, quasiClosed(block, true));
+        scm.cluster.die(members.get(1));
+        scm.live(LONG.multipliedBy(2));
+        assertThat(scm.container(container).getState()).isEqualTo(ContainerState.CONTAINER_QUASI_CLOSED);
+
+        members.get(2).otherDisk = VolumeReport.newBuilder().setFailed(true).build();
+        scm.live(LONG);
+        scm.cluster.comeBack(members.get(1));
+        scm.live(LONG.multipliedBy(2));
+        assertThat(scm.container(container).getState()).isEqualTo(ContainerState.CONTAINER_QUASI_CLOSED);
+
+        members.get(2).otherDisk = VolumeReport.getDefaultInstance();
+        scm.live(LONG.multipliedBy(2));
+
+        assertThat(scm.container(container).getState()).isEqualTo(ContainerState.CONTAINER_CLOSED);
+    }
+
     /** A write that both have acknowledged may be only in their damaged logs. */
     @Test
     void twoIncompleteReplicasDontCloseAContainerThatTheThirdMemberNeverHad() {

@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  * complete. One such member alone proves nothing: its disk may have been replaced.
  *
  * <p>When all members have left a replica, nobody is left to wait for, however many logs were damaged. The merge then
- * gives each replica the blocks of all.
+ * gives each replica the blocks of all. Nor is anybody left when the other members have ended without a replica. Then
+ * one replica must be complete, because a write could otherwise be only in the damaged logs.
  */
 public final class ClosingProof {
     private static final Comparator<ContainerReport> BY_LOG = Comparator.comparingLong(ContainerReport::getLogTerm)
@@ -49,12 +50,16 @@ public final class ClosingProof {
         if (origins > half) {
             return proving.stream().map(Replica::report).max(BY_LOG);
         }
-        long ended = replicas.stream()
+        Set<String> ended = replicas.stream()
                 .filter(ClosingProof::hasEnded)
                 .map(ClosingProof::origin)
-                .distinct()
-                .count();
-        return ended >= row.getReplication().getFactor() || withoutReplica(row, replicas) > half
+                .collect(Collectors.toSet());
+        List<String> without = withoutReplica(row, replicas);
+        boolean allHeard =
+                row.getOriginsList().stream().allMatch(uuid -> ended.contains(uuid) || without.contains(uuid));
+        return ended.size() >= row.getReplication().getFactor()
+                        || without.size() > half
+                        || (allHeard && origins + without.size() > half)
                 ? replicas.stream()
                         .filter(ClosingProof::hasEnded)
                         .map(Replica::report)
@@ -64,7 +69,7 @@ public final class ClosingProof {
     }
 
     /** Members that have ended the pipeline and have never had a replica. */
-    private long withoutReplica(ContainerRow row, Collection<Replica> replicas) {
+    private List<String> withoutReplica(ContainerRow row, Collection<Replica> replicas) {
         Set<String> writers = replicas.stream().map(ClosingProof::origin).collect(Collectors.toSet());
         // Rows of cluster version 2 don't name the pipeline, and copies never do.
         return Stream.concat(
@@ -74,8 +79,8 @@ public final class ClosingProof {
                 .findFirst()
                 .map(pipeline -> row.getOriginsList().stream()
                         .filter(member -> !writers.contains(member) && watch.reportsAll(pipeline, row.getId(), member))
-                        .count())
-                .orElse(0L);
+                        .toList())
+                .orElse(List.of());
     }
 
     /**
