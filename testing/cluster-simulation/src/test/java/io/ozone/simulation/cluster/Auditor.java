@@ -122,7 +122,8 @@ final class Auditor {
                 .anyMatch(replica ->
                         replica.datanode == datanode && replica.container == block.container() && replica.served);
         return census.copies(block).stream().noneMatch(copy -> copy.replica().datanode == datanode)
-                && loss.map(time -> tolerance.wasHeard(datanode, time, start)).orElse(serves);
+                && loss.map(time -> tolerance.wasHeard(datanode, time, start))
+                        .orElse(serves || tolerance.wasHeard(datanode, tolerance.lastFault(datanode), start));
     }
 
     /** The datanodes that SCM has not released must have what SCM has promised with this datanode's state. */

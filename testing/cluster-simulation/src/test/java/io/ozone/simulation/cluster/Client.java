@@ -120,7 +120,8 @@ final class Client {
     private boolean readWithinTolerance(Key key) {
         Duration start = Scheduler.elapsed();
         Optional<String> failure = read(key, random.nextInt(3) == 0);
-        if (key.pending == null && !ledger.isGivenUp(key) && tolerance.holdsSince(start)) {
+        boolean settled = key.pending == null || key.pending == key.value;
+        if (settled && !ledger.isGivenUp(key) && tolerance.holdsSince(start)) {
             journal.count("reads that must succeed");
             failure.ifPresent(reason -> journal.violation("%s although the faults are tolerable", reason));
         }

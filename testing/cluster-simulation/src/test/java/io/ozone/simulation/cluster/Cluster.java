@@ -7,6 +7,7 @@ import io.ozone.common.rpc.RetryPolicy;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.simulation.cluster.Daemon.Role;
+import io.ozone.simulation.runtime.SimulatedMachine;
 import io.ozone.wire.Pipeline;
 import io.ozone.wire.scm.ContainerFinding;
 import io.ozone.wire.scm.ContainerHealth;
@@ -127,6 +128,10 @@ final class Cluster {
     /** The listener hears of the files that datanodes move or delete. */
     void beforeRemoval(Consumer<Path> listener) {
         beforeRemoval = listener;
+    }
+
+    boolean hasDaemonOn(SimulatedMachine machine) {
+        return daemons.stream().anyMatch(daemon -> daemon.machine == machine);
     }
 
     Daemon datanode(String uuid) {

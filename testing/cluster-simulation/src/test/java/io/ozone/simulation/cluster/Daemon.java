@@ -167,6 +167,11 @@ final class Daemon {
                 .map(Container::replicaIndex);
     }
 
+    /** Whether it is moving, copying or reconciling its replica. */
+    boolean exports(long container) {
+        return replica(container).filter(Container::isExported).isPresent();
+    }
+
     boolean isDeleting(long container) {
         return replica(container).filter(Container::isLeaving).isPresent();
     }

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -164,7 +165,8 @@ final class Destruction {
         for (BlockName block : blocks) {
             int reserve = left.reserve(block, Copy::intact);
             wasSevere |= reserve < 1;
-            if (reserve < 0) {
+            // An acknowledged block survives the loss of one datanode.
+            if (reserve < 0 && hasEverHit(block.container())) {
                 journal.note("block %s is lost with %s", block, clone);
                 ledger.giveUp(block);
             }
@@ -252,21 +254,25 @@ final class Destruction {
                     || copy.replica().datanode.usesOtherThan(block.container(), copy.replica().directory));
             Collections.shuffle(copies, random);
             List<Copy> victims = copies.stream().limit(Plan.oneOf(random, 2, 3)).toList();
-            journal.note("block %s rots on %s", block, victims);
-            if (census.reserve(block, copy -> copy.intact() && copy.replica().served && !victims.contains(copy)) < 0) {
+            Predicate<Copy> left = copy -> copy.intact() && !victims.contains(copy);
+            if (census.reserve(block, left) < 0) {
                 ledger.giveUp(block);
+            } else if (census.reserve(block, left.and(copy -> copy.replica().served)) < 0) {
+                return; // the copies that are left may be on their way out, or may come back
             }
+            journal.note("block %s rots on %s", block, victims);
             wasSevere = true;
             victims.forEach(copy -> record(copy.replica().datanode, List.of(block.container())));
             victims.forEach(this::flipBit);
         }
     }
 
-    /** What a repair of RocksDB leaves. Only the next scan of the replica shows it. */
+    /** What a repair of RocksDB leaves. Only the next scan shows it. It prefers a replica that is being copied. */
     void loseRow(Daemon datanode) {
         Census census = new Census(cluster);
         List<BlockName> blocks = new ArrayList<>(ledger.liveBlocks());
         Collections.shuffle(blocks, random);
+        blocks.sort(Comparator.comparing(block -> !datanode.exports(block.container())));
         for (BlockName block : blocks) {
             for (Copy copy : census.copies(block)) {
                 Replica replica = copy.replica();

@@ -74,7 +74,8 @@ final class Disruptions {
             case FINALIZATION -> operator.finalizeUpgrade();
             case DISTURBED_BACKUP -> backups.disturb(span);
             case SECOND_WRITER -> secondWriter.write();
-            case REINITIALIZED_OM -> mistakes.initializeEmptyOms(span);
+            case REINITIALIZED_OM -> mistakes.initializeEmpty(Daemon.Role.OM, span);
+            case REINITIALIZED_SCM -> mistakes.initializeEmpty(Daemon.Role.SCM, span);
             case RESTORED_SCM -> mistakes.restoreScm(span);
             default -> throw new IllegalArgumentException(fault + " needs a victim");
         }
@@ -94,7 +95,10 @@ final class Disruptions {
             case ONE_WAY_CUT ->
                 cut(span, random.nextBoolean() ? (from, to) -> to == machine : (from, to) -> from == machine);
             case STRANDED_LEADER ->
-                cut(span, (from, to) -> from == machine ? isDaemon(to) : to == machine && isDaemon(from));
+                cut(
+                        span,
+                        (from, to) ->
+                                from == machine ? cluster.hasDaemonOn(to) : to == machine && cluster.hasDaemonOn(from));
             case SLOW_DISK -> slowDown(anyDisk(victim), span);
             case DISK_ERRORS -> untilRestart(span, victim, anyDisk(victim)::setErrorShare);
             case FULL_DISK -> fill(victim, anyDisk(victim), span);
@@ -113,7 +117,8 @@ final class Disruptions {
             case DECOMMISSION -> operator.release(victim, OperationalState.DECOMMISSIONED, span);
             case MAINTENANCE -> operator.release(victim, OperationalState.IN_MAINTENANCE, span);
             case NEW_DISK -> operator.addDisk(victim);
-            case CLONED_DATANODE, CLONED_OM -> mistakes.runClone(victim, span);
+            case CLONED_DATANODE, CLONED_OM, CLONED_SCM -> mistakes.runClone(victim, span);
+            case RESTORED_OM -> mistakes.runOldOm(victim, span);
             default -> throw new IllegalArgumentException(fault + " has no victim");
         }
     }
@@ -184,10 +189,6 @@ final class Disruptions {
         Runnable heal = network.cut(fromAndTo);
         Scheduler.delay(span);
         heal.run();
-    }
-
-    private boolean isDaemon(SimulatedMachine machine) {
-        return cluster.daemons.stream().anyMatch(daemon -> daemon.machine == machine);
     }
 
     private void partition(Duration span) {

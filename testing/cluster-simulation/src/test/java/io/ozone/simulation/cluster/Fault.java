@@ -57,7 +57,10 @@ enum Fault {
     SECOND_WRITER(Target.NONE),
     CLONED_DATANODE(Target.DATANODE),
     CLONED_OM(Target.OM),
+    CLONED_SCM(Target.SCM),
     REINITIALIZED_OM(Target.CLUSTER),
+    REINITIALIZED_SCM(Target.CLUSTER),
+    RESTORED_OM(Target.OM),
     RESTORED_SCM(Target.CLUSTER);
 
     /** What a fault disturbs. */
@@ -66,6 +69,7 @@ enum Fault {
         CLUSTER,
         ANY,
         OM,
+        SCM,
         DATANODE,
         LEADER
     }

@@ -3,6 +3,7 @@ package io.ozone.simulation.cluster;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.OzoneException;
 import io.ozone.simulation.cluster.Daemon.Role;
+import io.ozone.simulation.runtime.Network;
 import io.ozone.simulation.runtime.Scheduler;
 import io.ozone.wire.scm.DatanodeInfo;
 import java.nio.file.Path;
@@ -12,6 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** What administrators do with backups and empty directories. */
 final class Mistakes {
@@ -20,6 +23,7 @@ final class Mistakes {
     private final Operator operator;
     private final Destruction destruction;
     private final Moments moments;
+    private final Tolerance tolerance;
     private final Random random;
     private final Journal journal;
 
@@ -29,8 +33,17 @@ final class Mistakes {
     boolean hasRestoredScm;
     /** Whether containers were adopted with the wrong erasure code. They can be read then, but not repaired. */
     boolean hasMistypedCode;
+    /** Whether OMs or SCMs run on wrong directories. Both at once would be another cluster, which clients can't tell. */
+    private boolean usesWrongDirectories;
 
-    Mistakes(Cluster cluster, Ledger ledger, Operator operator, Destruction destruction, Moments moments) {
+    Mistakes(
+            Cluster cluster,
+            Ledger ledger,
+            Operator operator,
+            Destruction destruction,
+            Moments moments,
+            Tolerance tolerance) {
+        this.tolerance = tolerance;
         this.destruction = destruction;
         this.moments = moments;
         this.ledger = ledger;
@@ -38,6 +51,13 @@ final class Mistakes {
         this.operator = operator;
         this.random = cluster.random;
         this.journal = cluster.journal;
+    }
+
+    /** The clones of datanodes that SCM has taken for the original. */
+    Stream<Daemon> acceptedClones() {
+        return clones.stream()
+                .filter(clone -> clone.role == Role.DATANODE
+                        && moments.registration(clone).isPresent());
     }
 
     /** Starts an old copy of the daemon on another machine, beside the original. */
@@ -56,8 +76,9 @@ final class Mistakes {
         Daemon clone = cluster.newMachine(original.role, original + "-clone" + clones.size());
         clones.add(clone);
         clone.settings.putAll(original.settings);
-        if (original.role == Role.OM) {
-            clone.settings.put("ozone.om.address.service." + original, clone.machine.address());
+        if (original.role != Role.DATANODE) {
+            String service = original.role == Role.OM ? "ozone.om" : "ozone.scm";
+            clone.settings.put(service + ".address.service." + original, clone.machine.address());
         }
         original.dataDisks.forEach(any -> clone.addDisk());
         Directories.move(backup, clone.home);
@@ -96,23 +117,48 @@ final class Mistakes {
         return Optional.empty();
     }
 
-    /** A majority of the OMs starts with {@code --init} on the wrong, empty directories, while the others are down. */
-    void initializeEmptyOms(Duration span) {
-        List<Daemon> oms = cluster.all(Role.OM);
-        whileFree(oms, () -> {
-            List<Daemon> majority = oms.subList(0, oms.size() / 2 + 1);
-            oms.forEach(Daemon::shutDownMachine);
-            for (Daemon om : majority) {
-                Directories.move(om.home, Path.of(om.home + "-right"));
-                om.start();
-            }
-            Scheduler.delay(span);
-            for (Daemon om : majority) {
-                om.shutDownMachine();
-                Directories.move(Path.of(om.home + "-right"), om.home);
-            }
-            oms.forEach(Daemon::start);
-        });
+    /** A majority starts with {@code --init} on the wrong, empty directories, while the others are down. */
+    void initializeEmpty(Role role, Duration span) {
+        List<Daemon> members = cluster.all(role);
+        if (!usesWrongDirectories) {
+            whileFree(members, () -> runOnWrongDirectories(members, span, member -> {}));
+        }
+    }
+
+    /** The only OM runs on an old copy of its directories, until the operator notices it. */
+    void runOldOm(Daemon om, Duration span) {
+        Path backup = om.backUp();
+        Duration copied = Scheduler.elapsed();
+        Scheduler.delay(Duration.ofSeconds(90));
+        // SCM may accept a copy unless it has heard the original for a minute since.
+        if (om.isUp() && !tolerance.wasScmDisturbedSince(copied) && !hasRestoredScm && !usesWrongDirectories) {
+            journal.note("%s runs on its old copy", om);
+            // A refused OM answers reads from its old namespace, as the manual says.
+            Runnable heal = Network.get()
+                    .cut((from, to) -> from == om.machine
+                            ? !cluster.hasDaemonOn(to)
+                            : to == om.machine && !cluster.hasDaemonOn(from));
+            runOnWrongDirectories(List.of(om), span, any -> Directories.move(backup, om.home));
+            heal.run();
+        }
+    }
+
+    private void runOnWrongDirectories(List<Daemon> members, Duration span, Consumer<Daemon> fill) {
+        usesWrongDirectories = true;
+        List<Daemon> majority = members.subList(0, members.size() / 2 + 1);
+        members.forEach(Daemon::shutDownMachine);
+        for (Daemon member : majority) {
+            Directories.move(member.home, Path.of(member.home + "-right"));
+            fill.accept(member);
+            member.start();
+        }
+        Scheduler.delay(span);
+        for (Daemon member : majority) {
+            member.shutDownMachine();
+            Directories.move(Path.of(member.home + "-right"), member.home);
+        }
+        members.forEach(Daemon::start);
+        usesWrongDirectories = false;
     }
 
     /** Follows the manual, but late, and without waiting for one step to take effect before the next. */
@@ -124,8 +170,10 @@ final class Mistakes {
         whileFree(List.of(scm), () -> {
             Path backup = scm.backUp();
             Scheduler.delay(span);
-            if (clones.stream()
-                    .anyMatch(clone -> clone.role == Role.OM && clone.process().isAlive())) {
+            if (usesWrongDirectories
+                    || clones.stream()
+                            .anyMatch(clone ->
+                                    clone.role == Role.OM && clone.process().isAlive())) {
                 return;
             }
             journal.note("%s is restored from its backup", scm);

@@ -71,6 +71,7 @@ final class Nemesis {
         free.removeIf(daemon -> daemon.busy
                 || switch (target) {
                     case OM -> daemon.role != Role.OM;
+                    case SCM -> daemon.role != Role.SCM;
                     case DATANODE -> daemon.role != Role.DATANODE;
                     case LEADER -> daemon.uuid.isEmpty() || !leaders.contains(daemon.uuid);
                     default -> false;

@@ -59,6 +59,8 @@ record Plan(
                 .filter(fault -> switch (fault) {
                     case ROTTEN_BLOCK, LOST_ROW -> severe;
                     case CLONED_OM -> oms == 1; // one member of three can't lead
+                    case CLONED_SCM -> scms > 1; // nobody would call the clone of the only one
+                    case RESTORED_OM -> oms == 1;
                     case RESTORED_SCM -> scms == 1;
                     default -> true;
                 })
@@ -67,6 +69,10 @@ record Plan(
         List<Fault> faults = new ArrayList<>(
                 possible.stream().filter(fault -> random.nextDouble() < share).toList());
         faults.add(possible.get(random.nextInt(possible.size())));
+        if (faults.contains(Fault.REINITIALIZED_SCM)) {
+            // An empty datanode joins whichever cluster it finds.
+            faults.removeAll(List.of(Fault.NEW_DATANODE));
+        }
         int concurrentFaults = oneOf(random, 1, 2, 3, 4);
         String wanted = System.getProperty("cluster.simulation.faults", "");
         return new Plan(
@@ -161,7 +167,9 @@ record Plan(
     /** That version has no protection against these mistakes. */
     boolean beginsAtOldestVersion() {
         return faults.contains(Fault.FINALIZATION)
-                && Collections.disjoint(faults, List.of(Fault.CLONED_OM, Fault.REINITIALIZED_OM, Fault.RESTORED_SCM));
+                && Collections.disjoint(
+                        faults,
+                        List.of(Fault.CLONED_OM, Fault.REINITIALIZED_OM, Fault.RESTORED_OM, Fault.RESTORED_SCM));
     }
 
     boolean logsAllChunks() {

@@ -10,20 +10,16 @@ import io.ozone.wire.Replication;
 import io.ozone.wire.scm.ContainerFinding;
 import io.ozone.wire.scm.ContainerHealth;
 import io.ozone.wire.scm.ContainerInfo;
-import io.ozone.wire.scm.ContainerReport;
 import io.ozone.wire.scm.Departure;
 import io.ozone.wire.scm.DepartureRequest;
 import io.ozone.wire.scm.NodeHealth;
 import io.ozone.wire.scm.OperationalState;
-import io.ozone.wire.scm.ReplicaInfo;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -289,8 +285,7 @@ final class Recovery {
         operator.suppress(
                 findings.stream()
                         .filter(one -> cluster.mayBeBack.contains(one.getContainerId())
-                                || (lackedDisks && WITHOUT_COPIES.contains(one.getHealth()))
-                                || lacksProofForGood(one))
+                                || (lackedDisks && WITHOUT_COPIES.contains(one.getHealth())))
                         .map(ContainerFinding::getContainerId)
                         .filter(id -> !used.contains(id))
                         .toList(),
@@ -299,35 +294,6 @@ final class Recovery {
                 .filter(one -> !cluster.mayBeBack.contains(one.getContainerId()) || used.contains(one.getContainerId()))
                 .findFirst()
                 .map(one -> "container %d is %s: %s".formatted(one.getContainerId(), one.getHealth(), one.getReason()));
-    }
-
-    /** The known limit of closing: one member's replica is complete, one is incomplete, and one member has none. */
-    private boolean lacksProofForGood(ContainerFinding finding) {
-        if (!finding.getHealth().name().startsWith(ContainerHealth.CONTAINER_QUASI_CLOSED_STUCK.name())) {
-            return false;
-        }
-        long id = finding.getContainerId();
-        List<ReplicaInfo> replicas = cluster.containers().stream()
-                .filter(info -> info.getRow().getId() == id)
-                .flatMap(info -> info.getReplicasList().stream())
-                .toList();
-        if (!new Census(cluster, other -> other == id).replicas().stream().allMatch(replica -> replica.served)) {
-            return false;
-        }
-        Map<String, Boolean> incomplete = new TreeMap<>();
-        for (ReplicaInfo replica : replicas) {
-            ContainerReport report = replica.getReport();
-            boolean hasLog = cluster.all(Role.DATANODE).stream()
-                    .flatMap(datanode -> Directories.list(datanode.logs()).stream())
-                    .anyMatch(log -> log.getFileName().toString().equals(report.getPipelineId()));
-            if (hasLog || report.getState() != ContainerState.CONTAINER_QUASI_CLOSED) {
-                return false;
-            }
-            incomplete.put(
-                    report.getOrigin().isEmpty() ? replica.getDatanode().getUuid() : report.getOrigin(),
-                    report.getIncomplete());
-        }
-        return incomplete.size() == 2 && incomplete.containsValue(true) && incomplete.containsValue(false);
     }
 
     /** SCM has a container repaired in place only once a day, so the operator asks for it. */

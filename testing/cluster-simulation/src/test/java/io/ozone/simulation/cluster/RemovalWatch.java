@@ -17,13 +17,12 @@ final class RemovalWatch {
     private final Cluster cluster;
     private final Ledger ledger;
     private final Destruction destruction;
-    private final List<Daemon> clones;
+    private final Mistakes mistakes;
 
     private final Executor observer = SimulatedProcess.current();
 
-    RemovalWatch(Cluster cluster, Ledger ledger, Destruction destruction, List<Daemon> clones) {
-        this.clones = clones;
-
+    RemovalWatch(Cluster cluster, Ledger ledger, Destruction destruction, Mistakes mistakes) {
+        this.mistakes = mistakes;
         this.cluster = cluster;
         this.ledger = ledger;
         this.destruction = destruction;
@@ -66,8 +65,7 @@ final class RemovalWatch {
                 .filter(replica -> replica != erased)
                 .map(replica -> striped ? replica.index : replica.datanode.uuid)
                 .collect(Collectors.toSet());
-        return clones.stream()
-                .filter(clone -> clone.role == Daemon.Role.DATANODE)
+        return mistakes.acceptedClones()
                 .flatMap(clone -> clone.keptIndex(block).<Object>map(index -> striped ? index : clone.uuid).stream())
                 .filter(place -> !counted.contains(place))
                 .distinct()

@@ -60,7 +60,7 @@ public final class Run {
         auditor = new Auditor(cluster, ledger, tolerance, destruction);
         operator = new Operator(cluster, ledger, auditor);
         moments = new Moments(random);
-        mistakes = new Mistakes(cluster, ledger, operator, destruction, moments);
+        mistakes = new Mistakes(cluster, ledger, operator, destruction, moments, tolerance);
         backups = new Backups(cluster, ledger, destruction);
         nemesis = new Nemesis(
                 cluster,
@@ -122,7 +122,7 @@ public final class Run {
         script.onUncaught(this::crashed);
         SmallLimits.choose(random);
         journal.setFilter(moments);
-        Consumer<Path> replicas = new RemovalWatch(cluster, ledger, destruction, mistakes.clones)::beforeRemoval;
+        Consumer<Path> replicas = new RemovalWatch(cluster, ledger, destruction, mistakes)::beforeRemoval;
         cluster.beforeRemoval(replicas.andThen(new LogWatch(cluster, ledger)::beforeRemoval));
         try {
             startCluster();

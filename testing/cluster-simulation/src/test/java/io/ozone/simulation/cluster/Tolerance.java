@@ -73,9 +73,16 @@ final class Tolerance {
 
     /** Whether a fault may have kept an SCM from hearing a working datanode at that time. */
     boolean wasScmDisturbedAt(Duration time) {
-        return disturbances.stream()
-                .filter(one -> one.daemon == null || one.daemon.role == Role.SCM)
+        return faultsOfScm()
                 .anyMatch(one -> one.start.compareTo(time) <= 0 && one.over().compareTo(time) > 0);
+    }
+
+    boolean wasScmDisturbedSince(Duration time) {
+        return faultsOfScm().anyMatch(one -> one.over().compareTo(time) > 0);
+    }
+
+    private Stream<Disturbance> faultsOfScm() {
+        return disturbances.stream().filter(one -> one.daemon == null || one.daemon.role == Role.SCM);
     }
 
     /** When the latest fault of the daemon began. */
