@@ -10,10 +10,12 @@ import io.ozone.wire.Replication;
 import io.ozone.wire.scm.ContainerFinding;
 import io.ozone.wire.scm.ContainerHealth;
 import io.ozone.wire.scm.ContainerInfo;
+import io.ozone.wire.scm.ContainerReport;
 import io.ozone.wire.scm.Departure;
 import io.ozone.wire.scm.DepartureRequest;
 import io.ozone.wire.scm.NodeHealth;
 import io.ozone.wire.scm.OperationalState;
+import io.ozone.wire.scm.ReplicaInfo;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -320,13 +322,18 @@ final class Recovery {
         return weak;
     }
 
-    /** SCM deletes a damaged index for a new one only while enough others are intact to compute it. */
+    /**
+     * SCM deletes a damaged index for a new one only while enough others are intact to compute it, and none of these
+     * reports a lost block.
+     */
     private boolean hasRoom(ContainerInfo info) {
-        long intact = info.getReplicasList().stream()
-                .filter(replica -> replica.getReport().getState() == ContainerState.CONTAINER_CLOSED)
-                .count();
+        List<ContainerReport> intact = info.getReplicasList().stream()
+                .map(ReplicaInfo::getReport)
+                .filter(report -> report.getState() == ContainerState.CONTAINER_CLOSED)
+                .toList();
         return info.getReplicasCount() < cluster.all(Role.DATANODE).size()
-                || intact >= Plan.STRIPED.getCode().getData();
+                || (intact.size() >= Plan.STRIPED.getCode().getData()
+                        && intact.stream().allMatch(report -> report.getLostBlocksCount() == 0));
     }
 
     private void decommissionOne() {
