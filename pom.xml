@@ -93,6 +93,9 @@
     <test.groups/>
     <it.groups>smoke</it.groups>
     <test.excluded.groups>slow,soak</test.excluded.groups>
+    <!-- The counterpart of -DskipITs. -->
+    <skipTests>false</skipTests>
+    <skipUnitTests>${skipTests}</skipUnitTests>
     <!-- Only the checks that can fail the build. Error Prone's warnings take most of its time; -Pfull reports them. -->
     <errorprone.warnings>-XepDisableAllWarnings</errorprone.warnings>
     <!-- Most tests end before the optimizing compiler pays for its time. Long runs and tests of clusters use it. -->
@@ -211,6 +214,7 @@
               <include>**/*Test.java</include>
               <include>**/*Simulation.java</include>
             </includes>
+            <skipTests>${skipUnitTests}</skipTests>
             <groups>${test.groups}</groups>
             <excludedGroups>${test.excluded.groups}</excludedGroups>
           </configuration>

@@ -14,7 +14,6 @@
 
   <properties>
     <!-- What the programs need is fetched only when the tests run. -->
-    <skipTests>false</skipTests>
     <skipITs>true</skipITs>
     <programs>${project.build.directory}/programs</programs>
   </properties>
