@@ -46,8 +46,9 @@ class DamagedStoreTest extends OneMemberPipeline {
         kill();
         start("a");
 
-        assertThat(container().isOffline()).isTrue();
-        assertThat(logNames()).containsExactly("waiting-" + id);
+        assertThat(container().state()).isEqualTo(ContainerState.CONTAINER_QUASI_CLOSED);
+        assertThat(container().provenance().incomplete()).isFalse();
+        assertThat(logNames()).isEmpty();
     }
 
     @Test
