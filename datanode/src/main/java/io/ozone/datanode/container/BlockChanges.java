@@ -262,7 +262,7 @@ public final class BlockChanges {
             if (inOrder) {
                 stats.setDeletedTransaction(Math.max(stats.getDeletedTransaction(), deletion.transaction()));
             }
-            // Uncommitted blocks that a replica drops by itself may be committed on other members.
+            // Only a transaction of SCM proves that no other member needs the block.
             boolean ordered = deletion.transaction() > 0;
             remove(container, localIds, ordered, pipelineId, index, batch, stats);
             container.commit(batch, stats.build());
@@ -325,7 +325,7 @@ public final class BlockChanges {
             long index,
             Batch batch,
             ContainerStats.Builder stats) {
-        // Other members may have committed a segment that this replica drops by itself, so the later segments stay.
+        // Without a transaction of SCM, a key may still need the later segments.
         Set<Long> distinct = remember ? withLaterSegments(container, localIds) : new LinkedHashSet<>(localIds);
         for (long localId : distinct) {
             container.nextSegments().forget(localId);
