@@ -191,15 +191,33 @@ final class Mistakes {
                         daemon.start();
                     }));
             Scheduler.delay(Duration.ofSeconds(20));
-            operator.closeAllPipelines();
-            hasMistypedCode |= random.nextInt(3) == 0;
-            operator.adoptContainers(
-                    hasMistypedCode
-                            ? Plan.oneOf(
-                                    random, Schemes.parse("rs-3-2"), Schemes.parse("xor-2-1"), Schemes.parse("rs-6-3"))
-                            : Plan.STRIPED);
-            operator.exitSafeMode();
+            finishRestore();
         });
+    }
+
+    /** Keys of unknown containers can't be read until the last steps have succeeded, so the operator repeats them. */
+    private void finishRestore() {
+        for (int tries = 0; tries < 20; tries++) {
+            try {
+                operator.closeAllPipelines();
+                hasMistypedCode |= tries == 0 && random.nextInt(3) == 0;
+                operator.adoptContainers(
+                        hasMistypedCode && tries == 0
+                                ? Plan.oneOf(
+                                        random,
+                                        Schemes.parse("rs-3-2"),
+                                        Schemes.parse("xor-2-1"),
+                                        Schemes.parse("rs-6-3"))
+                                : Plan.STRIPED);
+                operator.exitSafeMode();
+                return;
+            } catch (OzoneException e) {
+                journal.note("a step of the restore has failed: %s", e.getMessage());
+                Scheduler.delay(Duration.ofSeconds(10));
+            }
+        }
+        // The recovery adopts the containers.
+        tolerance.begin(null);
     }
 
     private static void whileFree(List<Daemon> daemons, Runnable action) {
