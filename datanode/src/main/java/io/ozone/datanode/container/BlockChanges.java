@@ -271,7 +271,7 @@ public final class BlockChanges {
     }
 
     /**
-     * Frees the chunks of uncommitted blocks in a replica that closes. Committed rows and the marks of lost blocks stay:
+     * Frees the chunks of uncommitted blocks in a replica that closes. Committed rows and marks of lost blocks stay:
      * a merge may have fetched the same block from a member that has committed it.
      */
     static void dropUncommitted(Container container) {

@@ -33,7 +33,7 @@ final class Mistakes {
     boolean hasRestoredScm;
     /** Whether containers were adopted with the wrong erasure code. They can be read then, but not repaired. */
     boolean hasMistypedCode;
-    /** Whether OMs or SCMs run on wrong directories. Both at once would be another cluster, which clients can't tell. */
+    /** Whether OMs or SCMs run on wrong directories. Both at once would be another working cluster. */
     private boolean usesWrongDirectories;
 
     Mistakes(
