@@ -152,14 +152,19 @@ final class Backups {
         }
         long reached = restore(cluster.all(Role.OM).get(0), restore -> restore.om(until));
         // After a gap in the log, a new history begins, and the backup lacks the states in between.
-        if (!newest
-                && (reached > until
-                        || (reached < until && archive().histories(Group.OM).size() == 1))) {
+        boolean gapless = archive().histories(Group.OM).size() == 1;
+        // While OM is idle, the backup's time advances without a new segment. The last one then has the same state.
+        long stored = archive().histories(Group.OM).stream()
+                .flatMap(history -> history.segments().stream())
+                .mapToLong(segment -> segment.millis())
+                .max()
+                .orElse(0);
+        if (!newest && (reached > until || (gapless && reached < Math.min(until, stored)))) {
             journal.violation("the restore has reached %s", Instant.ofEpochMilli(reached));
         }
         // Faults may destroy more of a block that no key has than its replication tolerates.
         ledger.rewind(
-                newest ? Long.MAX_VALUE : reached,
+                newest ? Long.MAX_VALUE : gapless ? until : reached,
                 block -> !cluster.plan.severe()
                         && !destruction.hasEverHit(block.container())
                         && !cluster.mayBeBack.contains(block.container()));
