@@ -294,7 +294,8 @@ public final class Container {
         if (unrecorded && !descriptorLags && !Files.notExists(Descriptor.pathIn(directory, id))) {
             // It may become readable again, and is the only record of an open replica's pipeline.
             throw ErrorCode.IO_ERROR.failure(
-                    "%s was unreadable at the start. Make it readable and restart the datanode, or move it away",
+                    "%s was unreadable at the start. Make it readable and restart the datanode. Move it away only if"
+                            + " its content is lost, because no log can be applied to the replica without it",
                     Descriptor.pathIn(directory, id));
         }
         try {
