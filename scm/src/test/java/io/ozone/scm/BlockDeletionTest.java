@@ -182,6 +182,30 @@ class BlockDeletionTest {
         assertGone(block);
     }
 
+    /** A leader creates its replica before it proposes the first chunk, which may then fail for lack of space. */
+    @Test
+    void followersThatCreateTheirReplicasAfterADeletionStillApplyLaterOnes() {
+        start(3);
+        BlockLocation first = scm.allocate(3, 1).get(0);
+        BlockId unwritten = first.getBlock().getId();
+        String pipelineId = first.getPipeline().getId();
+        scm.cluster.datanodes.stream()
+                .filter(node -> scm.cluster.leads(node, pipelineId))
+                .forEach(node ->
+                        node.replicas.put(unwritten.getContainerId(), new SimulatedDatanode.Replica(pipelineId)));
+        scm.live(SHORT);
+        scm.delete(List.of(unwritten));
+        scm.live(SHORT);
+
+        BlockId later = id(unwritten.getContainerId(), unwritten.getLocalId() + 1);
+        assertThat(scm.cluster.write(first.getPipeline(), later.getContainerId(), later.getLocalId(), 10))
+                .isTrue();
+        scm.delete(List.of(later));
+        scm.live(LONG);
+        assertGone(later);
+        assertThat(scm.deletions()).isEmpty();
+    }
+
     private void start(int datanodes) {
         start(datanodes, IN_MEMORY);
     }

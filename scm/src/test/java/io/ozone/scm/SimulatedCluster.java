@@ -277,15 +277,15 @@ final class SimulatedCluster {
 
     private List<PipelineReport> pipelineReports(SimulatedDatanode node) {
         return node.pipelines.stream()
-                .map(id -> node.report(
-                        id,
-                        group(node, id).stream()
-                                .min(Comparator.comparing(
-                                        member -> !member.uuid().equals(leaders.get(id))))
-                                .filter(node::equals)
-                                .isPresent(),
-                        term))
+                .map(id -> node.report(id, leads(node, id), term))
                 .toList();
+    }
+
+    boolean leads(SimulatedDatanode node, String pipelineId) {
+        return group(node, pipelineId).stream()
+                .min(Comparator.comparing(member -> !member.uuid().equals(leaders.get(pipelineId))))
+                .filter(node::equals)
+                .isPresent();
     }
 
     /** The live members that have the pipeline, in order; empty when they are no majority. */
@@ -323,6 +323,9 @@ final class SimulatedCluster {
     private void delete(SimulatedDatanode node, DeletedBlocksTx transaction) {
         SimulatedDatanode.Replica replica = node.replicas.get(transaction.getContainerId());
         boolean throughLog = replica != null && replica.isWritable() && node.pipelines.contains(replica.pipelineId);
+        if (throughLog && !leads(node, replica.pipelineId)) {
+            return;
+        }
         for (SimulatedDatanode member : throughLog ? group(node, replica.pipelineId) : List.of(node)) {
             SimulatedDatanode.Replica one = member.replicas.get(transaction.getContainerId());
             boolean done = true;

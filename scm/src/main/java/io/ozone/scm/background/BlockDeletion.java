@@ -41,6 +41,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Has datanodes delete the blocks of deleted keys.
@@ -250,7 +251,7 @@ public final class BlockDeletion {
             if (clock.nanos() - one.sentFirstNanos >= resendNanos) {
                 queue.move(one, Stage.PARKED);
             }
-            if (blocks < MAX_BLOCKS_ON_THE_WAY && addTo(toSend, one, awaited(one))) {
+            if (blocks < MAX_BLOCKS_ON_THE_WAY && addTo(toSend, one, withProposer(one, awaited(one)))) {
                 blocks += one.blocks;
                 lastResent = one.id;
             }
@@ -279,6 +280,18 @@ public final class BlockDeletion {
                 .filter(uuid -> nodes.healthy(uuid) && !isDone(one, uuid))
                 .filter(uuid -> !one.unremembered.contains(uuid) || !forgetsIds(uuid))
                 .toList();
+    }
+
+    /**
+     * Only a pipeline's leader proposes a deletion. It may have confirmed one that its followers skipped, because they
+     * created their replicas later.
+     */
+    private List<String> withProposer(Deletion one, List<String> awaited) {
+        Optional<String> leader = space.container(one.containerId)
+                .filter(container -> !awaited.isEmpty() && container.getState() == ContainerState.CONTAINER_OPEN)
+                .flatMap(container -> space.pipeline(container.getPipelineId()))
+                .flatMap(pipeline -> nodes.leader(pipeline.getId(), pipeline.getMembersList()));
+        return Stream.concat(awaited.stream(), leader.stream()).distinct().toList();
     }
 
     private boolean forgetsIds(String uuid) {
