@@ -83,7 +83,7 @@
     <awaitility.version>4.3.0</awaitility.version>
     <jqwik.version>1.10.1</jqwik.version>
     <archunit.version>1.5.0</archunit.version>
-    <awssdk.version>2.40.0</awssdk.version>
+    <awssdk.version>2.41.30</awssdk.version>
     <jmh.version>1.37</jmh.version>
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.13.2</nullaway.version>

@@ -8,7 +8,9 @@ import io.ozone.common.raftlog.CommandBatches;
 import io.ozone.om.state.Rows;
 import io.ozone.wire.backup.Segment;
 import io.ozone.wire.om.BucketConfigurationKind;
+import io.ozone.wire.om.ChangeIdentitiesCommand;
 import io.ozone.wire.om.DeletionHold;
+import io.ozone.wire.om.NamedIdentity;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.PutBucketConfigurationCommand;
 import io.ozone.wire.om.SetKeyLockCommand;
@@ -17,6 +19,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The commands after the restored time whose loss an operator must know of, because they protected something. */
 final class LaterChanges {
@@ -68,6 +71,14 @@ final class LaterChanges {
         }
     }
 
+    private static List<String> changedRows(ChangeIdentitiesCommand change) {
+        return Stream.concat(
+                        change.getIdentitiesList().stream().map(NamedIdentity::getName),
+                        change.getRemovedIdentitiesList().stream())
+                .map(name -> name.replace('\0', ' '))
+                .toList();
+    }
+
     private void note(OmCommand command) {
         SetKeyLockCommand lock = command.getSetKeyLock();
         switch (command.getCommandCase()) {
@@ -81,6 +92,8 @@ final class LaterChanges {
                         + command.getRevokeS3Secret().getAccessId() + "'");
             case SET_S3_SECRET ->
                 warn("a new S3 secret of '" + command.getSetS3Secret().getAccessId() + "'");
+            case CHANGE_IDENTITIES ->
+                warn("a change of users, access keys or policies: " + changedRows(command.getChangeIdentities()));
             case SET_KEY_LOCK ->
                 warn("a change of the object lock of " + Rows.key(lock.getVolume(), lock.getBucket(), lock.getKey()));
             case PUT_BUCKET_CONFIGURATION -> {

@@ -567,11 +567,12 @@ public final class OzoneClient implements AutoCloseable {
         var row = om.query(OmQuery.newBuilder()
                         .setGetS3Secret(GetS3SecretQuery.newBuilder().setAccessId(accessId)))
                 .getS3Secret();
-        return new S3Secret(
-                row.getAccessId(),
-                row.getSecret(),
-                row.getUser(),
-                row.getFormer().getSecret());
+        return S3Secret.of(row);
+    }
+
+    /** The stored users, groups, roles and policies of the S3 endpoint. */
+    public Identities identities() {
+        return new OmIdentities(om);
     }
 
     /**

@@ -13,6 +13,14 @@ public record S3Secret(String accessId, String secret, String user, String forme
         this(accessId, secret, user, "");
     }
 
+    static S3Secret of(io.ozone.wire.om.S3Secret row) {
+        return new S3Secret(
+                row.getAccessId(),
+                row.getSecret(),
+                row.getUser(),
+                row.getFormer().getSecret());
+    }
+
     /** Leaves the secret out, so that it does not get into a log. */
     @Override
     public String toString() {

@@ -2,6 +2,7 @@ package io.ozone.om;
 
 import com.google.protobuf.ByteString;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.identity.IdentityNames;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
@@ -18,6 +19,7 @@ import io.ozone.wire.Replication;
 import io.ozone.wire.om.BlockLease;
 import io.ozone.wire.om.BucketConfiguration;
 import io.ozone.wire.om.BucketConfigurationKind;
+import io.ozone.wire.om.ChangeIdentitiesCommand;
 import io.ozone.wire.om.CommitKeyCommand;
 import io.ozone.wire.om.CompleteMultipartUploadCommand;
 import io.ozone.wire.om.CreateBucketCommand;
@@ -32,13 +34,17 @@ import io.ozone.wire.om.EncryptionScheme;
 import io.ozone.wire.om.ExpireKeysCommand;
 import io.ozone.wire.om.ExpireVersionsCommand;
 import io.ozone.wire.om.ExpiredVersions;
+import io.ozone.wire.om.IamAccessKey;
+import io.ozone.wire.om.IdentityRow;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.KeyLock;
+import io.ozone.wire.om.NamedIdentity;
 import io.ozone.wire.om.NotificationEvent;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.Part;
 import io.ozone.wire.om.PurgeKeysCommand;
+import io.ozone.wire.om.RecordKeyUseCommand;
 import io.ozone.wire.om.RecordTaskCommand;
 import io.ozone.wire.om.Retention;
 import io.ozone.wire.om.RetentionMode;
@@ -594,7 +600,11 @@ public final class RandomCommands {
     private OmCommand secretCommand() {
         String accessId = user();
         OmCommand.Builder command = OmCommand.newBuilder();
-        return switch (random.nextInt(3)) {
+        return switch (random.nextInt(5)) {
+            case 3 ->
+                command.setRecordKeyUse(RecordKeyUseCommand.newBuilder().setAccessId(accessId))
+                        .build();
+            case 4 -> command.setChangeIdentities(newAccessKey(accessId)).build();
             case 0 ->
                 command.setSetS3Secret(SetS3SecretCommand.newBuilder()
                                 .setAccessId(accessId)
@@ -612,6 +622,20 @@ public final class RandomCommands {
                                         .setSealed(ByteString.copyFromUtf8("sealed"))))
                         .build();
         };
+    }
+
+    private ChangeIdentitiesCommand.Builder newAccessKey(String user) {
+        String accessId = "AKIA" + random.nextInt(4);
+        IdentityRow.Builder key = IdentityRow.newBuilder()
+                .setName(accessId)
+                .setId(accessId)
+                .setKey(IamAccessKey.newBuilder().setUser(user));
+        return ChangeIdentitiesCommand.newBuilder()
+                .addIdentities(NamedIdentity.newBuilder()
+                        .setName(IdentityNames.key(user, accessId))
+                        .setRow(key))
+                .setAccessId(accessId)
+                .setSecret("s");
     }
 
     private OmCommand encryptionKeyCommand() {

@@ -25,7 +25,7 @@ final class ErrorAnswer {
     private static final int SERVER_ERRORS = 500;
 
     void send(Exchange exchange, S3Exception failure) {
-        S3Exception error = exchange.api() == Api.STS ? StsErrors.of(exchange, failure) : failure;
+        S3Exception error = exchange.api() != Api.S3 ? ActionErrors.of(exchange, failure) : failure;
         if (error.status() >= ERRORS) {
             exchange.context().failed(error.code());
         }
@@ -83,14 +83,14 @@ final class ErrorAnswer {
             return ByteBuffer.allocate(0);
         }
         byte[] xml = document(exchange, error);
-        exchange.setHeader("content-type", exchange.api() == Api.STS ? "text/xml" : "application/xml");
+        exchange.setHeader("content-type", exchange.api() != Api.S3 ? "text/xml" : "application/xml");
         exchange.setContentLength(xml.length);
         return ByteBuffer.wrap(xml);
     }
 
     private static byte[] document(Exchange exchange, S3Exception error) {
-        if (exchange.api() == Api.STS) {
-            return StsErrors.document(exchange, error);
+        if (exchange.api() != Api.S3) {
+            return ActionErrors.document(exchange, error);
         }
         XmlWriter document = XmlWriter.plainDocument("Error")
                 .element("Code", error.code())

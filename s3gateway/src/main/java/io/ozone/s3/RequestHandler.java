@@ -135,8 +135,8 @@ final class RequestHandler extends Handler.Abstract {
         }
         caller.readQuery(exchange);
         exchange.normalizeHeaders();
-        if (exchange.openStsRequest() != null) {
-            exchange.target(exchange.openStsRequest().target(exchange.target()));
+        if (exchange.openActionRequest() != null) {
+            exchange.target(exchange.openActionRequest().target(exchange.target()));
         }
         Operation found = find(exchange, caller);
         exchange.context().operation(found.name(exchange));
@@ -206,6 +206,7 @@ final class RequestHandler extends Handler.Abstract {
     private static void recordCaller(Exchange exchange, Identity caller) {
         if (!caller.isAnonymous()) {
             exchange.context().authenticated(caller.user());
+            caller.role().ifPresent(role -> exchange.context().session(caller.sessionName()));
             return;
         }
         exchange.context().unsigned();
@@ -276,7 +277,7 @@ final class RequestHandler extends Handler.Abstract {
         UploadForm form = exchange.openForm();
         return form == null
                 ? authenticator.authenticate(
-                        exchange.method(), exchange.target(), exchange.headers(), exchange.openStsRequest())
+                        exchange.method(), exchange.target(), exchange.headers(), exchange.openActionRequest())
                 : authenticator.authenticate(form.fields(), exchange.headers());
     }
 

@@ -160,17 +160,18 @@ public final class S3Gateway implements AutoCloseable {
         KeyRing keys = new KeyRing(store, clock);
         SessionTokens tokens = new SessionTokens(keys, clock);
         ObjectEncryption encryption = encryption(settings, store, authorizer, keys, metrics);
-        List<Operation> operations = Operations.all(settings, authorizer, encryption, tokens, clock);
+        Authenticator authenticator = new Authenticator(
+                store,
+                tokens,
+                settings.get(S3Settings.SECRET_CACHE_TIME),
+                settings.get(S3Settings.OLD_SIGNATURES),
+                clock);
+        List<Operation> operations = Operations.all(settings, authorizer, encryption, tokens, authenticator, clock);
         RequestLogs logs = new RequestLogs(settings, authorizer, store, encryption, metrics, clock);
         RequestHandler handler = new RequestHandler(
                 new HostNames(settings.get(S3Settings.DOMAIN_NAME)),
                 new Routes(operations),
-                new Authenticator(
-                        store,
-                        tokens,
-                        settings.get(S3Settings.SECRET_CACHE_TIME),
-                        settings.get(S3Settings.OLD_SIGNATURES),
-                        clock),
+                authenticator,
                 authorizer,
                 new Permissions(operations, authorizer),
                 new CrossOrigin(store),

@@ -112,9 +112,9 @@ public final class S3Settings {
                     + " the heap. Each request still asks OM for the current object. 0 disables the cache.");
     public static final Setting<Duration> SECRET_CACHE_TIME = Setting.duration(
             "ozone.s3g.secret.cache.time",
-            "30s",
-            "The gateway caches an S3 secret for this time. A revoked secret may therefore keep working for this"
-                    + " long.");
+            "3s",
+            "The gateway caches an S3 secret and the policies of its user for this time. A revoked secret or"
+                    + " permission may therefore keep working for this long.");
 
     public static final Setting<Boolean> ACL_ENABLED = Setting.flag(
             "ozone.acl.enabled",

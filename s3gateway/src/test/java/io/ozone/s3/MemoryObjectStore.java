@@ -17,7 +17,6 @@ import io.ozone.client.PartPage;
 import io.ozone.client.PutOptions;
 import io.ozone.client.ReadRange;
 import io.ozone.client.RequestOrigin;
-import io.ozone.client.S3Secret;
 import io.ozone.client.UploadInfo;
 import io.ozone.client.UploadOptions;
 import io.ozone.client.UploadPage;
@@ -69,7 +68,7 @@ public final class MemoryObjectStore implements ObjectStore {
     /** What all users share. */
     private static final class Shared {
         final Map<String, MemoryBucket> buckets = new TreeMap<>();
-        final Map<String, S3Secret> secrets = new TreeMap<>();
+        final MemoryIdentities identities = new MemoryIdentities();
         final MemoryReads reads = new MemoryReads();
         final Map<String, EncryptionKey> encryptionKeys = new TreeMap<>();
         final MemorySink.Counts sinks = new MemorySink.Counts();
@@ -111,15 +110,11 @@ public final class MemoryObjectStore implements ObjectStore {
     }
 
     public void addSecret(String accessId, String secret, String owner) {
-        synchronized (shared) {
-            shared.secrets.put(accessId, new S3Secret(accessId, secret, owner));
-        }
+        shared.identities.setSecret(accessId, secret, owner);
     }
 
     void removeSecret(String accessId) {
-        synchronized (shared) {
-            shared.secrets.remove(accessId);
-        }
+        shared.identities.removeSecret(accessId);
     }
 
     void breakReadsOf(String part) {
@@ -236,14 +231,8 @@ public final class MemoryObjectStore implements ObjectStore {
     }
 
     @Override
-    public S3Secret secret(String accessId) {
-        synchronized (shared) {
-            S3Secret secret = shared.secrets.get(accessId);
-            if (secret == null) {
-                throw ErrorCode.ACCESS_ID_NOT_FOUND.failure("no %s", accessId);
-            }
-            return secret;
-        }
+    public MemoryIdentities identities() {
+        return shared.identities;
     }
 
     @Override

@@ -22,6 +22,7 @@ import io.ozone.wire.om.DeletedDirectory;
 import io.ozone.wire.om.DeletionHold;
 import io.ozone.wire.om.EncryptionKey;
 import io.ozone.wire.om.FileClaim;
+import io.ozone.wire.om.IdentityRow;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.Notification;
 import io.ozone.wire.om.NotificationTarget;
@@ -89,6 +90,7 @@ final class RowForm {
             Map.entry("notificationTable", Notification.getDefaultInstance()),
             Map.entry("notificationTargetTable", NotificationTarget.getDefaultInstance()),
             Map.entry(ENCRYPTION_KEYS, EncryptionKey.getDefaultInstance()),
+            Map.entry("identityTable", IdentityRow.getDefaultInstance()),
             Map.entry(S3_SECRETS, S3Secret.getDefaultInstance()),
             Map.entry("dTokenTable", DelegationTokenRow.getDefaultInstance()),
             Map.entry("certificates", CertificateRow.getDefaultInstance()),

@@ -1,6 +1,7 @@
 package io.ozone.cluster.node;
 
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.identity.IdentityNames;
 import io.ozone.common.settings.Environment;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -50,7 +51,7 @@ public record FirstAdministrator(String accessKey, String secretKey) {
         try {
             PBEKeySpec pair = new PBEKeySpec(
                     secretKey.toCharArray(), accessKey.getBytes(StandardCharsets.UTF_8), HASH_ROUNDS, Long.SIZE);
-            return "stored-key-pair-"
+            return IdentityNames.MARK
                     + HexFormat.of()
                             .formatHex(SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
                                     .generateSecret(pair)

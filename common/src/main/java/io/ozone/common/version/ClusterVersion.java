@@ -22,6 +22,9 @@ public final class ClusterVersion {
     /** The same version adds log entries with several commands or blocks. */
     public static final int BATCHED_ENTRIES = BACKUPS;
 
+    /** The same version adds users, groups, roles and policies. */
+    public static final int IDENTITIES = BACKUPS;
+
     public static final int LATEST = BACKUPS;
 
     private static final VersionRange UNREPORTED = VersionRange.newBuilder()

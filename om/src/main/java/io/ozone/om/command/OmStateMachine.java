@@ -7,6 +7,8 @@ import io.ozone.om.command.bucket.DeleteBucket;
 import io.ozone.om.command.bucket.DeleteBucketConfiguration;
 import io.ozone.om.command.bucket.PutBucketConfiguration;
 import io.ozone.om.command.bucket.SetBucketProperty;
+import io.ozone.om.command.identity.ChangeIdentities;
+import io.ozone.om.command.identity.SecretUsers;
 import io.ozone.om.command.key.AbortKey;
 import io.ozone.om.command.key.AbortMultipartUpload;
 import io.ozone.om.command.key.AllocateBlock;
@@ -142,7 +144,9 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
                             CommandCase.DELETE_DELEGATION_TOKENS,
                             OmCommand::getDeleteDelegationTokens,
                             DeleteDelegationTokens::apply)
-                    .on(CommandCase.SET_VERSION, (tx, stamp, command) -> OmReply.getDefaultInstance())
+                    .on(CommandCase.SET_VERSION, OmCommand::getSetVersion, SecretUsers::onVersion)
+                    .on(CommandCase.CHANGE_IDENTITIES, OmCommand::getChangeIdentities, ChangeIdentities::apply)
+                    .on(CommandCase.RECORD_KEY_USE, OmCommand::getRecordKeyUse, ChangeIdentities::recordUse)
                     .on(CommandCase.HOLD_DELETIONS, OmCommand::getHoldDeletions, HoldCommands::hold)
                     .on(CommandCase.RELEASE_HOLD, OmCommand::getReleaseHold, HoldCommands::release)
                     .on(CommandCase.LIMIT_HOLDS, OmCommand::getLimitHolds, HoldCommands::limit)

@@ -53,7 +53,8 @@ final class ReadOnly {
                 // A restore can revive a stolen secret, which must be revoked before it can write.
                 if (tx.contains(OmTables.META, OmTables.RESTORED)
                         && !command.hasRevokeS3Secret()
-                        && !command.hasSetS3Secret()) {
+                        && !command.hasSetS3Secret()
+                        && !command.hasChangeIdentities()) {
                     throw new Refusal(
                             ErrorCode.READ_ONLY,
                             "OM was restored from a backup, and takes no writes until 'ozone admin restore confirm'");

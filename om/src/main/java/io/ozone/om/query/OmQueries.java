@@ -45,7 +45,9 @@ public final class OmQueries {
         on(QueryCase.LIST_KEY_VERSIONS, OmQuery::getListKeyVersions, new ListKeyVersions(pages)::answer);
         on(QueryCase.LIST_MULTIPART_UPLOADS, OmQuery::getListMultipartUploads, new ListMultipartUploads(pages)::answer);
         on(QueryCase.LIST_PARTS, OmQuery::getListParts, new ListParts(pages)::answer);
-        on(QueryCase.GET_S3_SECRET, OmQuery::getGetS3Secret, GetS3Secret::answer);
+        handlers.put(QueryCase.GET_S3_SECRET, GetS3Secret::answer);
+        on(QueryCase.READ_IDENTITIES, OmQuery::getReadIdentities, new ReadIdentities(pages)::answer);
+        on(QueryCase.GET_PRINCIPAL, OmQuery::getGetPrincipal, GetPrincipal::answer);
         on(QueryCase.GET_ENCRYPTION_KEY, OmQuery::getGetEncryptionKey, GetEncryptionKey::answer);
         on(QueryCase.GET_PATH, OmQuery::getGetPath, GetPath::answer);
         on(QueryCase.CHECK_FILE, OmQuery::getCheckFile, GetPath::check);
@@ -80,6 +82,7 @@ public final class OmQueries {
         return switch (query.getQueryCase()) {
             case LIST_VOLUMES, LIST_BUCKETS, LIST_KEYS, LIST_KEY_VERSIONS, LIST_MULTIPART_UPLOADS, LIST_PARTS -> true;
             case GET_BUCKET_ACCESS, LIST_DIRECTORY, LIST_OPEN_FILES, LIST_SNAPSHOTS, LIST_CHANGES, PLAN_RESTORE -> true;
+            case GET_S3_SECRET, READ_IDENTITIES, GET_PRINCIPAL -> true;
             case LOOKUP_KEY ->
                 !query.getLookupKey().getVersionId().isEmpty()
                         || SnapshotQuery.of(query).isPresent();

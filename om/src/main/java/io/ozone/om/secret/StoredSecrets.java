@@ -5,6 +5,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.time.Clock;
 import io.ozone.common.token.SealingKeys;
 import io.ozone.wire.Caller;
+import io.ozone.wire.om.ChangeIdentitiesCommand;
 import io.ozone.wire.om.CreateEncryptionKeyCommand;
 import io.ozone.wire.om.EncryptionKey;
 import io.ozone.wire.om.EncryptionKeyVersion;
@@ -45,6 +46,15 @@ public final class StoredSecrets {
                 yield command.toBuilder()
                         .setSetS3Secret(
                                 set.toBuilder().clearSecret().setSealed(sealSecret(set.getAccessId(), set.getSecret())))
+                        .build();
+            }
+            case CHANGE_IDENTITIES -> {
+                ChangeIdentitiesCommand.Builder change = command.getChangeIdentities().toBuilder();
+                if (!change.getAccessId().isEmpty()) {
+                    change.setSealed(sealSecret(change.getAccessId(), change.getSecret()));
+                }
+                yield command.toBuilder()
+                        .setChangeIdentities(change.clearSecret())
                         .build();
             }
             case CREATE_ENCRYPTION_KEY -> {

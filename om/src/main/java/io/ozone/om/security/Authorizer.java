@@ -2,12 +2,14 @@ package io.ozone.om.security;
 
 import com.google.protobuf.Message;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.identity.IdentityNames;
 import io.ozone.kv.Reader;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
 import io.ozone.wire.Caller;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmQuery;
+import io.ozone.wire.om.RevokeS3SecretCommand;
 import io.ozone.wire.om.S3Secret;
 import io.ozone.wire.om.SetS3SecretCommand;
 import java.util.List;
@@ -172,6 +174,11 @@ public final class Authorizer {
         String user = rows.get(OmTables.S3_SECRETS, id).map(S3Secret::getUser).orElse(id);
         boolean givesAway = message instanceof SetS3SecretCommand set
                 && !(set.getUser().isEmpty() ? id : set.getUser()).equals(subject.user());
-        return !subject.anonymous() && user.equals(subject.user()) && !givesAway;
+        // A user whom IAM manages gets keys there, where they can be deactivated and can expire.
+        boolean managed = !(message instanceof RevokeS3SecretCommand)
+                && rows.get(OmTables.IDENTITIES, IdentityNames.user(user))
+                        .filter(row -> !row.getUser().getDefaultRights())
+                        .isPresent();
+        return !subject.anonymous() && user.equals(subject.user()) && !givesAway && !managed;
     }
 }

@@ -129,6 +129,8 @@ final class Rules {
         on(CommandCase.SET_S3_SECRET, Who.USER_OF_SECRET);
         on(CommandCase.REVOKE_S3_SECRET, Who.USER_OF_SECRET);
         on(CommandCase.CREATE_ENCRYPTION_KEY, Who.ADMINISTRATORS);
+        on(CommandCase.CHANGE_IDENTITIES, Who.ADMINISTRATORS);
+        on(CommandCase.RECORD_KEY_USE, Who.ADMINISTRATORS);
         on(CommandCase.SET_READ_ONLY, Who.ADMINISTRATORS);
 
         on(CommandCase.DELETE_OPEN_KEYS, Who.OM_ITSELF);
@@ -184,6 +186,8 @@ final class Rules {
         on(QueryCase.GET_ACL, named(READ_ACL));
         on(QueryCase.GET_S3_SECRET, Who.USER_OF_SECRET);
         on(QueryCase.GET_ENCRYPTION_KEY, Who.ADMINISTRATORS);
+        on(QueryCase.READ_IDENTITIES, Who.READING_ADMINISTRATORS);
+        on(QueryCase.GET_PRINCIPAL, Who.READING_ADMINISTRATORS);
         on(QueryCase.LIST_OPEN_FILES, Who.READING_ADMINISTRATORS);
         on(QueryCase.RENEW_LEASES, Who.EVERYBODY);
         on(QueryCase.GET_SPACE, Who.EVERYBODY);

@@ -5,6 +5,7 @@ import io.ozone.om.security.Authorizer;
 import io.ozone.om.state.Names;
 import io.ozone.om.state.Refusal;
 import io.ozone.wire.om.BucketLayout;
+import io.ozone.wire.om.ChangeIdentitiesCommand;
 import io.ozone.wire.om.CreateBucketCommand;
 import io.ozone.wire.om.CreateVolumeCommand;
 import io.ozone.wire.om.DeleteBucketCommand;
@@ -71,7 +72,8 @@ public final class Admission {
             case CREATE_DIRECTORY -> ready(paths.createDirectory(command));
             case RENAME_PATH -> ready(paths.rename(command));
             case DELETE_PATH -> ready(paths.delete(command));
-            case SET_READ_ONLY -> ready(command);
+            case SET_READ_ONLY, RECORD_KEY_USE -> ready(command);
+            case CHANGE_IDENTITIES -> ready(changeIdentities(command));
             case SYNC_FILE -> ready(keys.syncFile(command));
             case RECOVER_LEASE -> ready(paths.recoverLease(command));
             case APPEND_FILE -> ready(paths.append(command, keys.blockSize()));
@@ -247,6 +249,16 @@ public final class Admission {
         checkText("access id", request.getAccessId());
         checkText("secret", request.getSecret());
         return command;
+    }
+
+    private static OmCommand changeIdentities(OmCommand command) {
+        ChangeIdentitiesCommand request = command.getChangeIdentities();
+        if (!request.getAccessId().isEmpty()) {
+            checkText("secret", request.getSecret());
+        }
+        return command.toBuilder()
+                .setChangeIdentities(request.toBuilder().clearSealed())
+                .build();
     }
 
     private static OmCommand revokeS3Secret(OmCommand command) {

@@ -109,7 +109,7 @@ public final class OmService extends OzoneManagerImplBase {
         try {
             Caller caller = proven(claimed.getCaller());
             Identity.ofCall()
-                    .filter(identity -> claimed.hasSetS3Secret())
+                    .filter(identity -> claimed.hasSetS3Secret() || claimed.hasChangeIdentities())
                     .ifPresent(DelegationTokens::requireMaySetSecrets);
             command = caller == claimed.getCaller()
                     ? claimed
@@ -201,6 +201,8 @@ public final class OmService extends OzoneManagerImplBase {
                     || command.hasDeleteSnapshot()
                     || command.hasRestoreSnapshot()
                     || command.hasSetSnapshotSchedule()
+                    || command.hasChangeIdentities()
+                    || command.hasRecordKeyUse()
                     || !command.getCreateKey().getSourceKey().isEmpty()) {
                 Since.require(command, node.version());
             }

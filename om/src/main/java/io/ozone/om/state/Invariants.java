@@ -2,6 +2,7 @@ package io.ozone.om.state;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
+import io.ozone.common.identity.IdentityNames;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Table;
@@ -79,7 +80,19 @@ public final class Invariants {
         new SnapshotChecks(reader, invariants.violations).check(invariants.references);
         invariants.checkDeleted();
         invariants.checkEncryptionKeys();
+        invariants.checkAccessKeys();
         return invariants.violations;
+    }
+
+    private void checkAccessKeys() {
+        each(OmTables.IDENTITIES, (row, key) -> {
+            String user = key.getKey().getUser();
+            boolean whole = reader.contains(OmTables.IDENTITIES, IdentityNames.user(user))
+                    && reader.get(OmTables.S3_SECRETS, key.getName())
+                            .filter(secret -> secret.getUser().equals(user))
+                            .isPresent();
+            require(!key.hasKey() || whole, "access key %s of %s lacks its secret or its user", key.getName(), user);
+        });
     }
 
     private void checkVolumes() {

@@ -12,6 +12,7 @@ import io.ozone.wire.om.DeletedDirectory;
 import io.ozone.wire.om.DeletionHold;
 import io.ozone.wire.om.EncryptionKey;
 import io.ozone.wire.om.FileClaim;
+import io.ozone.wire.om.IdentityRow;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.Notification;
 import io.ozone.wire.om.NotificationTarget;
@@ -99,6 +100,10 @@ public final class OmTables {
     /** Access id → its secret. */
     public static final Table<String, S3Secret> S3_SECRETS =
             new Table<>("s3SecretTable", Codec.TEXT, Codec.message(S3Secret.parser()));
+
+    /** A user, group, role, policy, provider or access key of the S3 endpoint, named by {@code IdentityNames}. */
+    public static final Table<String, IdentityRow> IDENTITIES =
+            new Table<>("identityTable", Codec.TEXT, Codec.message(IdentityRow.parser()));
 
     /** Id → a delegation token that was given out and has neither expired nor been cancelled. */
     public static final Table<String, DelegationTokenRow> DELEGATION_TOKENS =
@@ -204,6 +209,7 @@ public final class OmTables {
                     SHARED_BLOCKS,
                     SNAPSHOT_RESTORES,
                     SNAPSHOT_SCHEDULES,
+                    IDENTITIES,
                     META));
 
     private OmTables() {}

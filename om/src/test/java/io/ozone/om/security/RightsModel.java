@@ -3,6 +3,7 @@ package io.ozone.om.security;
 import com.google.common.collect.Sets;
 import com.google.protobuf.Message;
 import io.ozone.common.acl.Right;
+import io.ozone.common.identity.IdentityNames;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Table;
@@ -203,6 +204,9 @@ final class RightsModel {
         if (List.of(OmTables.SNAPSHOTS, OmTables.SNAPSHOT_NAMES, OmTables.DELETED_SNAPSHOTS)
                 .contains(table)) {
             return has(Right.WRITE_ACL, Rows.bucketOf(row));
+        }
+        if (table == OmTables.IDENTITIES) {
+            return row.equals(IdentityNames.user(user)) || row.startsWith(IdentityNames.key(user, ""));
         }
         if (table == OmTables.S3_SECRETS) {
             return Stream.of(old, now)

@@ -2,9 +2,11 @@ package io.ozone.s3.access;
 
 import io.ozone.client.KeyInfo;
 import io.ozone.s3.access.Acl.Permission;
+import io.ozone.s3.iam.Rights;
 import io.ozone.s3.store.ObjectStore;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Maps ACL permissions to the actions that they allow. */
 final class AclRules {
@@ -31,9 +33,14 @@ final class AclRules {
      */
     private static final Set<String> OF_NEW_OBJECTS = Set.of("s3:PutObject", "s3:PutObjectTagging", "s3:PutObjectAcl");
 
+    /** Stands for an authenticated caller whom no grant names. */
+    private static final String UNNAMED = "";
+
     private AclRules() {}
 
-    static boolean grant(BucketAccessRules rules, PolicyContext context, AccessRequest request) {
+    /** @param user null = anonymous */
+    static boolean grant(
+            BucketAccessRules rules, String user, Rights rights, Supplier<KeyInfo> requested, AccessRequest request) {
         if (rules.owners().aclsAreOff()) {
             return false;
         }
@@ -41,20 +48,27 @@ final class AclRules {
         Permission ofBucket = request.making() && OF_NEW_OBJECTS.contains(request.action())
                 ? Permission.WRITE
                 : OF_BUCKETS.get(request.action());
-        if (ofBucket != null && rules.acl() != null && rules.acl().grants(context.user(), ofBucket, ignorePublic)) {
+        if (ofBucket != null
+                && rules.acl() != null
+                && rules.acl().grants(grantee(user, rights, rules.owner()), ofBucket, ignorePublic)) {
             return true;
         }
         Permission ofObject = request.making() || request.key().isEmpty() ? null : OF_OBJECTS.get(request.action());
         if (ofObject == null) {
             return false;
         }
-        KeyInfo object = context.object();
-        return object != null && grants(object, context.user(), ofObject, ignorePublic);
+        KeyInfo object = requested.get();
+        return object != null && grants(object, grantee(user, rights, Owners.kept(object)), ofObject, ignorePublic);
+    }
+
+    /** Without default rights, ownership grants nothing. Otherwise a writer would keep access when its policy goes. */
+    private static String grantee(String user, Rights rights, String owner) {
+        return !rights.hasDefaultRights() && owner.equals(user) ? UNNAMED : user;
     }
 
     private static boolean grants(KeyInfo object, String user, Permission wanted, boolean ignorePublic) {
         String text = object.metadata().get(ObjectStore.ACL_METADATA);
-        boolean owner = user != null && user.equals(Owners.kept(object));
+        boolean owner = user != null && !user.equals(UNNAMED) && user.equals(Owners.kept(object));
         if (owner && (text == null || wanted == Permission.READ_ACP || wanted == Permission.WRITE_ACP)) {
             return true;
         }

@@ -5,6 +5,8 @@ import io.ozone.s3.configuration.ObjectOwnership;
 import io.ozone.s3.configuration.PublicAccessBlock;
 import io.ozone.s3.error.S3Exception;
 import io.ozone.s3.policy.BucketPolicy;
+import io.ozone.s3.policy.BucketPolicy.Verdict;
+import io.ozone.s3.policy.Question;
 import io.ozone.wire.om.BucketAccess;
 import io.ozone.wire.om.BucketConfiguration;
 import io.ozone.wire.om.BucketConfigurationKind;
@@ -74,6 +76,16 @@ record BucketAccessRules(
 
     String owner() {
         return owners.bucketOwner();
+    }
+
+    /** What the bucket's policy says. The public access block can void its grants. */
+    Verdict verdict(Question question) {
+        if (policy == null) {
+            return Verdict.OPEN;
+        }
+        Verdict verdict = policy.decide(question);
+        boolean restricted = verdict == Verdict.ALLOWED && block.restrictsPublicBuckets() && policy.isPublic();
+        return restricted ? Verdict.OPEN : verdict;
     }
 
     /** Whether the policy, or an ACL in force, grants public access. */

@@ -2,7 +2,6 @@ package io.ozone.s3.access;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import com.github.benmanes.caffeine.cache.Ticker;
 import io.ozone.client.KeyInfo;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -12,11 +11,11 @@ import io.ozone.s3.auth.Identity;
 import io.ozone.s3.configuration.DefaultEncryption;
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.http.Exchange;
-import io.ozone.s3.policy.BucketPolicy;
 import io.ozone.s3.policy.BucketPolicy.Verdict;
 import io.ozone.s3.policy.Question;
 import io.ozone.s3.policy.S3Actions;
 import io.ozone.s3.store.ObjectStore;
+import io.ozone.s3.store.RecentAnswers;
 import java.time.Duration;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -24,17 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides whether a caller may perform an action on a bucket or an object. The rules, in order:
- *
- * <ol>
- *   <li>Temporary credentials allow only what their session policy allows, for the bucket's owner too.
- *   <li>The bucket's owner can always read, set and delete the bucket's policy.
- *   <li>A Deny in the policy wins over everything else.
- *   <li>The bucket's owner may do everything.
- *   <li>Other callers need a grant by the policy or an ACL. The public access block can void public grants.
- *   <li>With {@code ozone.acl.enabled} off, authenticated callers need no grant. Only the owners of the bucket and of
- *     the volume may change the bucket's configurations then.
- * </ol>
+ * Decides whether a caller may perform an action on a bucket or an object. Temporary credentials allow only what their
+ * session policy allows. Within that, {@link Ground} has the rules for policies and owners. Where these grant nothing
+ * and deny nothing, an ACL can.
  *
  * <p>A name in a snapshot needs the permission for its original name, and no Deny may apply to its long name.
  *
@@ -44,17 +35,13 @@ import org.slf4j.LoggerFactory;
 public final class BucketAuthorizer {
     private static final Logger LOG = LoggerFactory.getLogger(BucketAuthorizer.class);
     private static final int MAX_CACHED = 10_000;
-    /** Without these, a policy could lock everybody out for good. */
-    private static final Set<String> ALWAYS_THE_OWNERS =
-            Set.of(S3Actions.GET_BUCKET_POLICY, S3Actions.PUT_BUCKET_POLICY, S3Actions.DELETE_BUCKET_POLICY);
-
     /** The user who began an upload may list its parts and abort it. */
     private static final Set<String> OF_INITIATORS = Set.of("s3:AbortMultipartUpload", "s3:ListMultipartUploadParts");
 
     private final ObjectStore store;
     private final boolean strict;
     private final Clock clock;
-    private final Cache<String, BucketAccessRules> rules;
+    private final RecentAnswers<BucketAccessRules> rules;
     /** Logging configuration of each bucket at its last lookup. */
     private final Cache<String, LoggedBucket> logged =
             Caffeine.newBuilder().maximumSize(MAX_CACHED).build();
@@ -68,17 +55,12 @@ public final class BucketAuthorizer {
         this.store = store;
         this.strict = strict;
         this.clock = clock;
-        Ticker ticker = clock::nanos;
-        this.rules = Caffeine.newBuilder()
-                .maximumSize(MAX_CACHED)
-                .expireAfterWrite(keepTime)
-                .ticker(ticker)
-                .build();
+        this.rules = new RecentAnswers<>(MAX_CACHED, keepTime, clock, this::find);
     }
 
     /** Drops the cached rules; call it when the bucket's configurations may have changed. */
     public void forget(String bucket) {
-        rules.invalidate(bucket);
+        rules.forget(bucket);
     }
 
     /** Drops the cached rules of the request's buckets, and returns whether a name now stands for another bucket. */
@@ -143,7 +125,7 @@ public final class BucketAuthorizer {
             return false;
         }
         Verdict verdict =
-                verdict(rules, new LogDelivery(source.arn(), source.owner(), bucket + "/" + key, clock.millis()));
+                rules.verdict(new LogDelivery(source.arn(), source.owner(), bucket + "/" + key, clock.millis()));
         return verdict == Verdict.ALLOWED || (verdict == Verdict.OPEN && (!strict || rules.takesLogsByAcl()));
     }
 
@@ -199,14 +181,21 @@ public final class BucketAuthorizer {
     }
 
     /**
-     * Checks the session policy of temporary credentials, and nothing else.
+     * For an action on no existing bucket, about which only the caller's own rights decide.
      *
      * @throws io.ozone.s3.error.S3Exception AccessDenied
      */
-    public void requireOfSession(Exchange exchange, Identity caller, AccessRequest request) {
-        if (!caller.isWithinSession(context(exchange, caller, request))) {
+    public void requireWithoutBucket(Exchange exchange, Identity caller, AccessRequest request) {
+        Question question = context(exchange, caller, request);
+        if (!caller.isWithinSession(question)
+                || !Ground.withoutBucket(caller.rights(), question).allows()) {
             throw denied(caller, request);
         }
+    }
+
+    /** What the caller's own policies say, without the session policy. */
+    public Verdict ownVerdict(Exchange exchange, Identity caller, AccessRequest request) {
+        return caller.rights().decide(context(exchange, caller, request));
     }
 
     private static RuntimeException denied(Identity caller, AccessRequest request) {
@@ -260,8 +249,8 @@ public final class BucketAuthorizer {
             return allowsAs(exchange, caller, request, context, context);
         }
         Predicate<PolicyContext> allowed = asked -> allowsAs(exchange, caller, request, asked, original.in(asked))
-                && !caller.isDeniedBySession(asked)
-                && verdict(deciding(exchange, request.bucket()), asked) != Verdict.DENIED;
+                && !caller.isDenied(asked)
+                && deciding(exchange, request.bucket()).verdict(asked) != Verdict.DENIED;
         return allowed.test(context)
                 && (original.role() != OriginalName.Role.KEY
                         || context.today(original.name()).stream().allMatch(allowed));
@@ -288,17 +277,12 @@ public final class BucketAuthorizer {
             return false;
         }
         BucketAccessRules rules = deciding(exchange, request.bucket());
-        boolean owner = !caller.isAnonymous() && caller.user().equals(rules.owner());
-        if (owner && (rules.policy() == null || ALWAYS_THE_OWNERS.contains(request.action()))) {
-            return true;
+        Ground ground = Ground.of(caller.rights(), rules, question, strict);
+        if (ground != Ground.NO_GRANT) {
+            return ground.allows();
         }
-        Verdict verdict = verdict(rules, question);
-        return verdict != Verdict.DENIED
-                && (owner
-                        || verdict == Verdict.ALLOWED
-                        || isOpenTo(rules, caller, request)
-                        || isGranted(exchange, rules, context, request)
-                        || (OF_INITIATORS.contains(request.action()) && context.isInitiator()));
+        return isGranted(exchange, caller, rules, context, request)
+                || (OF_INITIATORS.contains(request.action()) && context.isInitiator());
     }
 
     /** Whether the caller may learn if the object exists: listing with its name as the prefix must be allowed. */
@@ -307,29 +291,12 @@ public final class BucketAuthorizer {
     }
 
     private static boolean isGranted(
-            Exchange exchange, BucketAccessRules rules, PolicyContext context, AccessRequest request) {
-        boolean granted = AclRules.grant(rules, context, request);
+            Exchange exchange, Identity caller, BucketAccessRules rules, PolicyContext context, AccessRequest request) {
+        boolean granted = AclRules.grant(rules, context.user(), caller.rights(), context::object, request);
         if (granted) {
             exchange.context().allowedByAcl();
         }
         return granted;
-    }
-
-    /** Whether the action needs no grant. */
-    private boolean isOpenTo(BucketAccessRules rules, Identity caller, AccessRequest request) {
-        return !strict
-                && !caller.isAnonymous()
-                && (!S3Actions.isConfiguring(request.action()) || caller.user().equals(rules.volumeOwner()));
-    }
-
-    private static Verdict verdict(BucketAccessRules rules, Question context) {
-        BucketPolicy policy = rules.policy();
-        if (policy == null) {
-            return Verdict.OPEN;
-        }
-        Verdict verdict = policy.decide(context);
-        boolean restricted = verdict == Verdict.ALLOWED && rules.block().restrictsPublicBuckets() && policy.isPublic();
-        return restricted ? Verdict.OPEN : verdict;
     }
 
     /** The rules that decide about a request. All calls for the request are bound to their bucket from now on. */
@@ -340,7 +307,7 @@ public final class BucketAuthorizer {
     }
 
     private BucketAccessRules rules(String bucket) {
-        return rules.get(bucket, this::find);
+        return rules.get(bucket);
     }
 
     private BucketAccessRules find(String bucket) {

@@ -74,14 +74,11 @@ final class PolicyContext implements Question {
 
     @Override
     public List<String> values(ConditionKey key, String name) {
+        return GlobalKeys.values(exchange, caller, nowMillis, key, name).orElseGet(() -> ofS3(key, name));
+    }
+
+    private List<String> ofS3(ConditionKey key, String name) {
         return switch (key) {
-            case SOURCE_IP -> List.of(exchange.remoteAddress());
-            case SECURE_TRANSPORT -> List.of(Boolean.toString(exchange.isSecure()));
-            case REFERER -> one(exchange.header("referer"));
-            case USER_AGENT -> one(exchange.header("user-agent"));
-            case CURRENT_TIME -> List.of(Instant.ofEpochMilli(nowMillis).toString());
-            case EPOCH_TIME -> List.of(Long.toString(nowMillis / 1000));
-            case USERNAME, USERID -> one(user());
             case SIGNATURE_VERSION -> one(caller.signatureVersion());
             case AUTH_TYPE -> one(authType());
             case VERSION_ID -> request.versionId().isEmpty() ? List.of() : List.of(request.versionId());
@@ -98,6 +95,7 @@ final class PolicyContext implements Question {
                         : List.of(Long.toString(Math.max(0, startMillis() - caller.signedMillis())));
             // The gateway terminates no TLS, and AWS services do not call it.
             case TLS_VERSION, SOURCE_ARN, SOURCE_ACCOUNT -> List.of();
+            case POLICY_ARN, ROLE_SESSION_NAME, EXTERNAL_ID -> List.of();
             default -> ofRequest(key, name);
         };
     }

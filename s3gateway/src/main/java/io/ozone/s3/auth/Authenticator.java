@@ -6,17 +6,20 @@ import io.ozone.s3.S3Settings;
 import io.ozone.s3.auth.Credentials.Credential;
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.error.S3Exception;
+import io.ozone.s3.http.ActionRequest;
 import io.ozone.s3.http.Parameter;
 import io.ozone.s3.http.QueryHeaders;
 import io.ozone.s3.http.RequestTarget;
-import io.ozone.s3.http.StsRequest;
+import io.ozone.s3.iam.Rights;
 import io.ozone.s3.store.ObjectStore;
+import io.ozone.wire.om.IdentityRow;
 import java.nio.charset.Charset;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import javax.crypto.SecretKey;
@@ -33,6 +36,8 @@ public final class Authenticator {
 
     /** Headers that browsers and CDNs add and that don't change what an operation does. */
     private static final Set<String> MAY_BE_UNSIGNED = Set.of("x-amz-user-agent", "x-amz-cf-id");
+
+    private static final Scope CONSOLE = new Scope("", "", "console");
 
     private final ObjectStore store;
     private final Credentials credentials;
@@ -55,10 +60,10 @@ public final class Authenticator {
     }
 
     /**
-     * @param call the STS request; null = a request for S3
+     * @param call the request to STS or IAM; null = a request for S3
      * @throws io.ozone.s3.error.S3Exception when the named user did not sign the request
      */
-    public Identity authenticate(String method, RequestTarget target, HttpFields headers, StsRequest call) {
+    public Identity authenticate(String method, RequestTarget target, HttpFields headers, ActionRequest call) {
         String token = token(target, headers);
         if (SignatureV2.isInHeader(headers) || SignatureV2.isInQuery(target)) {
             refuseSession(token);
@@ -110,16 +115,58 @@ public final class Authenticator {
      */
     public void requireValid(Identity caller) {
         if (caller.isSession()) {
-            parent(caller.session());
+            caller.update(credential(caller.session()).rights());
         } else if (!caller.isAnonymous()) {
             String accessId = caller.secret().accessId();
-            if (credentials.find(accessId, credential -> stillProves(credential.secret(), caller) ? caller : null)
-                    == null) {
+            Rights rights = credentials.find(
+                    accessId, credential -> stillProves(credential.secret(), caller) ? credential.rights() : null);
+            if (rights == null) {
                 throw S3Error.ACCESS_DENIED.failure(
                         "Access Denied: the secret of '%s' was replaced during the request; nothing was done",
                         accessId);
             }
+            caller.update(rights);
         }
+    }
+
+    /**
+     * Checks a key pair that a user has typed in. The result is good only for {@link SessionTokens#issueForConsole}.
+     *
+     * @throws io.ozone.s3.error.S3Exception InvalidAccessKeyId, SignatureDoesNotMatch
+     */
+    public Identity signIn(String accessId, String secret) {
+        return prove(
+                ofConsole(accessId), null, known -> Crypto.same(known, secret) ? signingKeys.of(known, CONSOLE) : null);
+    }
+
+    /**
+     * The caller who has got this token by signing in to the console.
+     *
+     * @throws io.ozone.s3.error.S3Exception InvalidToken, ExpiredToken
+     */
+    public Identity resume(String token) {
+        Session session = open(token, true);
+        return new Identity(
+                credential(session), signingKeys.of(session.secret(), CONSOLE), ofConsole(session.accessId()), session);
+    }
+
+    private Claim ofConsole(String accessId) {
+        return new Claim(accessId, CONSOLE, List.of(), "", "", clock.millis(), Claim.UNSIGNED_PAYLOAD, false, 0);
+    }
+
+    /** The role with this name, as it was a moment ago. */
+    public Optional<IdentityRow> role(String name) {
+        return credentials.role(name).map(role -> role.rights().principal());
+    }
+
+    /** Makes a change of identities take effect at this gateway at once. */
+    public void forget() {
+        credentials.forget();
+    }
+
+    /** The same for a change of one access key. */
+    public void forget(String accessId) {
+        credentials.forget(accessId);
     }
 
     private boolean stillProves(S3Secret secret, Identity caller) {
@@ -215,21 +262,44 @@ public final class Authenticator {
             if (key == null && !secret.former().isEmpty()) {
                 key = check.apply(secret.former());
             }
-            return key == null ? null : Identity.of(credential, key, claim, null);
+            return key == null ? null : new Identity(credential, key, claim, null);
         });
     }
 
     private Identity proveSession(Claim claim, String token, Function<String, SecretKey> check) {
+        if (!tokens.open(token).accessId().equals(claim.accessId())) {
+            throw SessionTokens.invalid();
+        }
+        Session session = open(token, false);
+        Credential credential = credential(session);
+        SecretKey key = check.apply(session.secret());
+        return key == null ? null : new Identity(credential, key, claim, session);
+    }
+
+    private Session open(String token, boolean console) {
         Session session = tokens.open(token);
-        if (!session.accessId().equals(claim.accessId())) {
+        if (session.console() != console) {
             throw SessionTokens.invalid();
         }
         if (clock.millis() >= session.expiresMillis()) {
             throw S3Error.EXPIRED_TOKEN.failure("The provided token has expired.");
         }
-        Credential parent = parent(session);
-        SecretKey key = check.apply(session.secret());
-        return key == null ? null : Identity.of(parent, key, claim, session);
+        return session;
+    }
+
+    /** The user or role whose permissions the session has. */
+    private Credential credential(Session session) {
+        AssumedRole assumed = session.role();
+        if (assumed == null) {
+            return parent(session);
+        }
+        if (!session.parentId().isEmpty()) {
+            parent(session);
+        }
+        return credentials
+                .role(assumed.name())
+                .filter(role -> role.rights().principal().getId().equals(assumed.id()))
+                .orElseThrow(() -> S3Error.INVALID_TOKEN.failure("The session has ended: its role was deleted"));
     }
 
     private Credential parent(Session session) {

@@ -1,84 +1,132 @@
 package io.ozone.s3.auth;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
-import com.github.benmanes.caffeine.cache.Ticker;
+import io.ozone.client.Identities;
 import io.ozone.client.S3Secret;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.error.S3Error;
+import io.ozone.s3.iam.Kind;
+import io.ozone.s3.iam.Rights;
 import io.ozone.s3.store.ObjectStore;
+import io.ozone.s3.store.RecentAnswers;
+import io.ozone.wire.om.IamAccessKey;
+import io.ozone.wire.om.IdentityRow;
+import io.ozone.wire.om.PrincipalRows;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A short-lived cache of secrets by access id. When a signature does not match, the secret is loaded again
- * before the request is refused, so a new secret works at once. A revoked one works until its cache entry
+ * A short-lived cache of secrets and rights, by access id or role. When a signature does not match, the secret is
+ * loaded again before the request is refused, so a new secret works at once. A revoked one works until its cache entry
  * expires.
  */
 final class Credentials {
     private static final int MAX_KEPT = 100_000;
+    private static final int MAX_ROLES = 10_000;
     private static final long FRESH_NANOS = Duration.ofSeconds(1).toNanos();
 
-    /** @param store with the permissions of the secret's user */
-    record Credential(S3Secret secret, ObjectStore store, long loadedNanos) {}
+    /**
+     * @param user a user's name or a role's ARN
+     * @param secret null for a role
+     * @param store with the permissions of that user
+     */
+    record Credential(
+            String user, S3Secret secret, IdentityRow key, Rights rights, ObjectStore store, long loadedNanos) {}
 
     private final ObjectStore store;
     private final Clock clock;
-    private final Cache<String, Credential> kept;
+    private final KeyUses uses;
+    private final RecentAnswers<Credential> keys;
+    private final RecentAnswers<Optional<Credential>> roles;
 
     Credentials(ObjectStore store, Duration keepTime, Clock clock) {
         this.store = store;
         this.clock = clock;
-        Ticker ticker = clock::nanos;
-        this.kept = Caffeine.newBuilder()
-                .maximumSize(MAX_KEPT)
-                .expireAfterWrite(keepTime)
-                .ticker(ticker)
-                .build();
+        this.uses = new KeyUses(clock);
+        this.keys = new RecentAnswers<>(MAX_KEPT, keepTime, clock, this::load);
+        this.roles = new RecentAnswers<>(MAX_ROLES, keepTime, clock, this::loadRole);
+    }
+
+    void forget() {
+        keys.forgetAll();
+        roles.forgetAll();
+    }
+
+    void forget(String accessId) {
+        keys.forget(accessId);
     }
 
     /**
      * What the check makes of the secret; null when it makes nothing of any.
      *
      * @param check asked once more, with a newer secret, before that is said
-     * @throws io.ozone.s3.error.S3Exception InvalidAccessKeyId
+     * @throws io.ozone.s3.error.S3Exception InvalidAccessKeyId, also for a key that is inactive or has expired
      */
     <T> T find(String accessId, Function<Credential, T> check) {
-        Credential known = kept.getIfPresent(accessId);
-        Credential credential = known != null ? known : load(accessId);
+        Credential credential = keys.get(accessId);
         T found = check.apply(credential);
-        if (found == null) {
-            credential = newerThan(credential);
-            found = credential == null ? null : check.apply(credential);
+        if (found == null && clock.nanos() - credential.loadedNanos() >= FRESH_NANOS) {
+            keys.forget(accessId);
+            credential = keys.get(accessId);
+            found = check.apply(credential);
+        }
+        if (found != null) {
+            requireActive(credential.key());
+            uses.record(credential.key(), credential.store());
         }
         return found;
     }
 
-    /** Loads the secret again; null when the cached one was loaded a moment ago. */
-    private Credential newerThan(Credential credential) {
-        if (clock.nanos() - credential.loadedNanos() < FRESH_NANOS) {
-            return null;
+    private void requireActive(IdentityRow row) {
+        IamAccessKey key = row.getKey();
+        if (key.getInactive()) {
+            throw S3Error.INVALID_ACCESS_KEY_ID.failure(
+                    "The access key '%s' is inactive; an administrator can activate it", row.getName());
         }
-        Credential newer = load(credential.secret().accessId());
-        return newer.secret().equals(credential.secret()) ? null : newer;
+        if (key.getExpiresMillis() != 0 && clock.millis() >= key.getExpiresMillis()) {
+            throw S3Error.INVALID_ACCESS_KEY_ID.failure(
+                    "The access key '%s' expired at %s; ask an administrator for a new one",
+                    row.getName(), Instant.ofEpochMilli(key.getExpiresMillis()));
+        }
     }
 
     private Credential load(String accessId) {
-        S3Secret secret;
+        Identities.Signer signer;
         try {
-            secret = store.secret(accessId);
+            signer = store.identities().signer(accessId);
         } catch (OzoneException e) {
             if (e.code() == ErrorCode.ACCESS_ID_NOT_FOUND) {
-                kept.invalidate(accessId);
                 throw S3Error.INVALID_ACCESS_KEY_ID.failure(
                         "The access key id '%s' is not known; 'ozone s3 getsecret' makes one", accessId);
             }
             throw e;
         }
-        Credential credential = new Credential(secret, store.as(secret.user()), clock.nanos());
-        kept.put(accessId, credential);
-        return credential;
+        String user = signer.secret().user();
+        PrincipalRows rows = signer.principal();
+        return new Credential(user, signer.secret(), rows.getKey(), Rights.of(rows), store.as(user), clock.nanos());
+    }
+
+    Optional<Credential> role(String name) {
+        return roles.get(name);
+    }
+
+    private Optional<Credential> loadRole(String name) {
+        PrincipalRows rows;
+        try {
+            rows = store.identities().principal(Kind.ROLE.row(name));
+        } catch (OzoneException e) {
+            // An OM of an earlier release or cluster version has no roles.
+            if (e.code() == ErrorCode.NOT_FINALIZED || e.code() == ErrorCode.NOT_IMPLEMENTED) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+        String arn = Kind.ROLE.arn(name);
+        return rows.hasPrincipal()
+                ? Optional.of(new Credential(arn, null, rows.getKey(), Rights.of(rows), store.as(arn), clock.nanos()))
+                : Optional.empty();
     }
 }

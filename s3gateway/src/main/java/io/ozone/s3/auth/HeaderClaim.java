@@ -2,8 +2,8 @@ package io.ozone.s3.auth;
 
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.error.S3Exception;
+import io.ozone.s3.http.ActionRequest;
 import io.ozone.s3.http.Api;
-import io.ozone.s3.http.StsRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -18,10 +18,10 @@ final class HeaderClaim {
     }
 
     /**
-     * Claim of an STS request. The gateway hashes the body itself: clients send no hash, and a sent one is not trusted.
+     * Claim of a request to STS or IAM. The gateway hashes the body itself: clients send no hash, and a sent one is not trusted.
      */
-    static Claim ofCall(HttpFields headers, StsRequest call) {
-        return read(headers, Api.STS, Crypto.hex(Crypto.sha256(call.body())));
+    static Claim ofCall(HttpFields headers, ActionRequest call) {
+        return read(headers, call.api(), Crypto.hex(Crypto.sha256(call.body())));
     }
 
     /** @param bodyHash null = taken from the header */

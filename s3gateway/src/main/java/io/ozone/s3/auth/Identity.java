@@ -5,10 +5,16 @@ import io.ozone.client.S3Secret;
 import io.ozone.s3.auth.Credentials.Credential;
 import io.ozone.s3.http.AccessBasis;
 import io.ozone.s3.http.Exchange;
+import io.ozone.s3.iam.Rights;
+import io.ozone.s3.policy.BucketPolicy.Verdict;
 import io.ozone.s3.policy.Question;
 import io.ozone.s3.store.ObjectStore;
+import io.ozone.wire.om.IdentityRow;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.crypto.SecretKey;
 
 /** The verified sender of a request, or an anonymous one. */
@@ -21,48 +27,78 @@ public final class Identity {
     private final SecretKey signingKey;
     private final Claim claim;
     private final S3Secret secret;
+    private final IdentityRow key;
     private final Session session;
+    /** Shared by the copies for one request, so that all see the rights that are read again after its body. */
+    private final AtomicReference<Rights> rights;
 
-    /**
-     * @param secret the user's; null = anonymous
-     * @param session null = none
-     */
-    private Identity(
-            String user, ObjectStore store, SecretKey signingKey, Claim claim, S3Secret secret, Session session) {
-        this.user = user;
+    private Identity(Identity other, ObjectStore store) {
+        this.user = other.user;
         this.store = store;
-        this.signingKey = signingKey;
-        this.claim = claim;
-        this.secret = secret;
-        this.session = session;
+        this.signingKey = other.signingKey;
+        this.claim = other.claim;
+        this.secret = other.secret;
+        this.key = other.key;
+        this.session = other.session;
+        this.rights = other.rights;
     }
 
     /** @param session null = none */
-    static Identity of(Credential credential, SecretKey signingKey, Claim claim, Session session) {
-        S3Secret secret = credential.secret();
-        return new Identity(secret.user(), credential.store(), signingKey, claim, secret, session);
+    Identity(Credential credential, SecretKey signingKey, Claim claim, Session session) {
+        this.user = credential.user();
+        this.store = credential.store();
+        this.signingKey = signingKey;
+        this.claim = claim;
+        this.secret = credential.secret();
+        this.key = credential.key();
+        this.session = session;
+        this.rights = new AtomicReference<>(credential.rights());
     }
 
     /** The sender of an unsigned request. @param store with the gateway's own permissions */
     static Identity anonymous(ObjectStore store) {
         Claim nothing = new Claim("", Scope.NONE, List.of(), "", "", 0, Claim.UNSIGNED_PAYLOAD, false, 0);
-        return new Identity(ANONYMOUS, store.as(ANONYMOUS), null, nothing, null, null);
+        Credential nobody =
+                new Credential(ANONYMOUS, null, IdentityRow.getDefaultInstance(), Rights.NONE, store.as(ANONYMOUS), 0);
+        return new Identity(nobody, null, nothing, null);
     }
 
     /** The same sender, with the store bound to one request. */
     public Identity forRequest(RequestOrigin request) {
-        return new Identity(user, store.forRequest(request), signingKey, claim, secret, session);
+        return new Identity(this, store.forRequest(request));
     }
 
     /** The same sender, whose store acts only on the buckets for which the request was authorized. */
     public Identity boundTo(AccessBasis basis) {
-        return new Identity(
-                user,
-                store.boundTo(basis::bucketId).expectingSnapshots(basis::expectsSnapshots),
-                signingKey,
-                claim,
-                secret,
-                session);
+        return new Identity(this, store.boundTo(basis::bucketId).expectingSnapshots(basis::expectsSnapshots));
+    }
+
+    /** The policies of the user or role, without the session policy. */
+    public Rights rights() {
+        return rights.get();
+    }
+
+    void update(Rights current) {
+        rights.set(current);
+    }
+
+    /** The row of the user's access key; empty for roles. */
+    public IdentityRow key() {
+        return key;
+    }
+
+    public Optional<AssumedRole> role() {
+        return Optional.ofNullable(session == null ? null : session.role());
+    }
+
+    /** Whether the caller has signed in to the console. */
+    public boolean isInConsole() {
+        return session != null && session.console();
+    }
+
+    /** When the session ends; empty = the caller uses an access key. */
+    public Optional<Instant> sessionEnd() {
+        return Optional.ofNullable(session).map(known -> Instant.ofEpochMilli(known.expiresMillis()));
     }
 
     /** Whether the request is not signed. */
@@ -85,12 +121,15 @@ public final class Identity {
         return session == null || session.policy() == null || session.policy().allows(question);
     }
 
-    /** Whether a Deny statement of the session policy applies. */
-    public boolean isDeniedBySession(Question question) {
-        return session != null && session.policy() != null && session.policy().denies(question);
+    /** Whether a Deny statement of the caller's own policies or of the session policy applies. */
+    public boolean isDenied(Question question) {
+        return rights().decide(question) == Verdict.DENIED
+                || (session != null
+                        && session.policy() != null
+                        && session.policy().decide(question) == Verdict.DENIED);
     }
 
-    /** The user's secret; for a session, the one that created it. */
+    /** The user's secret; for a session, the one that created it. Null for roles. */
     S3Secret secret() {
         return secret;
     }
@@ -123,6 +162,7 @@ public final class Identity {
         return claim.scope().equals(Scope.NONE) && claim.presigned() ? 0 : claim.timestampMillis();
     }
 
+    /** The user's name, or the role's ARN. */
     public String user() {
         return user;
     }

@@ -1,18 +1,22 @@
 package io.ozone.s3.auth;
 
 import io.ozone.client.S3Secret;
-import io.ozone.s3.policy.SessionPolicy;
+import io.ozone.s3.policy.IdentityPolicy;
 import java.nio.charset.StandardCharsets;
 import javax.crypto.SecretKey;
 
 /**
  * Temporary credentials, as their token holds them.
  *
- * @param parentId access id that requested them
+ * @param parentId access id that requested them; empty = a web identity did
+ * @param user of that access id
  * @param proof a MAC with the parent's secret, so that revoking the secret ends the session
  * @param name empty = none
  * @param policyText session policy; empty = none
  * @param policy the parsed policy; null = none
+ * @param role null = the session has its user's permissions
+ * @param console whether the token alone signs in to the console. Such a session signs no request, and no other token
+ *     signs in there: presigned URLs show their tokens
  */
 record Session(
         String accessId,
@@ -23,7 +27,9 @@ record Session(
         long expiresMillis,
         String name,
         String policyText,
-        SessionPolicy policy) {
+        IdentityPolicy policy,
+        AssumedRole role,
+        boolean console) {
 
     /** @throws io.ozone.s3.error.S3Exception MalformedPolicy */
     Session(
@@ -44,23 +50,44 @@ record Session(
                 expiresMillis,
                 name,
                 policyText,
-                policyText.isEmpty() ? null : SessionPolicy.parse(policyText));
+                policyText.isEmpty() ? null : IdentityPolicy.parse(policyText),
+                null,
+                false);
     }
 
-    /** @throws io.ozone.s3.error.S3Exception MalformedPolicy */
-    static Session begin(
-            String accessId, String secret, S3Secret parent, long expiresMillis, String name, String policy) {
-        Session unproved =
-                new Session(accessId, secret, parent.accessId(), parent.user(), "", expiresMillis, name, policy);
+    /** A session without a parent. @throws io.ozone.s3.error.S3Exception MalformedPolicy */
+    static Session begin(String accessId, String secret, long expiresMillis, String name, String policy) {
+        return new Session(accessId, secret, "", "", "", expiresMillis, name, policy);
+    }
+
+    Session with(AssumedRole assumed, boolean ofConsole) {
+        return new Session(
+                accessId, secret, parentId, user, proof, expiresMillis, name, policyText, policy, assumed, ofConsole);
+    }
+
+    /** The same session, which ends when this secret is revoked. */
+    Session of(S3Secret parent) {
+        return provedBy(parent, provedBy(parent, "").proofBy(parent.secret()));
+    }
+
+    private Session provedBy(S3Secret parent, String mac) {
         return new Session(
                 accessId,
                 secret,
                 parent.accessId(),
                 parent.user(),
-                unproved.proofBy(parent.secret()),
+                mac,
                 expiresMillis,
                 name,
-                policy);
+                policyText,
+                policy,
+                role,
+                console);
+    }
+
+    /** Whether earlier releases understand it. */
+    boolean isPlain() {
+        return role == null && !console;
     }
 
     /** Of all that a session is: who knows how tokens are sealed can't make more of one that he was given. */
@@ -68,7 +95,7 @@ record Session(
         SecretKey key = Crypto.key(parentSecret.getBytes(StandardCharsets.UTF_8));
         String all = String.join(
                 "\n",
-                "session",
+                isPlain() ? "session" : "session " + console + " " + (role == null ? "" : role.id()),
                 accessId,
                 secret,
                 Long.toString(expiresMillis),

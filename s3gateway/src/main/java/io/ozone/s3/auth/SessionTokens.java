@@ -7,6 +7,7 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.error.S3Exception;
+import io.ozone.s3.iam.Kind;
 import io.ozone.s3.keys.KeyRing;
 import io.ozone.s3.keys.Sealed;
 import java.io.ByteArrayInputStream;
@@ -30,21 +31,20 @@ import java.util.Optional;
  *
  * <p>A session ends with its time, or when the secret of the access id that asked for it is revoked or replaced. The
  * token carries an HMAC that only that secret can make, and each request checks it against the secret, which gateways
- * cache. So the cluster's key alone forges no session.
+ * cache. The session of a web identity has no such secret, and ends when its role is deleted.
  *
  * <p>A token is the base64 of one byte for the format, the number of the key's version, and the sealed session. Tokens
  * in use are cached, as clients send them with each request.
  */
 public final class SessionTokens {
     private static final String KEY = "sts";
-    private static final byte FORMAT = 1;
-    private static final byte[] ABOUT = "session token 1".getBytes(StandardCharsets.US_ASCII);
+    private static final byte PLAIN = 1;
+    /** Adds the role and the console. Earlier gateways refuse it, and would otherwise ignore the role. */
+    private static final byte EXTENDED = 2;
     /** Far more than any has, and less than all headers may have. */
     private static final int MAX_LENGTH = 8 << 10;
 
     private static final String ACCESS_ID_PREFIX = "ASIA";
-    private static final int ACCESS_ID_LENGTH = 16;
-    private static final String ACCESS_ID_LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
     private static final int SECRET_BYTES = 30;
 
     private static final long MAX_KEPT_BYTES = 32 << 20;
@@ -77,18 +77,40 @@ public final class SessionTokens {
      * @throws io.ozone.s3.error.S3Exception MalformedPolicy, PackedPolicyTooLarge
      */
     public Issued issue(Identity parent, Duration time, String name, String policy) {
+        return seal(begin(time, name, policy).of(parent.secret()));
+    }
+
+    /** As {@link #issue}, with the permissions of a role that the user may assume. */
+    public Issued issueForRole(Identity parent, AssumedRole role, Duration time, String name, String policy) {
+        return seal(begin(time, name, policy).with(role, false).of(parent.secret()));
+    }
+
+    /** For a web identity that may assume the role. @param console whether the token is for {@link Authenticator#resume} */
+    public Issued issueForWebIdentity(AssumedRole role, Duration time, String name, String policy, boolean console) {
+        return seal(begin(time, name, policy).with(role, console));
+    }
+
+    /** A token for {@link Authenticator#resume}. @param user from {@link Authenticator#signIn} */
+    public Issued issueForConsole(Identity user, Duration time) {
+        return seal(begin(time, "", "").with(null, true).of(user.secret()));
+    }
+
+    private Session begin(Duration time, String name, String policy) {
         Instant expires = Instant.ofEpochSecond(clock.millis() / 1000).plus(time);
-        Session session = Session.begin(
-                newAccessId(),
-                Base64.getEncoder().encodeToString(Sealed.random(SECRET_BYTES)),
-                parent.secret(),
-                expires.toEpochMilli(),
-                name,
-                policy);
+        String secret = Base64.getEncoder().encodeToString(Sealed.random(SECRET_BYTES));
+        return Session.begin(Kind.randomId(ACCESS_ID_PREFIX), secret, expires.toEpochMilli(), name, policy);
+    }
+
+    private static byte[] about(byte format) {
+        return ("session token " + format).getBytes(StandardCharsets.US_ASCII);
+    }
+
+    private Issued seal(Session session) {
+        byte format = session.isPlain() ? PLAIN : EXTENDED;
         KeyRing.Version key = keys.newest(KEY, true);
-        byte[] sealed = Sealed.seal(key.material(), bytes(session), ABOUT);
+        byte[] sealed = Sealed.seal(key.material(), bytes(session), about(format));
         byte[] token = ByteBuffer.allocate(1 + Integer.BYTES + sealed.length)
-                .put(FORMAT)
+                .put(format)
                 .putInt(key.number())
                 .put(sealed)
                 .array();
@@ -97,15 +119,7 @@ public final class SessionTokens {
             throw S3Error.PACKED_POLICY_TOO_LARGE.failure(
                     "The token would have %d characters; it may have %d", text.length(), MAX_LENGTH);
         }
-        return new Issued(session.accessId(), session.secret(), text, expires);
-    }
-
-    private static String newAccessId() {
-        StringBuilder id = new StringBuilder(ACCESS_ID_PREFIX);
-        for (byte random : Sealed.random(ACCESS_ID_LENGTH)) {
-            id.append(ACCESS_ID_LETTERS.charAt(random & 31));
-        }
-        return id.toString();
+        return new Issued(session.accessId(), session.secret(), text, Instant.ofEpochMilli(session.expiresMillis()));
     }
 
     /** @throws io.ozone.s3.error.S3Exception InvalidToken when it is none that a gateway of this cluster has made */
@@ -135,11 +149,15 @@ public final class SessionTokens {
         // The last letter may have bits that mean nothing.
         boolean exact = Base64.getEncoder().encodeToString(bytes).equals(token);
         ByteBuffer from = ByteBuffer.wrap(bytes);
-        if (!exact || from.remaining() < 1 + Integer.BYTES || from.get() != FORMAT) {
+        if (!exact || from.remaining() < 1 + Integer.BYTES) {
+            return Optional.empty();
+        }
+        byte format = from.get();
+        if (format != PLAIN && format != EXTENDED) {
             return Optional.empty();
         }
         return key(from.getInt())
-                .flatMap(key -> Sealed.open(key.material(), from, ABOUT))
+                .flatMap(key -> Sealed.open(key.material(), from, about(format)))
                 .map(SessionTokens::session);
     }
 
@@ -166,6 +184,13 @@ public final class SessionTokens {
             out.writeLong(session.expiresMillis());
             out.writeUTF(session.name());
             out.writeUTF(session.policyText());
+            if (!session.isPlain()) {
+                out.writeBoolean(session.console());
+                out.writeBoolean(session.role() != null);
+            }
+            if (session.role() != null) {
+                session.role().writeTo(out);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException("a session has no text as long as that", e);
         }
@@ -175,7 +200,7 @@ public final class SessionTokens {
     private static Session session(byte[] bytes) {
         try {
             DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
-            return new Session(
+            Session session = new Session(
                     in.readUTF(),
                     in.readUTF(),
                     in.readUTF(),
@@ -184,6 +209,11 @@ public final class SessionTokens {
                     in.readLong(),
                     in.readUTF(),
                     in.readUTF());
+            if (in.available() == 0) {
+                return session;
+            }
+            boolean console = in.readBoolean();
+            return session.with(in.readBoolean() ? AssumedRole.readFrom(in) : null, console);
         } catch (IOException e) {
             throw new UncheckedIOException("what a gateway has sealed is whole", e);
         }

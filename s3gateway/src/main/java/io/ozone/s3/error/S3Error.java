@@ -70,6 +70,14 @@ public enum S3Error {
     VALIDATION_ERROR("ValidationError", 400),
     CONTENT_SHA256_MISMATCH("XAmzContentSHA256Mismatch", 400),
 
+    // Of IAM.
+    CONCURRENT_MODIFICATION("ConcurrentModification", 409),
+    DELETE_CONFLICT("DeleteConflict", 409),
+    ENTITY_ALREADY_EXISTS("EntityAlreadyExists", 409),
+    LIMIT_EXCEEDED("LimitExceeded", 409),
+    NO_SUCH_ENTITY("NoSuchEntity", 404),
+    UNMODIFIABLE_ENTITY("UnmodifiableEntity", 400),
+
     // As STS words them.
     STS_EXPIRED_TOKEN("ExpiredToken", 403),
     STS_INCOMPLETE_SIGNATURE("IncompleteSignature", 400),

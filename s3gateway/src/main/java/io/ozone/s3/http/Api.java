@@ -4,7 +4,9 @@ package io.ozone.s3.http;
 public enum Api {
     S3("s3"),
     /** AWS' Security Token Service: temporary credentials. */
-    STS("sts");
+    STS("sts"),
+    /** AWS' Identity and Access Management: users, groups, roles and policies. */
+    IAM("iam");
 
     private final String service;
 

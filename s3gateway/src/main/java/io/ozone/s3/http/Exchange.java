@@ -50,7 +50,7 @@ public final class Exchange {
     private RequestTarget target;
     private UploadForm form;
     private Api api = Api.S3;
-    private StsRequest stsRequest;
+    private ActionRequest actionRequest;
     private final Map<String, String> errorHeaders = new HashMap<>(4);
     private final RequestBody body;
     private final ResponseWriter writer;
@@ -209,12 +209,13 @@ public final class Exchange {
      *
      * @return null when the request is for S3
      */
-    public StsRequest openStsRequest() throws IOException {
-        if (stsRequest == null && StsRequest.isSent(this)) {
+    public ActionRequest openActionRequest() throws IOException {
+        if (actionRequest == null && ActionRequest.isSent(this)) {
             api = Api.STS;
-            stsRequest = StsRequest.read(this);
+            actionRequest = ActionRequest.read(this);
+            api = actionRequest.api();
         }
-        return stsRequest;
+        return actionRequest;
     }
 
     /** Protocol of the response. */

@@ -13,6 +13,7 @@ public final class RequestContext {
     public static final String NO_OPERATION = "none";
 
     private final String requestId;
+    private volatile String session = "";
     private final LongSupplier nanos;
     private final long startNanos;
     private long receivedNanos;
@@ -40,6 +41,16 @@ public final class RequestContext {
     /** Records the user whose signature was verified. */
     public void authenticated(String name) {
         user = name;
+    }
+
+    /** The name of a role's session, which tells the users of one role apart. */
+    public void session(String name) {
+        session = name;
+    }
+
+    /** Empty = the caller has assumed no role. */
+    public String session() {
+        return session;
     }
 
     public boolean isAuthenticated() {

@@ -5,6 +5,7 @@ import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.S3Settings;
 import io.ozone.s3.access.BucketAuthorizer;
+import io.ozone.s3.auth.Authenticator;
 import io.ozone.s3.auth.SessionTokens;
 import io.ozone.s3.bucketlogging.LogNames;
 import io.ozone.s3.encryption.ObjectEncryption;
@@ -19,6 +20,7 @@ import io.ozone.s3.operation.bucket.HeadBucket;
 import io.ozone.s3.operation.configuration.BucketConfigurations;
 import io.ozone.s3.operation.configuration.GetBucketVersioning;
 import io.ozone.s3.operation.configuration.PutBucketVersioning;
+import io.ozone.s3.operation.iam.IamOperations;
 import io.ozone.s3.operation.listing.ListBuckets;
 import io.ozone.s3.operation.listing.ListObjectVersions;
 import io.ozone.s3.operation.listing.ListObjects;
@@ -67,6 +69,7 @@ public final class Operations {
             BucketAuthorizer authorizer,
             ObjectEncryption encryption,
             SessionTokens tokens,
+            Authenticator authenticator,
             Clock clock) {
         String region = settings.get(S3Settings.REGION);
         int pageLimit = settings.get(S3Settings.LIST_MAX_KEYS);
@@ -105,14 +108,15 @@ public final class Operations {
                 new GetBucketLocation(region),
                 new GetBucketVersioning(),
                 new PutBucketVersioning(),
-                new ListBuckets(SecuritySettings.checksRights(settings, S3Settings.ACL_ENABLED)),
+                new ListBuckets(SecuritySettings.checksRights(settings, S3Settings.ACL_ENABLED), authorizer),
                 new GetAcl("GetBucketAcl", Level.BUCKET, authorizer),
                 new PutAcl("PutBucketAcl", Level.BUCKET, authorizer),
                 new GetAcl("GetObjectAcl", Level.OBJECT, authorizer),
                 new PutAcl("PutObjectAcl", Level.OBJECT, authorizer),
-                new AssumeRole(tokens),
+                new AssumeRole(tokens, authenticator, clock),
                 new GetSessionToken(tokens),
                 new GetCallerIdentity()));
+        all.addAll(IamOperations.all(authenticator, clock));
         return List.copyOf(all);
     }
 }

@@ -10,6 +10,8 @@ import io.ozone.s3.http.Exchange;
 import io.ozone.s3.http.RequestTarget;
 import io.ozone.s3.operation.acl.AccessControl;
 import io.ozone.s3.operation.bucket.CreateBucket;
+import io.ozone.s3.operation.iam.IamOperation;
+import io.ozone.s3.operation.listing.ListBuckets;
 import io.ozone.s3.operation.lock.ObjectLocks;
 import io.ozone.s3.operation.object.CopyObject;
 import io.ozone.s3.operation.object.ObjectVersion;
@@ -70,7 +72,7 @@ public final class Permissions {
         rule("GetSessionToken", NO_SESSION);
         rule("AssumeRole", NO_SESSION);
 
-        rule("ListBuckets", known(exchange -> List.of(AccessRequest.of("s3:ListAllMyBuckets", "*", "", ""))));
+        rule("ListBuckets", known(exchange -> List.of(ListBuckets.LISTING)));
         rule("CreateBucket", known(Permissions::makingOfBucket));
 
         rule("GetObject", versioned(S3Actions.GET_OBJECT, GET_VERSION));
@@ -137,11 +139,11 @@ public final class Permissions {
         rule("Delete" + name, plain("s3:Put" + action));
     }
 
-    /** For operations on no existing bucket: every authenticated caller may, within the session policy. */
-    private static Rule known(AccessNeeds ofSession) {
+    /** For operations on no existing bucket: only the caller's own rights decide. */
+    private static Rule known(AccessNeeds needs) {
         return (authorizer, exchange, caller) -> {
             BucketAuthorizer.requireKnown(caller);
-            ofSession.of(exchange).forEach(request -> authorizer.requireOfSession(exchange, caller, request));
+            needs.of(exchange).forEach(request -> authorizer.requireWithoutBucket(exchange, caller, request));
         };
     }
 
@@ -328,7 +330,7 @@ public final class Permissions {
     /** @throws IllegalStateException when an operation has no rule */
     public Permissions(List<Operation> operations, BucketAuthorizer authorizer) {
         for (Operation operation : operations) {
-            if (!RULES.containsKey(operation.match().name())) {
+            if (rule(operation) == null) {
                 throw new IllegalStateException(
                         operation.match().name() + " does not say which permission it needs; add it to this table");
             }
@@ -338,7 +340,14 @@ public final class Permissions {
 
     /** @throws io.ozone.s3.error.S3Exception AccessDenied */
     public void require(Operation operation, Exchange exchange, Identity caller) {
-        RULES.get(operation.match().name()).require(authorizer, exchange, caller);
+        rule(operation).require(authorizer, exchange, caller);
+    }
+
+    /** An operation of IAM checks the permission of its own name. */
+    private static Rule rule(Operation operation) {
+        return operation instanceof IamOperation
+                ? KNOWN
+                : RULES.get(operation.match().name());
     }
 
     /** Whether the caller may learn if the requested object exists. */

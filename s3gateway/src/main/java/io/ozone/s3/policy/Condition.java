@@ -4,6 +4,7 @@ import io.ozone.s3.error.S3Error;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -105,30 +106,41 @@ final class Condition {
     boolean holds(Question question, boolean allows) {
         List<String> actual = question.values(key, tag);
         if (operator == ConditionOperator.NULL) {
-            return passes(Boolean.toString(actual.isEmpty()), null);
+            return passes(Boolean.toString(actual.isEmpty()), question);
         }
         if (actual.isEmpty()) {
             return ifExists || quantifier == Quantifier.ALL || (quantifier == Quantifier.ONE && operator.isNegated());
         }
         if (key.isGrant()) {
-            return holdsForGrantees(grantees(actual.get(0)), question.user(), allows);
+            return holdsForGrantees(grantees(actual.get(0)), question, allows);
         }
-        return quantifier == Quantifier.ANY
-                ? actual.stream().anyMatch(value -> passes(value, question.user()))
-                : actual.stream().allMatch(value -> passes(value, question.user()));
+        // A provider decides whether it sends a claim as one value or as a list.
+        boolean any = quantifier == Quantifier.ONE && key == ConditionKey.CLAIM && !operator.isNegated();
+        return quantifier == Quantifier.ANY || any
+                ? actual.stream().anyMatch(value -> passes(value, question))
+                : actual.stream().allMatch(value -> passes(value, question));
     }
 
     /** A statement that forbids a grantee also forbids each list with that grantee. Others compare the whole list. */
-    private boolean holdsForGrantees(String list, String user, boolean allows) {
+    private boolean holdsForGrantees(String list, Question question, boolean allows) {
         Stream<String> values = Stream.concat(Stream.of(list), Stream.of(list.split(",")));
         if (allows != operator.isNegated()) {
-            return passes(list, user);
+            return passes(list, question);
         }
-        return allows ? values.allMatch(value -> passes(value, user)) : values.anyMatch(value -> passes(value, user));
+        return allows
+                ? values.allMatch(value -> passes(value, question))
+                : values.anyMatch(value -> passes(value, question));
     }
 
-    private boolean passes(String actual, String user) {
-        return tests.stream().anyMatch(test -> test.passes(actual, user)) != operator.isNegated();
+    private boolean passes(String actual, Question question) {
+        return tests.stream().anyMatch(test -> test.passes(actual, question)) != operator.isNegated();
+    }
+
+    /** @throws io.ozone.s3.error.S3Exception MalformedPolicy when it names another claim */
+    void requireClaim(Predicate<String> known) {
+        if (key == ConditionKey.CLAIM && !known.test(tag)) {
+            throw ConditionKey.invalid(tag);
+        }
     }
 
     /** Whether it limits the callers or their addresses, so that the statement is not public. */
@@ -144,12 +156,13 @@ final class Condition {
             case STRING_LIKE:
                 return (key == ConditionKey.USERNAME
                                 || key == ConditionKey.USERID
+                                || key == ConditionKey.PRINCIPAL_ARN
                                 || key == ConditionKey.SOURCE_ARN
                                 || key == ConditionKey.SOURCE_ACCOUNT)
                         && areFixed();
             case ARN_EQUALS:
             case ARN_LIKE:
-                return areFixed();
+                return key != ConditionKey.POLICY_ARN && areFixed();
             default:
                 return false;
         }

@@ -1,7 +1,9 @@
 package io.ozone.s3.policy;
 
 import io.ozone.s3.error.S3Error;
+import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** The supported condition keys. */
 public enum ConditionKey {
@@ -13,6 +15,20 @@ public enum ConditionKey {
     EPOCH_TIME("aws:EpochTime", Type.DATE),
     USERNAME("aws:username", Type.TEXT),
     USERID("aws:userid", Type.TEXT),
+    /** Of the user, or of the role in all its sessions. */
+    PRINCIPAL_ARN("aws:PrincipalArn", Type.ARN),
+    PRINCIPAL_TYPE("aws:PrincipalType", Type.TEXT),
+    /** With the name of a tag behind it. */
+    PRINCIPAL_TAG("aws:PrincipalTag/", Type.TEXT),
+    /** Present only for the sessions of roles. */
+    TOKEN_ISSUE_TIME("aws:TokenIssueTime", Type.DATE),
+    FEDERATED_PROVIDER("aws:FederatedProvider", Type.TEXT),
+    /** The policy that a request attaches or detaches. */
+    POLICY_ARN("iam:PolicyARN", Type.ARN),
+    ROLE_SESSION_NAME("sts:RoleSessionName", Type.TEXT),
+    EXTERNAL_ID("sts:ExternalId", Type.TEXT),
+    /** A claim of a web identity, written {@code PROVIDER:CLAIM}. The whole text is its name. */
+    CLAIM("", Type.TEXT),
     /** Bucket on whose behalf a service calls; never present for users. */
     SOURCE_ARN("aws:SourceArn", Type.ARN),
     /** Owner of that bucket. */
@@ -69,6 +85,11 @@ public enum ConditionKey {
         ARN
     }
 
+    /** The claims that a session keeps. A trust policy sees all claims of the token. */
+    public static final List<String> SESSION_CLAIMS = List.of("sub", "aud", "email", "preferred_username");
+
+    private static final Pattern OF_PROVIDER = Pattern.compile("(?!(?i:aws|s3|iam|sts):)[^:]+:.+");
+
     private final String text;
     private final Type type;
 
@@ -79,23 +100,34 @@ public enum ConditionKey {
 
     /** @throws io.ozone.s3.error.S3Exception MalformedPolicy */
     static ConditionKey of(String written) {
+        if (OF_PROVIDER.matcher(written).matches()) {
+            return CLAIM;
+        }
         for (ConditionKey key : values()) {
             boolean same = key.namesTag()
                     ? written.length() > key.text.length()
                             && written.toLowerCase(Locale.ROOT).startsWith(key.text.toLowerCase(Locale.ROOT))
                     : written.equalsIgnoreCase(key.text);
-            if (same) {
+            if (same && key != CLAIM) {
                 return key;
             }
         }
-        throw S3Error.MALFORMED_POLICY
+        throw invalid(written);
+    }
+
+    static boolean isSessionClaim(String written) {
+        return SESSION_CLAIMS.contains(written.substring(written.lastIndexOf(':') + 1));
+    }
+
+    static RuntimeException invalid(String written) {
+        return S3Error.MALFORMED_POLICY
                 .failure("Policy has an invalid condition key: '%s'", written)
                 .with("Detail", written);
     }
 
     /** The tag that a key names as it is written; empty for keys that name none. */
     String tag(String written) {
-        return namesTag() ? written.substring(text.length()) : "";
+        return namesTag() || this == CLAIM ? written.substring(text.length()) : "";
     }
 
     /** As policies write it. */

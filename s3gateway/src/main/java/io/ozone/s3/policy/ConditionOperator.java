@@ -44,8 +44,7 @@ enum ConditionOperator {
 
     /** One value of a policy; says whether what a request has is so. */
     interface Test {
-        /** @param user null = anonymous */
-        boolean passes(String actual, String user);
+        boolean passes(String actual, Question question);
     }
 
     private static final int ARN_PARTS = 6;
@@ -113,12 +112,12 @@ enum ConditionOperator {
         if (!value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false")) {
             throw new IllegalArgumentException(value);
         }
-        return (actual, user) -> value.equalsIgnoreCase(actual);
+        return (actual, question) -> value.equalsIgnoreCase(actual);
     }
 
     private static Test address(String value) {
         Cidr range = Cidr.parse(value);
-        return (actual, user) -> range.holds(actual);
+        return (actual, question) -> range.holds(actual);
     }
 
     /** Matches part by part, so that a star does not cross a colon; the last part takes the rest. */
@@ -129,17 +128,17 @@ enum ConditionOperator {
         if (wanted.size() != ARN_PARTS && !value.equals("*")) {
             throw new IllegalArgumentException(value);
         }
-        return (actual, user) -> {
+        return (actual, question) -> {
             String[] parts = actual.split(":", wanted.size());
             return parts.length == wanted.size()
                     && IntStream.range(0, parts.length)
-                            .allMatch(i -> wanted.get(i).matches(parts[i], user));
+                            .allMatch(i -> wanted.get(i).matches(parts[i], question));
         };
     }
 
     private Test number(String value) {
         BigDecimal wanted = new BigDecimal(value);
-        return (actual, user) -> {
+        return (actual, question) -> {
             try {
                 return order().test(new BigDecimal(actual).compareTo(wanted));
             } catch (NumberFormatException e) {
@@ -151,7 +150,7 @@ enum ConditionOperator {
 
     private Test date(String value) {
         Instant wanted = instant(value);
-        return (actual, user) -> order().test(instant(actual).compareTo(wanted));
+        return (actual, question) -> order().test(instant(actual).compareTo(wanted));
     }
 
     /** A date, a time, or seconds since 1970. */

@@ -3,22 +3,27 @@ package io.ozone.s3.policy;
 import io.ozone.s3.error.S3Error;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * A pattern in a policy. A star matches any text, a question mark any character, and a variable the caller's name.
- * Wildcards in that name have no effect.
+ * A pattern in a policy. A star matches any text, a question mark any character, and a variable a value of the
+ * request. Wildcards in that value have no effect.
  */
 final class Glob {
     private enum Kind {
         CHARACTER,
         ONE,
         ANY,
-        USER
+        VARIABLE
     }
 
     /** @param character of a CHARACTER */
-    private record Token(Kind kind, int character) {
+    private record Token(Kind kind, int character, Variable variable) {
+        Token(Kind kind, int character) {
+            this(kind, character, null);
+        }
+
         boolean takes(int text, boolean ignoreCase) {
             return kind == Kind.ONE
                     || (kind == Kind.CHARACTER && (character == text || (ignoreCase && fold(character) == fold(text))));
@@ -31,7 +36,6 @@ final class Glob {
 
     private static final Token ANY = new Token(Kind.ANY, 0);
     private static final Token ONE = new Token(Kind.ONE, 0);
-    private static final Token USER = new Token(Kind.USER, 0);
     /** Most of what there is; sessions keep many patterns in memory. */
     private static final Token[] ASCII = IntStream.range(0, 128)
             .mapToObj(character -> new Token(Kind.CHARACTER, character))
@@ -39,10 +43,12 @@ final class Glob {
 
     private final List<Token> tokens;
     private final boolean ignoreCase;
+    private final boolean hasVariable;
 
     private Glob(List<Token> tokens, boolean ignoreCase) {
         this.tokens = tokens;
         this.ignoreCase = ignoreCase;
+        this.hasVariable = tokens.stream().anyMatch(token -> token.kind() == Kind.VARIABLE);
     }
 
     /** @param variables false for old policy versions, where a dollar is a plain character */
@@ -88,19 +94,19 @@ final class Glob {
     private static Token variable(String name, String text) {
         return switch (name) {
             case "*", "?", "$" -> literal(name.charAt(0));
-            case "aws:username", "aws:userid" -> USER;
-            default -> throw unknownVariable(text);
+            default -> new Token(Kind.VARIABLE, 0, Variable.parse(name).orElseThrow(() -> unknownVariable(text)));
         };
     }
 
     private static RuntimeException unknownVariable(String text) {
         return S3Error.MALFORMED_POLICY.failure(
-                "Policy has an unknown variable: '%s'; known are ${aws:username}, ${aws:userid}, ${*}, ${?} and ${$}",
+                "Policy has an unknown variable: '%s'; known are condition keys with one value, such as"
+                        + " ${aws:username}, and ${*}, ${?} and ${$}",
                 text);
     }
 
-    boolean hasUser() {
-        return tokens.contains(USER);
+    boolean hasVariable() {
+        return hasVariable;
     }
 
     /** Whether it matches more than one text for a given caller. */
@@ -108,27 +114,50 @@ final class Glob {
         return tokens.contains(ANY) || tokens.contains(ONE);
     }
 
-    /** @param user null = anonymous; patterns with variables match nothing then */
-    boolean matches(String text, String user) {
-        if (hasUser()) {
-            return user != null && named(user).matches(text, null);
+    /** A pattern with a variable that has no value matches nothing. */
+    boolean matches(String text, Question question) {
+        return hasVariable ? matchesWith(text, variable -> variable.in(question)) : matches(text);
+    }
+
+    /** @param values returns null for a variable without a value */
+    boolean matchesWith(String text, Function<Variable, String> values) {
+        List<Token> filled = new ArrayList<>();
+        for (Token token : tokens) {
+            if (token.kind() != Kind.VARIABLE) {
+                filled.add(token);
+                continue;
+            }
+            String value = values.apply(token.variable());
+            if (value == null) {
+                return false;
+            }
+            value.codePoints().forEach(character -> filled.add(literal(character)));
         }
-        int[] characters = text.codePoints().toArray();
+        return new Glob(filled, ignoreCase).matches(text);
+    }
+
+    /** For a pattern without variables. */
+    boolean matches(String text) {
         int token = 0;
         int at = 0;
         int star = -1;
         int starAt = 0;
-        while (at < characters.length) {
+        while (at < text.length()) {
+            int character = text.codePointAt(at);
             if (token < tokens.size() && tokens.get(token) == ANY) {
+                if (token == tokens.size() - 1) {
+                    return true;
+                }
                 star = token++;
                 starAt = at;
-            } else if (token < tokens.size() && tokens.get(token).takes(characters[at], ignoreCase)) {
+            } else if (token < tokens.size() && tokens.get(token).takes(character, ignoreCase)) {
                 token++;
-                at++;
+                at += Character.charCount(character);
             } else if (star >= 0) {
                 // The last star takes one more; what an earlier one could take in its place is no less.
                 token = star + 1;
-                at = ++starAt;
+                starAt += Character.charCount(text.codePointAt(starAt));
+                at = starAt;
             } else {
                 return false;
             }
@@ -171,18 +200,6 @@ final class Glob {
     }
 
     private static boolean isOpen(Token token) {
-        return token == ANY || token == USER;
-    }
-
-    private Glob named(String user) {
-        List<Token> named = new ArrayList<>();
-        for (Token token : tokens) {
-            if (token == USER) {
-                user.codePoints().forEach(character -> named.add(literal(character)));
-            } else {
-                named.add(token);
-            }
-        }
-        return new Glob(named, ignoreCase);
+        return token == ANY || token.kind() == Kind.VARIABLE;
     }
 }

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * @param others whether it is a NotPrincipal
  */
 record Principals(boolean everybody, Set<String> users, Set<String> services, boolean others) {
-    /** For session policies, which apply to one user. */
+    /** For identity policies, which apply to their holder. */
     static final Principals ANYBODY = new Principals(true, Set.of(), Set.of(), false);
 
     private static final String ALL = "*";
@@ -24,6 +24,8 @@ record Principals(boolean everybody, Set<String> users, Set<String> services, bo
     /** Each user is an account of its own: its root, or a user whose account is not named. */
     private static final Pattern ARN = Pattern.compile("arn:aws:iam::(?:\\*?:user/(.+)|([^:/]+):root)");
 
+    private static final Pattern ROLE = Pattern.compile("arn:aws:iam:::role/[\\w+=,.@-]+");
+    private static final Pattern PROVIDER = Pattern.compile(Arns.provider("") + "[^\\s*?]+");
     private static final Pattern NAME = Pattern.compile("[^\\s*?\\p{Cntrl}]+");
 
     /** @throws io.ozone.s3.error.S3Exception MalformedPolicy */
@@ -47,6 +49,28 @@ record Principals(boolean everybody, Set<String> users, Set<String> services, bo
         return new Principals(everybody, Set.copyOf(users), Set.copyOf(services), others);
     }
 
+    /** Users, all users whose own policies allow it, and providers of web identities. */
+    static Principals ofTrust(Object value) {
+        if (ALL.equals(value)) {
+            return ANYBODY;
+        }
+        Set<String> users = new HashSet<>();
+        Set<String> providers = new HashSet<>();
+        Fields.object(value, "Principal").forEach((kind, names) -> {
+            for (String text : Fields.texts(names, "Principal")) {
+                if (kind.equals("AWS")) {
+                    users.add(text.equals(Arns.ROOT) ? text : user(text));
+                } else if (kind.equals("Federated") && PROVIDER.matcher(text).matches()) {
+                    providers.add(text);
+                } else {
+                    throw invalid(text);
+                }
+            }
+        });
+        boolean everybody = users.remove(ALL);
+        return new Principals(everybody, Set.copyOf(users), Set.copyOf(providers), false);
+    }
+
     /** The log delivery service is the only one here. */
     private static String service(String text) {
         if (!text.equals(Question.LOGGING_SERVICE)) {
@@ -56,7 +80,7 @@ record Principals(boolean everybody, Set<String> users, Set<String> services, bo
     }
 
     private static String user(String text) {
-        if (text.equals(ALL)) {
+        if (text.equals(ALL) || ROLE.matcher(text).matches()) {
             return text;
         }
         String name = text;
@@ -79,8 +103,10 @@ record Principals(boolean everybody, Set<String> users, Set<String> services, bo
                 .with("Detail", text);
     }
 
-    boolean hold(Question question) {
-        return (everybody || name(question.user(), question.service())) != others;
+    /** @param allows an Allow admits a web identity only if it names the provider */
+    boolean hold(Question question, boolean allows) {
+        boolean federated = question.service() != null && !question.service().equals(Question.LOGGING_SERVICE);
+        return ((everybody && !(allows && federated)) || name(question.user(), question.service())) != others;
     }
 
     private boolean name(String user, String service) {

@@ -7,10 +7,10 @@ public interface Question {
     /** Principal of the log delivery service. */
     String LOGGING_SERVICE = "logging.s3.amazonaws.com";
 
-    /** null = the caller is anonymous or a service. */
+    /** A user's name or a role's ARN; null = the caller is anonymous or a service. */
     String user();
 
-    /** Principal of the calling service; null = the caller is no service. */
+    /** Principal of the calling service, or the ARN of the provider of a web identity; null = neither. */
     default String service() {
         return null;
     }
@@ -18,13 +18,13 @@ public interface Question {
     /** Such as {@code s3:GetObject}. */
     String action();
 
-    /** {@code bucket}, or {@code bucket/key} for an object. */
+    /** {@code bucket}, {@code bucket/key} for an object, or an ARN for the actions of IAM and STS. */
     String resource();
 
     /**
      * The request's values of a condition key; empty = none.
      *
-     * @param name of the tag, for condition keys that include one; else empty
+     * @param name of the tag or claim, for condition keys that include one; else empty
      */
     List<String> values(ConditionKey key, String name);
 }

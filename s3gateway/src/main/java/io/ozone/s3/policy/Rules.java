@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The statements of a bucket policy or session policy. Unknown elements are refused. */
+/** The statements of a policy. Unknown elements are refused. */
 final class Rules {
     private static final Set<String> NAMES = Set.of("Version", "Id", "Statement");
     private static final String WITH_VARIABLES = "2012-10-17";
@@ -104,6 +104,10 @@ final class Rules {
             }
         }
         return allowed ? Verdict.ALLOWED : Verdict.OPEN;
+    }
+
+    List<Statement> statements() {
+        return statements;
     }
 
     boolean allowOthers() {

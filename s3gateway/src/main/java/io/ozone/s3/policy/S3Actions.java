@@ -102,10 +102,10 @@ public final class S3Actions {
         return written.stream().map(S3Actions::pattern).toList();
     }
 
-    /** The same, but accepts actions of other services, which match nothing here. */
+    /** The same, but accepts all actions of other services. */
     static List<Glob> patternsOfAll(List<String> written) {
         return written.stream()
-                .map(name -> OF_OTHERS.matcher(name).matches() ? Glob.exact(name, false, true) : pattern(name))
+                .map(name -> OF_OTHERS.matcher(name).matches() ? Glob.pattern(name, false, true) : pattern(name))
                 .toList();
     }
 
@@ -128,6 +128,6 @@ public final class S3Actions {
     }
 
     private static boolean anyMatches(Glob pattern, Set<String> names) {
-        return names.stream().anyMatch(name -> pattern.matches(name, null));
+        return names.stream().anyMatch(name -> pattern.matches(name));
     }
 }

@@ -1,12 +1,15 @@
 package io.ozone.s3.policy;
 
 import io.ozone.s3.error.S3Error;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** One rule of a policy: who is allowed, or denied, to do what with what, and under which conditions. */
 final class Statement {
@@ -22,21 +25,29 @@ final class Statement {
             "Condition");
 
     private static final String ARN = "arn:aws:s3:::";
+    private static final String IAM_ARN = "arn:aws:iam:";
+    private static final Pattern WITHOUT_ACCOUNT = Pattern.compile("arn:aws:iam:\\*?:(\\*|aws)?:.+");
     private static final Pattern OTHER_ARN = Pattern.compile("arn:aws:(?!s3:)[a-z0-9-]+:[^:]*:[^:]*:.+");
 
     private final boolean allows;
     private final Principals principals;
     private final List<Glob> actions;
     private final boolean otherActions;
+    private final List<String> writtenResources;
+    /** Patterns for buckets and objects, without the prefix of their ARNs. */
     private final List<Glob> resources;
+    /** Patterns for IAM and STS. They are kept apart, so that a pattern for all buckets matches no user. */
+    private final List<Glob> identities;
+
     private final boolean otherResources;
     private final List<Condition> conditions;
 
+    /** @param resource returns no pattern for a resource of another service */
     private Statement(
             Map<String, Object> fields,
             Supplier<Principals> principals,
             Function<List<String>, List<Glob>> actions,
-            Function<String, Glob> resource,
+            Function<String, Stream<Glob>> resource,
             boolean variables) {
         for (String name : fields.keySet()) {
             if (!NAMES.contains(name)) {
@@ -48,14 +59,19 @@ final class Statement {
         this.otherActions = fields.containsKey("NotAction");
         this.actions = actions.apply(Fields.texts(either(fields, "Action"), "Action"));
         this.otherResources = fields.containsKey("NotResource");
-        this.resources = Fields.texts(either(fields, "Resource"), "Resource").stream()
-                .map(resource)
+        this.writtenResources = Fields.texts(either(fields, "Resource"), "Resource");
+        this.resources = writtenResources.stream().flatMap(resource).toList();
+        this.identities = writtenResources.stream()
+                .filter(written -> written.equals("*") || written.startsWith(IAM_ARN))
+                .map(written -> Glob.pattern(written, variables, false))
                 .toList();
         this.conditions =
                 fields.containsKey("Condition") ? Condition.read(fields.get("Condition"), variables) : List.of();
-        if (otherResources && resources.stream().anyMatch(Glob::hasUser)) {
-            // An unknown field, if ignored, could make the statement apply to everything.
-            throw S3Error.MALFORMED_POLICY.failure("NotResource can't have a variable that names who asks");
+        if (allows
+                && otherResources
+                && Stream.concat(resources.stream(), identities.stream()).anyMatch(Glob::hasVariable)) {
+            // Where the variable has no value, the statement would allow everything.
+            throw S3Error.MALFORMED_POLICY.failure("NotResource can have a variable only with Deny");
         }
     }
 
@@ -69,26 +85,61 @@ final class Statement {
                 fields,
                 () -> Principals.read(either(fields, "Principal"), fields.containsKey("NotPrincipal")),
                 S3Actions::patterns,
-                written -> resource(written, bucket, variables),
+                written -> Stream.of(resource(written, bucket, variables)),
                 variables);
         statement.requireUse(bucket);
-        return statement;
+        return statement.withClaims(ConditionKey::isSessionClaim);
     }
 
-    /**
-     * @param variables whether a dollar can begin a variable
-     * @throws io.ozone.s3.error.S3Exception MalformedPolicy
-     */
-    static Statement ofSession(Map<String, Object> fields, boolean variables) {
+    /** @throws io.ozone.s3.error.S3Exception MalformedPolicy */
+    static Statement ofIdentity(Map<String, Object> fields, boolean variables) {
         if (fields.containsKey("Principal") || fields.containsKey("NotPrincipal")) {
             throw S3Error.MALFORMED_POLICY.failure("Policy document should not specify a principal.");
         }
         return new Statement(
-                fields,
-                () -> Principals.ANYBODY,
+                        fields,
+                        () -> Principals.ANYBODY,
+                        S3Actions::patternsOfAll,
+                        written -> anyResource(written, variables),
+                        variables)
+                .withClaims(ConditionKey::isSessionClaim);
+    }
+
+    /** @throws io.ozone.s3.error.S3Exception MalformedPolicy */
+    static Statement ofTrust(Map<String, Object> fields, boolean variables) {
+        for (String name : List.of("Resource", "NotResource", "NotPrincipal")) {
+            if (fields.containsKey(name)) {
+                throw S3Error.MALFORMED_POLICY.failure("A trust policy can't have the field %s", name);
+            }
+        }
+        Map<String, Object> onTheRole = new HashMap<>(fields);
+        onTheRole.put("Resource", "*");
+        Statement statement = new Statement(
+                onTheRole,
+                () -> Principals.ofTrust(either(fields, "Principal")),
                 S3Actions::patternsOfAll,
-                written -> anyResource(written, variables),
+                written -> Stream.empty(),
                 variables);
+        return statement.withClaims(claim -> (!statement.allows && statement.principals.everybody())
+                || statement.principals.services().stream()
+                        .anyMatch(provider -> Arns.provider(claim).startsWith(provider + ":")));
+    }
+
+    /** A condition on a claim that is never present is a mistake of its author. */
+    private Statement withClaims(Predicate<String> known) {
+        conditions.forEach(condition -> condition.requireClaim(known));
+        return this;
+    }
+
+    /** @throws io.ozone.s3.error.S3Exception MalformedPolicy */
+    void requireNoAccount() {
+        for (String written : writtenResources) {
+            if (written.startsWith(IAM_ARN) && !WITHOUT_ACCOUNT.matcher(written).matches()) {
+                throw S3Error.MALFORMED_POLICY.failure(
+                        "The resource '%s' names an account. Leave that part empty, as in %s",
+                        written, Arns.user("bob"));
+            }
+        }
     }
 
     /** Reads a field or its negation, such as NotAction; exactly one must be present. */
@@ -120,7 +171,7 @@ final class Statement {
     private static Glob resource(String written, String bucket, boolean variables) {
         if (written.startsWith(ARN)) {
             Glob pattern = Glob.pattern(written.substring(ARN.length()), variables, false);
-            if (pattern.matches(bucket, null) || pattern.matchesSomeBehind(bucket + "/")) {
+            if (pattern.matchesWith(bucket, variable -> null) || pattern.matchesSomeBehind(bucket + "/")) {
                 return pattern;
             }
         }
@@ -129,16 +180,15 @@ final class Statement {
                 .with("Detail", written);
     }
 
-    /** A star matches everything. ARNs of other services match nothing, as no bucket name begins like that. */
-    private static Glob anyResource(String written, boolean variables) {
+    private static Stream<Glob> anyResource(String written, boolean variables) {
         if (written.equals("*")) {
-            return Glob.pattern(written, variables, false);
+            return Stream.of(Glob.pattern(written, variables, false));
         }
         if (written.startsWith(ARN)) {
-            return Glob.pattern(written.substring(ARN.length()), variables, false);
+            return Stream.of(Glob.pattern(written.substring(ARN.length()), variables, false));
         }
         if (OTHER_ARN.matcher(written).matches()) {
-            return Glob.exact(written, false, false);
+            return Stream.empty();
         }
         throw S3Error.MALFORMED_POLICY
                 .failure("Resource %s must be in ARN format or \"*\".", written)
@@ -150,7 +200,7 @@ final class Statement {
         if (otherActions || otherResources) {
             return;
         }
-        boolean ofBucket = resources.stream().anyMatch(resource -> resource.matches(bucket, ""));
+        boolean ofBucket = resources.stream().anyMatch(resource -> resource.matchesWith(bucket, variable -> ""));
         boolean ofObjects = resources.stream().anyMatch(resource -> resource.matchesSomeBehind(bucket + "/"));
         if (!(ofBucket && S3Actions.anyOfBuckets(actions)) && !(ofObjects && S3Actions.anyOfObjects(actions))) {
             throw S3Error.MALFORMED_POLICY.failure("Action does not apply to any resource(s) in statement");
@@ -167,15 +217,18 @@ final class Statement {
     }
 
     boolean isAbout(Question question) {
-        return any(actions, question.action(), null) != otherActions
-                && any(resources, question.resource(), question.user()) != otherResources
-                && principals.hold(question)
-                && conditions.stream().allMatch(condition -> condition.holds(question, allows));
+        String action = question.action();
+        boolean ofIdentities = action.startsWith("iam:") || action.startsWith("sts:");
+        return any(actions, action, question) != otherActions
+                && any(ofIdentities ? identities : resources, question.resource(), question) != otherResources
+                && principals.hold(question, allows)
+                && (conditions.isEmpty()
+                        || conditions.stream().allMatch(condition -> condition.holds(question, allows)));
     }
 
-    private static boolean any(List<Glob> patterns, String text, String user) {
+    private static boolean any(List<Glob> patterns, String text, Question question) {
         for (Glob pattern : patterns) {
-            if (pattern.matches(text, user)) {
+            if (pattern.matches(text, question)) {
                 return true;
             }
         }

@@ -7,6 +7,7 @@ import io.ozone.client.CompleteOptions;
 import io.ozone.client.DeleteOptions;
 import io.ozone.client.DeleteResult;
 import io.ozone.client.Deletion;
+import io.ozone.client.Identities;
 import io.ozone.client.KeyInfo;
 import io.ozone.client.KeyPage;
 import io.ozone.client.Page;
@@ -14,7 +15,6 @@ import io.ozone.client.PartPage;
 import io.ozone.client.PutOptions;
 import io.ozone.client.ReadRange;
 import io.ozone.client.RequestOrigin;
-import io.ozone.client.S3Secret;
 import io.ozone.client.UploadInfo;
 import io.ozone.client.UploadOptions;
 import io.ozone.client.UploadPage;
@@ -81,7 +81,8 @@ public interface ObjectStore extends AutoCloseable {
     /** Whether two names stand for the same bucket, as a link and its source do. */
     boolean isSameBucket(String one, String other);
 
-    S3Secret secret(String accessId);
+    /** Users and their keys. Changes are audited under this store's user, whose permissions are not checked. */
+    Identities identities();
 
     /** A key-encryption key with all its versions. */
     EncryptionKey encryptionKey(String name);

@@ -12,6 +12,7 @@ import io.ozone.client.CompleteOptions;
 import io.ozone.client.DeleteOptions;
 import io.ozone.client.DeleteResult;
 import io.ozone.client.Deletion;
+import io.ozone.client.Identities;
 import io.ozone.client.KeyInfo;
 import io.ozone.client.KeyInputStream;
 import io.ozone.client.KeyOutputStream;
@@ -23,7 +24,6 @@ import io.ozone.client.PartPage;
 import io.ozone.client.PutOptions;
 import io.ozone.client.ReadRange;
 import io.ozone.client.RequestOrigin;
-import io.ozone.client.S3Secret;
 import io.ozone.client.UploadInfo;
 import io.ozone.client.UploadOptions;
 import io.ozone.client.UploadPage;
@@ -184,8 +184,8 @@ public final class OzoneObjectStore implements ObjectStore {
     }
 
     @Override
-    public S3Secret secret(String accessId) {
-        return gateway.s3Secret(accessId);
+    public Identities identities() {
+        return client.identities();
     }
 
     @Override

@@ -1,8 +1,10 @@
 package io.ozone.s3.telemetry;
 
+import io.ozone.s3.http.Api;
 import io.ozone.s3.http.Exchange;
 import io.ozone.s3.http.RequestTarget;
 import io.ozone.server.audit.AuditLine;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,6 +26,22 @@ final class AuditedRequest {
             Map.entry("CreateMultipartUpload", "INIT_MULTIPART_UPLOAD"),
             Map.entry("UploadPart", "CREATE_MULTIPART_KEY"),
             Map.entry("UploadPartCopy", "CREATE_MULTIPART_KEY_BY_COPY"));
+
+    /** What a request to STS or IAM is about. Other parameters may be secret. */
+    private static final List<String> SHOWN_PARAMETERS = List.of(
+            "UserName",
+            "GroupName",
+            "RoleName",
+            "RoleArn",
+            "RoleSessionName",
+            "PolicyName",
+            "PolicyArn",
+            "VersionId",
+            "AccessKeyId",
+            "Status",
+            "Url",
+            "OpenIDConnectProviderArn",
+            "ClientID");
 
     private static final Map<String, String> ACTIONS = new ConcurrentHashMap<>(NAMES);
 
@@ -47,6 +65,14 @@ final class AuditedRequest {
         }
         if (!target.key().isEmpty()) {
             line.with("key", target.key());
+        }
+        for (String name : exchange.api() == Api.S3 ? List.<String>of() : SHOWN_PARAMETERS) {
+            if (target.has(name)) {
+                line.with(name, target.parameter(name));
+            }
+        }
+        if (!exchange.context().session().isEmpty()) {
+            line.with("session", exchange.context().session());
         }
         line.with("request", exchange.context().requestId());
         String error = exchange.context().errorCode();

@@ -33,6 +33,11 @@ public final class XmlWriter {
         return new XmlWriter().open(root, "xmlns=\"" + STS_NAMESPACE + '"');
     }
 
+    /** Opens the root element in the namespace of IAM. */
+    public static XmlWriter iamDocument(String root) {
+        return new XmlWriter().open(root, "xmlns=\"https://iam.amazonaws.com/doc/2010-05-08/\"");
+    }
+
     /** Opens a root element without namespace, as errors have it. */
     public static XmlWriter plainDocument(String root) {
         return new XmlWriter().open(root);

@@ -12,7 +12,8 @@ class SessionTest {
     private static final String POLICY =
             "{\"Statement\":{\"Effect\":\"Allow\",\"Action\":\"s3:GetObject\",\"Resource\":\"*\"}}";
 
-    private final Session session = Session.begin("ASIA1", "s", PARENT, 1000, "job", POLICY);
+    private final Session session =
+            Session.begin("ASIA1", "s", 1000, "job", POLICY).of(PARENT);
 
     private Session with(String accessId, String secret, String user, long expires, String name, String policy) {
         return new Session(accessId, secret, "AKID", user, session.proof(), expires, name, policy);

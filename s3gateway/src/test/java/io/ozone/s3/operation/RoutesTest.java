@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
+import io.ozone.s3.MemoryObjectStore;
 import io.ozone.s3.access.BucketAuthorizer;
+import io.ozone.s3.auth.Authenticator;
 import io.ozone.s3.auth.Identity;
 import io.ozone.s3.auth.SessionTokens;
 import io.ozone.s3.encryption.EncryptionOptions;
@@ -42,8 +44,11 @@ class RoutesTest {
     private static final ObjectEncryption ENCRYPTION = new ObjectEncryption(
             new EncryptionOptions(true, "aws-s3", false, false, Optional.empty()), KEYS, AUTHORIZER);
 
-    private static final List<Operation> OPERATIONS = Operations.all(
-            Settings.defaults(), AUTHORIZER, ENCRYPTION, new SessionTokens(KEYS, Clock.SYSTEM), Clock.SYSTEM);
+    private static final SessionTokens TOKENS = new SessionTokens(KEYS, Clock.SYSTEM);
+    private static final Authenticator AUTHENTICATOR =
+            new Authenticator(new MemoryObjectStore(Clock.SYSTEM), TOKENS, Duration.ZERO, false, Clock.SYSTEM);
+    private static final List<Operation> OPERATIONS =
+            Operations.all(Settings.defaults(), AUTHORIZER, ENCRYPTION, TOKENS, AUTHENTICATOR, Clock.SYSTEM);
     private static final Routes ROUTES = new Routes(OPERATIONS);
 
     private static final List<String> METHODS = List.of("GET", "HEAD", "PUT", "POST", "DELETE", "OPTIONS");
@@ -339,7 +344,7 @@ class RoutesTest {
         List<String> names = new ArrayList<>();
         for (Operation operation : OPERATIONS) {
             Match match = operation.match();
-            String action = match.api() == Api.STS ? match.name() : "";
+            String action = match.api() != Api.S3 ? match.name() : "";
             assertThat(seen.add(List.of(match.api(), match.method(), match.level(), match.subresource(), action)))
                     .as(match.name())
                     .isTrue();

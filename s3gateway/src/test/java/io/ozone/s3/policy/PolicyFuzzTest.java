@@ -103,11 +103,11 @@ class PolicyFuzzTest {
     void aSessionPolicyIsMalformedOrDecides() {
         Fuzz.run(500, MOST_BYTES, mutator -> {
             String valid = policy(mutator, "");
-            assertThat(SessionPolicy.parse(valid.replace('\'', '"')).allows(BOB))
+            assertThat(IdentityPolicy.parse(valid.replace('\'', '"')).allows(BOB))
                     .isTrue();
-            SessionPolicy policy;
+            IdentityPolicy policy;
             try {
-                policy = SessionPolicy.parse(change(mutator, valid).replace('\'', '"'));
+                policy = IdentityPolicy.parse(change(mutator, valid).replace('\'', '"'));
             } catch (S3Exception e) {
                 assertThat(e.code()).isEqualTo("MalformedPolicy");
                 return;

@@ -20,8 +20,8 @@ class SessionPolicyTest {
         }
     }
 
-    private static SessionPolicy policy(String statements) {
-        return SessionPolicy.parse(("{'Version':'2012-10-17','Statement':[" + statements + "]}").replace('\'', '"'));
+    private static IdentityPolicy policy(String statements) {
+        return IdentityPolicy.parse(("{'Version':'2012-10-17','Statement':[" + statements + "]}").replace('\'', '"'));
     }
 
     @ParameterizedTest

@@ -68,6 +68,8 @@ final class ShownFields {
             "access_id",
             "name",
             "rotate",
+            "identities",
+            "removed_identities",
             "user",
             // Block space and groups.
             "id",

@@ -1,6 +1,7 @@
 package io.ozone.om.command.secret;
 
 import io.ozone.kv.Tx;
+import io.ozone.om.command.identity.SecretUsers;
 import io.ozone.om.state.OmTables;
 import io.ozone.raft.Stamp;
 import io.ozone.wire.om.FormerSecret;
@@ -26,6 +27,7 @@ public final class SetS3Secret {
                             .setSealed(old.getSealed())
                             .setUntilMillis(stamp.timeMillis() + command.getKeepFormerMillis())));
         }
+        SecretUsers.set(tx, stamp, row.build());
         tx.put(OmTables.S3_SECRETS, accessId, row.build());
         return OmReply.getDefaultInstance();
     }

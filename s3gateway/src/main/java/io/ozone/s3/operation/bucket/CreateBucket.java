@@ -121,7 +121,7 @@ public final class CreateBucket implements Operation {
                 if (requested.has(TAGS)) {
                     AccessRequest tagging =
                             AccessRequest.of("s3:TagResource", exchange.target().bucket(), "", "");
-                    authorizer.requireOfSession(exchange, caller, tagging);
+                    authorizer.requireWithoutBucket(exchange, caller, tagging);
                 }
                 requested
                         .find(TAGS)

@@ -49,9 +49,11 @@ final class PutBucketLogging implements Operation {
     public void serve(Exchange exchange, Identity caller) throws IOException {
         String bucket = exchange.target().bucket();
         String owner = authorizer.owners(bucket).bucketOwner();
-        if (caller.isAnonymous() || !caller.user().equals(owner)) {
+        if (caller.isAnonymous()
+                || !(caller.user().equals(owner) || caller.rights().isAdministrator())) {
             throw S3Error.ACCESS_DENIED.failure(
-                    "Access Denied: only its owner can say where the requests of bucket %s are logged", bucket);
+                    "Access Denied: only its owner and administrators can say where the requests of bucket %s are logged",
+                    bucket);
         }
         Optional<BucketLogging> requested = BucketLogging.read(PutConfiguration.document(exchange, caller));
         if (requested.isPresent()) {

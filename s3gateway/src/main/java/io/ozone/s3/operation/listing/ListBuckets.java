@@ -2,6 +2,8 @@ package io.ozone.s3.operation.listing;
 
 import io.ozone.client.BucketInfo;
 import io.ozone.client.Page;
+import io.ozone.s3.access.AccessRequest;
+import io.ozone.s3.access.BucketAuthorizer;
 import io.ozone.s3.auth.Identity;
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.http.Exchange;
@@ -9,21 +11,26 @@ import io.ozone.s3.http.Level;
 import io.ozone.s3.http.RequestTarget;
 import io.ozone.s3.operation.Match;
 import io.ozone.s3.operation.Operation;
+import io.ozone.s3.policy.BucketPolicy.Verdict;
 import io.ozone.s3.xml.XmlWriter;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Lists the buckets of the gateway's volume: all at once, or in pages when max-buckets asks for them. */
 public final class ListBuckets implements Operation {
+    public static final AccessRequest LISTING = AccessRequest.of("s3:ListAllMyBuckets", "*", "", "");
+
     private static final int PAGE = 1000;
     private static final int MAX_BUCKETS = 10_000;
     private static final Match MATCH =
             Match.plain("ListBuckets", "GET", Level.SERVICE).parameters("prefix", "max-buckets", "continuation-token");
 
     private final boolean ownOnly;
+    private final BucketAuthorizer authorizer;
 
-    /** @param ownOnly whether callers see only their own buckets */
-    public ListBuckets(boolean ownOnly) {
+    /** @param ownOnly whether callers see only their own buckets, unless a policy allows them to list all */
+    public ListBuckets(boolean ownOnly, BucketAuthorizer authorizer) {
+        this.authorizer = authorizer;
         this.ownOnly = ownOnly;
     }
 
@@ -42,7 +49,8 @@ public final class ListBuckets implements Operation {
             throw S3Error.INVALID_ARGUMENT.failure(
                     "max-buckets must lie between 1 and %d; it is %d", MAX_BUCKETS, limit);
         }
-        Page<BucketInfo> page = list(caller, prefix, token == null ? "" : ContinuationToken.decode(token), limit);
+        boolean all = !ownOnly || authorizer.ownVerdict(exchange, caller, LISTING) == Verdict.ALLOWED;
+        Page<BucketInfo> page = list(caller, all, prefix, token == null ? "" : ContinuationToken.decode(token), limit);
         XmlWriter xml = XmlWriter.document("ListAllMyBucketsResult");
         Listing.owner(xml, caller.user());
         xml.open("Buckets");
@@ -63,13 +71,13 @@ public final class ListBuckets implements Operation {
         exchange.answer(200, xml.close("ListAllMyBucketsResult").toBytes());
     }
 
-    private Page<BucketInfo> list(Identity caller, String prefix, String startAfter, int limit) {
+    private Page<BucketInfo> list(Identity caller, boolean all, String prefix, String startAfter, int limit) {
         List<BucketInfo> buckets = new ArrayList<>();
         String after = startAfter;
         while (true) {
             Page<BucketInfo> page = caller.store().listBuckets(prefix, after, Math.min(PAGE, limit - buckets.size()));
             for (BucketInfo bucket : page.items()) {
-                if (!ownOnly || bucket.owner().equals(caller.user())) {
+                if (all || bucket.owner().equals(caller.user())) {
                     buckets.add(bucket);
                 }
             }

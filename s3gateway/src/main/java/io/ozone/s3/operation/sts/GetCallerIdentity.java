@@ -1,14 +1,16 @@
 package io.ozone.s3.operation.sts;
 
+import io.ozone.s3.auth.AssumedRole;
 import io.ozone.s3.auth.Identity;
 import io.ozone.s3.http.Exchange;
 import io.ozone.s3.operation.Match;
 import io.ozone.s3.operation.Operation;
+import io.ozone.s3.policy.Arns;
 import io.ozone.s3.xml.XmlWriter;
 
 /**
- * Returns the user who signed the request. There are no accounts: a user's name stands for one, as in
- * x-amz-expected-bucket-owner.
+ * Returns the user or role that signed the request. A user with default rights owns buckets, so its name stands for an
+ * account, as in x-amz-expected-bucket-owner.
  */
 public final class GetCallerIdentity implements Operation {
     private static final String NAME = "GetCallerIdentity";
@@ -24,10 +26,12 @@ public final class GetCallerIdentity implements Operation {
         TokenService.checkVersion(exchange.target());
         String user = caller.user();
         String session = caller.sessionName();
+        String role = caller.role().map(AssumedRole::name).orElse(user);
+        String id = caller.role().map(AssumedRole::id).orElse(user);
         XmlWriter xml = TokenService.begin(NAME)
-                .element("Arn", session.isEmpty() ? TokenService.userArn(user) : TokenService.sessionArn(user, session))
-                .element("UserId", session.isEmpty() ? user : user + ':' + session)
-                .element("Account", user);
+                .element("Arn", session.isEmpty() ? Arns.user(user) : Arns.session(role, session))
+                .element("UserId", session.isEmpty() ? user : id + ':' + session)
+                .element("Account", caller.rights().hasDefaultRights() ? user : "");
         TokenService.answer(exchange, NAME, xml);
     }
 }

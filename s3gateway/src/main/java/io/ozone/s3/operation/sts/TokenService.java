@@ -63,16 +63,6 @@ final class TokenService {
         }
     }
 
-    /** ARN of the user, for bucket policies. */
-    static String userArn(String user) {
-        return "arn:aws:iam:::user/" + user;
-    }
-
-    /** The session has the user's permissions, so the assumed role has the user's name. */
-    static String sessionArn(String user, String session) {
-        return "arn:aws:sts:::assumed-role/" + user + '/' + session;
-    }
-
     static XmlWriter begin(String action) {
         return XmlWriter.stsDocument(action + "Response").open(action + "Result");
     }

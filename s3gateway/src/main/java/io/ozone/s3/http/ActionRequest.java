@@ -11,19 +11,32 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** A request to STS. Its parameters are a form in the body, and the signature covers every byte of it. */
-public final class StsRequest {
-    private static final int MAX_BYTES = 64 << 10;
+/** A request to STS or IAM. Its parameters are a form in the body, and the signature covers every byte of it. */
+public final class ActionRequest {
+    private static final int MAX_BYTES = 128 << 10;
     private static final String TYPE = "application/x-www-form-urlencoded";
     private static final String SIGNED_FOR_S3 = "/" + Api.S3.service() + "/aws4_request";
 
-    private final byte[] body;
+    /** The version of IAM's API, which tells an unsigned request from one for STS. */
+    public static final String IAM_VERSION = "2010-05-08";
 
-    private StsRequest(byte[] body) {
+    private final byte[] body;
+    private final Api api;
+
+    private ActionRequest(byte[] body, String authorization) {
         this.body = body;
+        boolean forIam = authorization == null
+                ? List.of(new String(body, StandardCharsets.ISO_8859_1).split("&"))
+                        .contains("Version=" + IAM_VERSION)
+                : authorization.contains("/" + Api.IAM.service() + "/aws4_request");
+        this.api = forIam ? Api.IAM : Api.STS;
     }
 
-    /** Whether the request is for STS. S3 has no such form, so a form that is not signed for S3 is for STS. */
+    public Api api() {
+        return api;
+    }
+
+    /** S3 has no such form, so a form that is not signed for S3 is for STS or IAM. */
     static boolean isSent(Exchange exchange) {
         String type = exchange.header("content-type");
         return exchange.method().equals("POST")
@@ -31,14 +44,14 @@ public final class StsRequest {
                 && exchange.target().parameters().isEmpty()
                 && type != null
                 && type.strip().toLowerCase(Locale.ROOT).startsWith(TYPE)
-                && isForSts(exchange.header("authorization"));
+                && isNotForS3(exchange.header("authorization"));
     }
 
-    private static boolean isForSts(String authorization) {
+    private static boolean isNotForS3(String authorization) {
         return authorization == null || (authorization.startsWith("AWS4-") && !authorization.contains(SIGNED_FOR_S3));
     }
 
-    static StsRequest read(Exchange exchange) throws IOException {
+    static ActionRequest read(Exchange exchange) throws IOException {
         if (exchange.body().length() > MAX_BYTES) {
             throw tooLong();
         }
@@ -58,7 +71,7 @@ public final class StsRequest {
             throw S3Error.INCOMPLETE_BODY.failure(
                     e, "The body ended after " + bytes.size() + " bytes, or came too slowly");
         }
-        return new StsRequest(bytes.toByteArray());
+        return new ActionRequest(bytes.toByteArray(), exchange.header("authorization"));
     }
 
     private static RuntimeException tooLong() {

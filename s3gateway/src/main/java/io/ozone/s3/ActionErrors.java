@@ -2,12 +2,13 @@ package io.ozone.s3;
 
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.error.S3Exception;
+import io.ozone.s3.http.Api;
 import io.ozone.s3.http.Exchange;
 import io.ozone.s3.xml.XmlWriter;
 import java.util.Map;
 
-/** Translates S3 errors to the codes of STS. */
-final class StsErrors {
+/** Translates S3 errors to the codes of STS and IAM. */
+final class ActionErrors {
     private static final int SERVER_ERRORS = 500;
     private static final int NOT_IMPLEMENTED = 501;
 
@@ -20,7 +21,7 @@ final class StsErrors {
             S3Error.INVALID_URI.code(), S3Error.VALIDATION_ERROR,
             S3Error.MALFORMED_POLICY.code(), S3Error.STS_MALFORMED_POLICY_DOCUMENT);
 
-    private StsErrors() {}
+    private ActionErrors() {}
 
     static S3Exception of(Exchange exchange, S3Exception error) {
         boolean nobody = exchange.context().isAnonymous() && error.code().equals(S3Error.ACCESS_DENIED.code());
@@ -30,7 +31,9 @@ final class StsErrors {
 
     static byte[] document(Exchange exchange, S3Exception error) {
         boolean receiver = error.status() >= SERVER_ERRORS && error.status() != NOT_IMPLEMENTED;
-        return XmlWriter.stsDocument("ErrorResponse")
+        return (exchange.api() == Api.IAM
+                        ? XmlWriter.iamDocument("ErrorResponse")
+                        : XmlWriter.stsDocument("ErrorResponse"))
                 .open("Error")
                 .element("Type", receiver ? "Receiver" : "Sender")
                 .element("Code", error.code())

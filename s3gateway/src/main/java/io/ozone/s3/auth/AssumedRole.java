@@ -1,0 +1,53 @@
+package io.ozone.s3.auth;
+
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The role of a session.
+ *
+ * @param id tells the role from a later one of its name
+ * @param provider the ARN of the web identity's provider; empty = a user has assumed the role
+ * @param claims of the web identity, by their condition keys, such as {@code login.example.com:sub}
+ */
+@NullMarked
+public record AssumedRole(
+        String name, String id, long issuedMillis, String provider, Map<String, List<String>> claims) {
+
+    void writeTo(DataOutput out) throws IOException {
+        out.writeUTF(name);
+        out.writeUTF(id);
+        out.writeLong(issuedMillis);
+        out.writeUTF(provider);
+        out.writeInt(claims.size());
+        for (Map.Entry<String, List<String>> claim : claims.entrySet()) {
+            out.writeUTF(claim.getKey());
+            out.writeInt(claim.getValue().size());
+            for (String value : claim.getValue()) {
+                out.writeUTF(value);
+            }
+        }
+    }
+
+    static AssumedRole readFrom(DataInput in) throws IOException {
+        return new AssumedRole(in.readUTF(), in.readUTF(), in.readLong(), in.readUTF(), readClaims(in));
+    }
+
+    private static Map<String, List<String>> readClaims(DataInput in) throws IOException {
+        Map<String, List<String>> claims = new TreeMap<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            List<String> values = new ArrayList<>();
+            claims.put(in.readUTF(), values);
+            for (int count = in.readInt(); count > 0; count--) {
+                values.add(in.readUTF());
+            }
+        }
+        return claims;
+    }
+}

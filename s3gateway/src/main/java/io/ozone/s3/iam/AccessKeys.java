@@ -1,0 +1,79 @@
+package io.ozone.s3.iam;
+
+import io.ozone.common.identity.IdentityNames;
+import io.ozone.s3.error.S3Error;
+import io.ozone.s3.keys.Sealed;
+import io.ozone.wire.om.IamAccessKey;
+import io.ozone.wire.om.IdentityRow;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** The access keys of users. */
+public final class AccessKeys {
+    private static final int MAX_FOR_USER = 10;
+    private static final int SECRET_BYTES = 20;
+
+    /** A new key. Nothing shows its secret again. */
+    public record Created(IdentityRow key, String secret) {
+        @Override
+        public String toString() {
+            return key.getName();
+        }
+    }
+
+    private AccessKeys() {}
+
+    /** @param expiresMillis 0 = never */
+    public static Created create(Rows rows, String user, long expiresMillis) {
+        if (of(rows, user).size() >= MAX_FOR_USER) {
+            throw S3Error.LIMIT_EXCEEDED.failure(
+                    "User %s has %d access keys, which is the limit; delete one first", user, MAX_FOR_USER);
+        }
+        if (expiresMillis != 0 && expiresMillis <= rows.nowMillis()) {
+            throw S3Error.VALIDATION_ERROR.failure("The expiry %s has passed", Instant.ofEpochMilli(expiresMillis));
+        }
+        String accessId = Kind.randomId("AKIA");
+        String secret = HexFormat.of().formatHex(Sealed.random(SECRET_BYTES));
+        rows.addSecret(accessId, secret);
+        IdentityRow key = IdentityRow.newBuilder()
+                .setName(accessId)
+                .setId(accessId)
+                .setCreatedMillis(rows.nowMillis())
+                .setKey(IamAccessKey.newBuilder().setUser(user).setExpiresMillis(expiresMillis))
+                .build();
+        return new Created(rows.put(IdentityNames.key(user, accessId), key), secret);
+    }
+
+    /** Sorted by access id. */
+    public static List<IdentityRow> of(Rows rows, String user) {
+        rows.get(Kind.USER, user);
+        return rows.all(IdentityNames.key(user, "")).stream()
+                .filter(key -> key.getKey().getUser().equals(user))
+                .toList();
+    }
+
+    /** The keys of all users, sorted by user. */
+    public static List<IdentityRow> all(Rows rows) {
+        return rows.all(IdentityNames.KEYS);
+    }
+
+    public static IdentityRow get(Rows rows, String user, String accessId) {
+        return rows.find(IdentityNames.key(user, accessId))
+                .filter(key -> key.getKey().getUser().equals(user))
+                .orElseThrow(
+                        () -> S3Error.NO_SUCH_ENTITY.failure("User %s has no access key with id %s.", user, accessId));
+    }
+
+    public static void update(Rows rows, String user, String accessId, Consumer<IamAccessKey.Builder> change) {
+        IdentityRow.Builder key = get(rows, user, accessId).toBuilder();
+        change.accept(key.getKeyBuilder());
+        rows.put(IdentityNames.key(user, accessId), key.build());
+    }
+
+    public static void delete(Rows rows, String user, String accessId) {
+        get(rows, user, accessId);
+        rows.remove(IdentityNames.key(user, accessId));
+    }
+}

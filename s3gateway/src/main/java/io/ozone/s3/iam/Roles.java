@@ -1,0 +1,45 @@
+package io.ozone.s3.iam;
+
+import io.ozone.s3.error.S3Error;
+import io.ozone.s3.policy.TrustPolicy;
+import io.ozone.wire.om.IamRole;
+import io.ozone.wire.om.IdentityRow;
+
+/** Creates, changes and deletes roles. */
+public final class Roles {
+    private static final int SHORTEST_LIMIT_SECONDS = 3600;
+    private static final int LONGEST_LIMIT_SECONDS = 43_200;
+
+    private Roles() {}
+
+    public static IdentityRow create(Rows rows, String name, String trustPolicy) {
+        IamRole.Builder role =
+                IamRole.newBuilder().setTrustPolicy(checked(trustPolicy)).setMaxSessionSeconds(SHORTEST_LIMIT_SECONDS);
+        return rows.create(Kind.ROLE, name, IdentityRow.newBuilder().setRole(role));
+    }
+
+    public static void trust(Rows rows, String name, String trustPolicy) {
+        rows.update(Kind.ROLE, name, row -> row.getRoleBuilder().setTrustPolicy(checked(trustPolicy)));
+    }
+
+    public static void limitSessions(Rows rows, String name, int seconds) {
+        if (seconds < SHORTEST_LIMIT_SECONDS || seconds > LONGEST_LIMIT_SECONDS) {
+            throw S3Error.VALIDATION_ERROR.failure(
+                    "MaxSessionDuration must lie between %d and %d; it is %d",
+                    SHORTEST_LIMIT_SECONDS, LONGEST_LIMIT_SECONDS, seconds);
+        }
+        rows.update(Kind.ROLE, name, row -> row.getRoleBuilder().setMaxSessionSeconds(seconds));
+    }
+
+    /** Ends the role's sessions. @throws io.ozone.s3.error.S3Exception DeleteConflict while it has policies */
+    public static void delete(Rows rows, String name) {
+        Grants.requireNone(Kind.ROLE, rows.get(Kind.ROLE, name));
+        rows.remove(Kind.ROLE.row(name));
+    }
+
+    private static String checked(String trustPolicy) {
+        Policies.checkSize(trustPolicy);
+        TrustPolicy.parse(trustPolicy);
+        return trustPolicy;
+    }
+}

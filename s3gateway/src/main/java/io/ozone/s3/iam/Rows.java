@@ -1,0 +1,162 @@
+package io.ozone.s3.iam;
+
+import io.ozone.client.Identities;
+import io.ozone.client.Page;
+import io.ozone.s3.error.S3Error;
+import io.ozone.wire.om.ChangeIdentitiesCommand;
+import io.ozone.wire.om.IdentityList;
+import io.ozone.wire.om.IdentityRevision;
+import io.ozone.wire.om.IdentityRow;
+import io.ozone.wire.om.NamedIdentity;
+import io.ozone.wire.om.ReadIdentitiesQuery;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** One transaction on the rows of identities. Lookups see its own writes; lists show what is stored. */
+public final class Rows {
+    private final Identities stored;
+    private final long nowMillis;
+    private final Map<String, Optional<IdentityRow>> read = new TreeMap<>();
+    private final Map<String, Optional<IdentityRow>> written = new TreeMap<>();
+    private final ChangeIdentitiesCommand.Builder command = ChangeIdentitiesCommand.newBuilder();
+
+    Rows(Identities stored, long nowMillis) {
+        this.stored = stored;
+        this.nowMillis = nowMillis;
+    }
+
+    public long nowMillis() {
+        return nowMillis;
+    }
+
+    public Optional<IdentityRow> find(Kind kind, String name) {
+        return find(kind.row(name));
+    }
+
+    /** @throws io.ozone.s3.error.S3Exception NoSuchEntity */
+    public IdentityRow get(Kind kind, String name) {
+        return find(kind, name)
+                .orElseThrow(() ->
+                        S3Error.NO_SUCH_ENTITY.failure("The %s with name %s cannot be found.", kind.noun(), name));
+    }
+
+    /** Sorted by name. */
+    public Page<IdentityRow> list(Kind kind, String startAfter, int limit) {
+        return list(kind.row(""), startAfter, limit);
+    }
+
+    public List<IdentityRow> all(Kind kind) {
+        return all(kind.row(""));
+    }
+
+    public IdentityRow update(Kind kind, String name, Consumer<IdentityRow.Builder> change) {
+        IdentityRow.Builder row = get(kind, name).toBuilder();
+        change.accept(row);
+        return put(kind.row(name), row.build());
+    }
+
+    /** @throws io.ozone.s3.error.S3Exception EntityAlreadyExists, ValidationError */
+    IdentityRow create(Kind kind, String name, IdentityRow.Builder row) {
+        kind.checkName(name);
+        if (find(kind, name).isPresent()) {
+            throw S3Error.ENTITY_ALREADY_EXISTS.failure("The %s with name %s already exists.", kind.noun(), name);
+        }
+        return put(
+                kind.row(name),
+                row.setName(name)
+                        .setId(kind.newId(name))
+                        .setCreatedMillis(nowMillis)
+                        .build());
+    }
+
+    Optional<IdentityRow> find(String row) {
+        return written.containsKey(row) ? written.get(row) : read.computeIfAbsent(row, this::lookUp);
+    }
+
+    private Optional<IdentityRow> lookUp(String row) {
+        return stored.read(ReadIdentitiesQuery.newBuilder().setName(row).build()).getIdentitiesList().stream()
+                .map(NamedIdentity::getRow)
+                .findFirst();
+    }
+
+    /** @param startAfter without the prefix; empty = from the first row */
+    Page<IdentityRow> list(String prefix, String startAfter, int limit) {
+        IdentityList page = page(prefix, prefix + startAfter, limit);
+        return new Page<>(
+                page.getIdentitiesList().stream().map(NamedIdentity::getRow).toList(), page.getTruncated());
+    }
+
+    List<IdentityRow> all(String prefix) {
+        List<IdentityRow> rows = new ArrayList<>();
+        String after = prefix;
+        while (true) {
+            IdentityList page = page(prefix, after, 0);
+            for (NamedIdentity named : page.getIdentitiesList()) {
+                rows.add(named.getRow());
+                after = named.getName();
+            }
+            if (!page.getTruncated()) {
+                return rows;
+            }
+        }
+    }
+
+    private IdentityList page(String prefix, String startAfter, int limit) {
+        return stored.read(ReadIdentitiesQuery.newBuilder()
+                .setPrefix(prefix)
+                .setStartAfter(startAfter)
+                .setLimit(limit)
+                .build());
+    }
+
+    /** Whether the transaction leaves no row with the prefix. If so, it is stored only while that holds. */
+    boolean leavesNone(String prefix) {
+        IdentityList page;
+        String after = prefix;
+        do {
+            page = page(prefix, after, 0);
+            for (NamedIdentity named : page.getIdentitiesList()) {
+                after = named.getName();
+                if (!Optional.empty().equals(written.get(after))) {
+                    return false;
+                }
+            }
+        } while (page.getTruncated());
+        command.addEmptyPrefixes(prefix);
+        return true;
+    }
+
+    IdentityRow put(String name, IdentityRow row) {
+        written.put(name, Optional.of(row));
+        return row;
+    }
+
+    void remove(String name) {
+        written.put(name, Optional.empty());
+    }
+
+    void addSecret(String accessId, String secret) {
+        if (!command.getAccessId().isEmpty()) {
+            throw new IllegalStateException("a transaction creates at most one access key");
+        }
+        command.setAccessId(accessId).setSecret(secret);
+    }
+
+    void commit() {
+        if (written.isEmpty()) {
+            return;
+        }
+        read.forEach((name, row) -> command.addRead(IdentityRevision.newBuilder()
+                .setName(name)
+                .setRevision(row.map(IdentityRow::getRevision).orElse(0L))));
+        written.forEach((name, row) -> row.ifPresentOrElse(
+                value -> command.addIdentities(
+                        NamedIdentity.newBuilder().setName(name).setRow(value)),
+                () -> command.addRemovedIdentities(name)));
+        stored.change(command.build());
+    }
+}

@@ -1,0 +1,31 @@
+package io.ozone.s3.iam;
+
+import io.ozone.common.identity.IdentityNames;
+import io.ozone.s3.error.S3Error;
+import io.ozone.wire.om.IamUser;
+import io.ozone.wire.om.IdentityRow;
+
+/** Creates and deletes users. */
+public final class Users {
+    private Users() {}
+
+    /** The new user has no rights. */
+    public static IdentityRow create(Rows rows, String name) {
+        return rows.create(Kind.USER, name, IdentityRow.newBuilder().setUser(IamUser.getDefaultInstance()));
+    }
+
+    /** @throws io.ozone.s3.error.S3Exception DeleteConflict while the user has keys, groups or policies */
+    public static void delete(Rows rows, String name) {
+        IdentityRow user = rows.get(Kind.USER, name);
+        if (!rows.leavesNone(IdentityNames.key(name, ""))) {
+            throw S3Error.DELETE_CONFLICT.failure("Cannot delete user %s, must delete access keys first.", name);
+        }
+        if (user.getUser().getGroupsCount() > 0) {
+            throw S3Error.DELETE_CONFLICT.failure(
+                    "Cannot delete user %s, must remove it from the groups %s first.",
+                    name, user.getUser().getGroupsList());
+        }
+        Grants.requireNone(Kind.USER, user);
+        rows.remove(Kind.USER.row(name));
+    }
+}

@@ -1,0 +1,33 @@
+package io.ozone.s3.operation.iam;
+
+import io.ozone.common.time.Clock;
+import io.ozone.s3.auth.Authenticator;
+import io.ozone.s3.iam.Kind;
+import io.ozone.s3.operation.Operation;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Creates all operations of the IAM API. */
+public final class IamOperations {
+    private IamOperations() {}
+
+    public static List<Operation> all(Authenticator authenticator, Clock clock) {
+        return Stream.of(
+                        UserActions.all(),
+                        KeyActions.all(),
+                        GroupActions.all(),
+                        RoleActions.all(),
+                        PolicyActions.all(),
+                        ProviderActions.all(),
+                        GrantActions.of(Kind.USER, "User"),
+                        GrantActions.of(Kind.GROUP, "Group"),
+                        GrantActions.of(Kind.ROLE, "Role"),
+                        TagActions.of(Kind.USER, "User"),
+                        TagActions.of(Kind.ROLE, "Role"),
+                        TagActions.of(Kind.POLICY, "Policy"),
+                        TagActions.of(Kind.PROVIDER, "OpenIDConnectProvider"))
+                .flatMap(List::stream)
+                .<Operation>map(action -> new IamOperation(action, authenticator, clock))
+                .toList();
+    }
+}

@@ -1,0 +1,46 @@
+package io.ozone.s3.operation.iam;
+
+import io.ozone.s3.iam.Kind;
+import io.ozone.s3.iam.Rows;
+import io.ozone.s3.iam.Users;
+import io.ozone.wire.om.IdentityRow;
+import java.util.List;
+
+/** IAM's actions on users. */
+final class UserActions {
+    private UserActions() {}
+
+    static List<Action> all() {
+        return List.of(
+                Action.on(Kind.USER, "CreateUser", UserActions::create)
+                        .with(Call.PATH)
+                        .tagged(),
+                Action.on(Kind.USER, "GetUser", UserActions::get).forOneself(),
+                Action.on(Kind.USER, "DeleteUser", (call, rows, result) -> Users.delete(rows, call.name(Kind.USER))),
+                Action.listing(Kind.USER, "ListUsers", UserActions::list)
+                        .with(Call.PATH_PREFIX)
+                        .paged());
+    }
+
+    private static void create(Call call, Rows rows, Result result) {
+        call.requireRootPath();
+        Users.create(rows, call.name(Kind.USER));
+        TagActions.add(Kind.USER, call.name(Kind.USER), call, rows);
+        get(call, rows, result);
+    }
+
+    private static void get(Call call, Rows rows, Result result) {
+        result.group("User", () -> write(result, rows.get(Kind.USER, call.userOrCaller())));
+    }
+
+    private static void list(Call call, Rows rows, Result result) {
+        result.all("Users", Kind.USER, call, rows, user -> write(result, user));
+    }
+
+    /** AWS' clients ignore the fields that they don't know; the console shows them. */
+    static void write(Result result, IdentityRow user) {
+        result.identity("User", Kind.USER.arn(user.getName()), user)
+                .field("DefaultRights", user.getUser().getDefaultRights())
+                .list("GroupList", user.getUser().getGroupsList(), result::text);
+    }
+}

@@ -1,0 +1,41 @@
+package io.ozone.s3.policy;
+
+import io.ozone.s3.policy.BucketPolicy.Verdict;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * The policy of a user, a group, a role or temporary credentials. It has no principals, and applies to all buckets and
+ * to IAM. Statements about other services have no effect.
+ */
+public final class IdentityPolicy {
+    private final Rules rules;
+
+    private IdentityPolicy(Rules rules) {
+        this.rules = rules;
+    }
+
+    /** @throws io.ozone.s3.error.S3Exception MalformedPolicy */
+    public static IdentityPolicy parse(String document) {
+        return new IdentityPolicy(
+                Rules.parse(ByteBuffer.wrap(document.getBytes(StandardCharsets.UTF_8)), Statement::ofIdentity));
+    }
+
+    public boolean allows(Question question) {
+        return rules.decide(question) == Verdict.ALLOWED;
+    }
+
+    public Verdict decide(Question question) {
+        return rules.decide(question);
+    }
+
+    /**
+     * Refuses ARNs of IAM that can name nothing here, because a Deny for them would never apply. Session policies skip
+     * this check: programs send the same ones to AWS.
+     *
+     * @throws io.ozone.s3.error.S3Exception MalformedPolicy
+     */
+    public void requireSupported() {
+        rules.statements().forEach(Statement::requireNoAccount);
+    }
+}

@@ -1,0 +1,59 @@
+package io.ozone.s3.policy;
+
+import io.ozone.s3.policy.BucketPolicy.Verdict;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** Says who may assume a role. */
+@NullMarked
+public final class TrustPolicy {
+    /** The same question, as statements about all users see it. */
+    private record OfAccount(Question question) implements Question {
+        @Override
+        public String user() {
+            return Arns.ROOT;
+        }
+
+        @Override
+        public String action() {
+            return question.action();
+        }
+
+        @Override
+        public String resource() {
+            return question.resource();
+        }
+
+        @Override
+        public List<String> values(ConditionKey key, String name) {
+            return question.values(key, name);
+        }
+    }
+
+    private final Rules rules;
+
+    private TrustPolicy(Rules rules) {
+        this.rules = rules;
+    }
+
+    /** @throws io.ozone.s3.error.S3Exception MalformedPolicy */
+    public static TrustPolicy parse(String document) {
+        return new TrustPolicy(
+                Rules.parse(ByteBuffer.wrap(document.getBytes(StandardCharsets.UTF_8)), Statement::ofTrust));
+    }
+
+    /** @param own what the user's own policies say */
+    public boolean admitsUser(Question question, Verdict own) {
+        Verdict named = rules.decide(question);
+        Verdict ofAccount = rules.decide(new OfAccount(question));
+        return !List.of(own, named, ofAccount).contains(Verdict.DENIED)
+                && (named == Verdict.ALLOWED || (ofAccount == Verdict.ALLOWED && own == Verdict.ALLOWED));
+    }
+
+    /** @param question with the provider's ARN as its service */
+    public boolean admitsWebIdentity(Question question) {
+        return rules.decide(question) == Verdict.ALLOWED;
+    }
+}
