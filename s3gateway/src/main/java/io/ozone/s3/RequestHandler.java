@@ -28,6 +28,7 @@ import io.ozone.s3.operation.Permissions;
 import io.ozone.s3.operation.Routes;
 import io.ozone.s3.operation.object.ObjectKeys;
 import io.ozone.s3.operation.object.ObjectVersion;
+import io.ozone.s3.operation.sts.AssumeRoleWithWebIdentity;
 import io.ozone.server.trace.Tracing;
 import java.io.IOException;
 import java.time.Duration;
@@ -221,7 +222,9 @@ final class RequestHandler extends Handler.Abstract {
         try {
             return routes.find(exchange.api(), exchange.method(), exchange.target());
         } catch (S3Exception e) {
-            BucketAuthorizer.requireKnown(caller);
+            if (!AssumeRoleWithWebIdentity.isCalled(exchange)) {
+                BucketAuthorizer.requireKnown(caller);
+            }
             throw e;
         }
     }

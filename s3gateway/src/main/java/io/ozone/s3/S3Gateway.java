@@ -15,6 +15,7 @@ import io.ozone.s3.bucketlogging.RequestLogs;
 import io.ozone.s3.encryption.ObjectEncryption;
 import io.ozone.s3.http.HostNames;
 import io.ozone.s3.keys.KeyRing;
+import io.ozone.s3.oidc.WebIdentities;
 import io.ozone.s3.operation.Operation;
 import io.ozone.s3.operation.Operations;
 import io.ozone.s3.operation.Permissions;
@@ -159,14 +160,15 @@ public final class S3Gateway implements AutoCloseable {
                 clock);
         KeyRing keys = new KeyRing(store, clock);
         SessionTokens tokens = new SessionTokens(keys, clock);
-        ObjectEncryption encryption = encryption(settings, store, authorizer, keys, metrics);
+        ObjectEncryption encryption = orClose(() -> new ObjectEncryption(EncryptionSettings.read(settings), keys, authorizer), store, metrics);
         Authenticator authenticator = new Authenticator(
                 store,
                 tokens,
                 settings.get(S3Settings.SECRET_CACHE_TIME),
                 settings.get(S3Settings.OLD_SIGNATURES),
                 clock);
-        List<Operation> operations = Operations.all(settings, authorizer, encryption, tokens, authenticator, clock);
+        WebIdentities webIdentities = orClose(() -> new WebIdentities(settings, authenticator, clock), store, metrics);
+        List<Operation> operations = Operations.all(settings, authorizer, encryption, tokens, authenticator, webIdentities, clock);
         RequestLogs logs = new RequestLogs(settings, authorizer, store, encryption, metrics, clock);
         RequestHandler handler = new RequestHandler(
                 new HostNames(settings.get(S3Settings.DOMAIN_NAME)),
@@ -205,10 +207,10 @@ public final class S3Gateway implements AutoCloseable {
         return new S3Gateway(store, logs, metrics, console, server, address, settings, obstacle);
     }
 
-    private static ObjectEncryption encryption(
-            Settings settings, ObjectStore store, BucketAuthorizer authorizer, KeyRing keys, Metrics metrics) {
+    /** Creates a component that may refuse its settings. */
+    private static <T> T orClose(Supplier<T> component, ObjectStore store, Metrics metrics) {
         try {
-            return new ObjectEncryption(EncryptionSettings.read(settings), keys, authorizer);
+            return component.get();
         } catch (RuntimeException e) {
             metrics.close();
             store.close();

@@ -4,6 +4,7 @@ import io.ozone.common.settings.Setting;
 import io.ozone.server.HttpListeners;
 import io.ozone.wire.om.BucketLayout;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
@@ -177,6 +178,17 @@ public final class S3Settings {
             "The gateway waits at most this long for a connection to Vault, and at most this long for Vault's"
                     + " response.");
 
+    public static final Setting<List<Path>> OIDC_CA_FILES = Setting.paths(
+            "ozone.s3g.oidc.ca.files",
+            "",
+            "The gateway trusts the certificate authorities in these PEM files, besides those of the JVM, when it"
+                    + " connects to an OpenID Connect provider. It reads the files when it starts.");
+
+    public static final Setting<Duration> OIDC_TIMEOUT = Setting.duration(
+            "ozone.s3g.oidc.timeout",
+            "5s",
+            "The gateway waits at most this long for each response of an OpenID Connect provider.");
+
     public static final Setting<Boolean> OLD_SIGNATURES = Setting.flag(
             "ozone.s3g.signature.v2.enabled",
             false,
@@ -236,6 +248,8 @@ public final class S3Settings {
             VAULT_MOUNT,
             VAULT_NAMESPACE,
             VAULT_TIMEOUT,
+            OIDC_CA_FILES,
+            OIDC_TIMEOUT,
             OLD_SIGNATURES,
             ACCESS_LOG,
             LOG_INTERVAL,

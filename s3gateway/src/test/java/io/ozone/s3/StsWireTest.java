@@ -137,7 +137,7 @@ class StsWireTest extends GatewayTest {
         "Action=GetCallerIdentity, 400, ValidationError",
         "Action=GetCallerIdentity&Version=2010-05-08, 501, NotImplemented",
         "Version=2011-06-15, 501, NotImplemented",
-        "Action=AssumeRoleWithWebIdentity&Version=2011-06-15, 501, NotImplemented",
+        "Action=AssumeRoleWithSAML&Version=2011-06-15, 501, NotImplemented",
         "Action=GetFederationToken&Version=2011-06-15&Name=bob, 501, NotImplemented",
         "Action=GetCallerIdentity&Version=2011-06-15&Version=2011-06-15, 400, ValidationError",
         "Action=GetCallerIdentity&Version=%zz, 400, ValidationError",

@@ -12,6 +12,7 @@ import io.ozone.s3.http.QueryHeaders;
 import io.ozone.s3.http.RequestTarget;
 import io.ozone.s3.iam.Rights;
 import io.ozone.s3.store.ObjectStore;
+import io.ozone.wire.om.IamProvider;
 import io.ozone.wire.om.IdentityRow;
 import java.nio.charset.Charset;
 import java.time.Duration;
@@ -157,6 +158,11 @@ public final class Authenticator {
     /** The role with this name, as it was a moment ago. */
     public Optional<IdentityRow> role(String name) {
         return credentials.role(name).map(role -> role.rights().principal());
+    }
+
+    /** The OpenID Connect provider with exactly this issuer, as it was a moment ago. */
+    public Optional<IamProvider> provider(String issuer) {
+        return credentials.provider(issuer);
     }
 
     /** Makes a change of identities take effect at this gateway at once. */

@@ -6,17 +6,21 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.error.S3Error;
+import io.ozone.s3.iam.Iam;
 import io.ozone.s3.iam.Kind;
 import io.ozone.s3.iam.Rights;
 import io.ozone.s3.store.ObjectStore;
 import io.ozone.s3.store.RecentAnswers;
 import io.ozone.wire.om.IamAccessKey;
+import io.ozone.wire.om.IamProvider;
 import io.ozone.wire.om.IdentityRow;
 import io.ozone.wire.om.PrincipalRows;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * A short-lived cache of secrets and rights, by access id or role. When a signature does not match, the secret is
@@ -41,6 +45,8 @@ final class Credentials {
     private final KeyUses uses;
     private final RecentAnswers<Credential> keys;
     private final RecentAnswers<Optional<Credential>> roles;
+    /** One entry with all providers, so that tokens with invented issuers cost OM nothing. */
+    private final RecentAnswers<Map<String, IamProvider>> providers;
 
     Credentials(ObjectStore store, Duration keepTime, Clock clock) {
         this.store = store;
@@ -48,11 +54,13 @@ final class Credentials {
         this.uses = new KeyUses(clock);
         this.keys = new RecentAnswers<>(MAX_KEPT, keepTime, clock, this::load);
         this.roles = new RecentAnswers<>(MAX_ROLES, keepTime, clock, this::loadRole);
+        this.providers = new RecentAnswers<>(1, keepTime, clock, all -> loadProviders());
     }
 
     void forget() {
         keys.forgetAll();
         roles.forgetAll();
+        providers.forgetAll();
     }
 
     void forget(String accessId) {
@@ -107,6 +115,23 @@ final class Credentials {
         String user = signer.secret().user();
         PrincipalRows rows = signer.principal();
         return new Credential(user, signer.secret(), rows.getKey(), Rights.of(rows), store.as(user), clock.nanos());
+    }
+
+    Optional<IamProvider> provider(String issuer) {
+        return Optional.ofNullable(providers.get("").get(issuer));
+    }
+
+    private Map<String, IamProvider> loadProviders() {
+        try {
+            return new Iam(store.identities(), clock).run(rows -> rows.all(Kind.PROVIDER)).stream()
+                    .map(IdentityRow::getProvider)
+                    .collect(Collectors.toMap(IamProvider::getIssuer, provider -> provider));
+        } catch (OzoneException e) {
+            if (e.code() == ErrorCode.NOT_FINALIZED || e.code() == ErrorCode.NOT_IMPLEMENTED) {
+                return Map.of();
+            }
+            throw e;
+        }
     }
 
     Optional<Credential> role(String name) {

@@ -78,6 +78,11 @@ public enum S3Error {
     NO_SUCH_ENTITY("NoSuchEntity", 404),
     UNMODIFIABLE_ENTITY("UnmodifiableEntity", 400),
 
+    // Of web identities.
+    EXPIRED_IDENTITY_TOKEN("ExpiredTokenException", 400),
+    IDP_COMMUNICATION_ERROR("IDPCommunicationError", 400),
+    INVALID_IDENTITY_TOKEN("InvalidIdentityToken", 400),
+
     // As STS words them.
     STS_EXPIRED_TOKEN("ExpiredToken", 403),
     STS_INCOMPLETE_SIGNATURE("IncompleteSignature", 400),

@@ -19,6 +19,8 @@ public final class RequestContext {
     private long receivedNanos;
     private long responseNanos;
     private String user = "";
+    private String issuer = "";
+    private String subject = "";
     private boolean anonymous;
     private boolean allowedByAcl;
     private String operation = NO_OPERATION;
@@ -51,6 +53,21 @@ public final class RequestContext {
     /** Empty = the caller has assumed no role. */
     public String session() {
         return session;
+    }
+
+    /** Records the holder of a verified OpenID Connect token. */
+    public void webIdentity(String tokenIssuer, String tokenSubject) {
+        issuer = tokenIssuer;
+        subject = tokenSubject;
+    }
+
+    public String issuer() {
+        return issuer;
+    }
+
+    /** Empty = the request has no verified OpenID Connect token. */
+    public String subject() {
+        return subject;
     }
 
     public boolean isAuthenticated() {

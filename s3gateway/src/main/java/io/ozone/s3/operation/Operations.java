@@ -11,6 +11,7 @@ import io.ozone.s3.bucketlogging.LogNames;
 import io.ozone.s3.encryption.ObjectEncryption;
 import io.ozone.s3.http.HeapShare;
 import io.ozone.s3.http.Level;
+import io.ozone.s3.oidc.WebIdentities;
 import io.ozone.s3.operation.acl.GetAcl;
 import io.ozone.s3.operation.acl.PutAcl;
 import io.ozone.s3.operation.bucket.CreateBucket;
@@ -45,6 +46,7 @@ import io.ozone.s3.operation.object.ObjectStoring;
 import io.ozone.s3.operation.object.PostObject;
 import io.ozone.s3.operation.object.PutObject;
 import io.ozone.s3.operation.sts.AssumeRole;
+import io.ozone.s3.operation.sts.AssumeRoleWithWebIdentity;
 import io.ozone.s3.operation.sts.GetCallerIdentity;
 import io.ozone.s3.operation.sts.GetSessionToken;
 import io.ozone.s3.operation.tagging.DeleteObjectTagging;
@@ -70,6 +72,7 @@ public final class Operations {
             ObjectEncryption encryption,
             SessionTokens tokens,
             Authenticator authenticator,
+            WebIdentities webIdentities,
             Clock clock) {
         String region = settings.get(S3Settings.REGION);
         int pageLimit = settings.get(S3Settings.LIST_MAX_KEYS);
@@ -114,6 +117,7 @@ public final class Operations {
                 new GetAcl("GetObjectAcl", Level.OBJECT, authorizer),
                 new PutAcl("PutObjectAcl", Level.OBJECT, authorizer),
                 new AssumeRole(tokens, authenticator, clock),
+                new AssumeRoleWithWebIdentity(webIdentities, tokens, clock),
                 new GetSessionToken(tokens),
                 new GetCallerIdentity()));
         all.addAll(IamOperations.all(authenticator, clock));

@@ -71,6 +71,8 @@ public final class Permissions {
         rule("GetCallerIdentity", KNOWN);
         rule("GetSessionToken", NO_SESSION);
         rule("AssumeRole", NO_SESSION);
+        // The token and the role's trust policy decide.
+        rule("AssumeRoleWithWebIdentity", (authorizer, exchange, caller) -> {});
 
         rule("ListBuckets", known(exchange -> List.of(ListBuckets.LISTING)));
         rule("CreateBucket", known(Permissions::makingOfBucket));

@@ -74,6 +74,10 @@ final class AuditedRequest {
         if (!exchange.context().session().isEmpty()) {
             line.with("session", exchange.context().session());
         }
+        if (!exchange.context().subject().isEmpty()) {
+            line.with("issuer", exchange.context().issuer());
+            line.with("subject", exchange.context().subject());
+        }
         line.with("request", exchange.context().requestId());
         String error = exchange.context().errorCode();
         return error.isEmpty() ? line.succeeded(nanos) : line.failed(error, "", nanos);

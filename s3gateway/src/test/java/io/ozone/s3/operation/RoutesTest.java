@@ -19,6 +19,7 @@ import io.ozone.s3.http.Exchange;
 import io.ozone.s3.http.Level;
 import io.ozone.s3.http.RequestTarget;
 import io.ozone.s3.keys.KeyRing;
+import io.ozone.s3.oidc.WebIdentities;
 import io.ozone.s3.telemetry.RestNames;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,7 +49,7 @@ class RoutesTest {
     private static final Authenticator AUTHENTICATOR =
             new Authenticator(new MemoryObjectStore(Clock.SYSTEM), TOKENS, Duration.ZERO, false, Clock.SYSTEM);
     private static final List<Operation> OPERATIONS =
-            Operations.all(Settings.defaults(), AUTHORIZER, ENCRYPTION, TOKENS, AUTHENTICATOR, Clock.SYSTEM);
+            Operations.all(Settings.defaults(), AUTHORIZER, ENCRYPTION, TOKENS, AUTHENTICATOR, new WebIdentities(Settings.defaults(), AUTHENTICATOR, Clock.SYSTEM), Clock.SYSTEM);
     private static final Routes ROUTES = new Routes(OPERATIONS);
 
     private static final List<String> METHODS = List.of("GET", "HEAD", "PUT", "POST", "DELETE", "OPTIONS");
@@ -370,7 +371,7 @@ class RoutesTest {
         "POST, /?Action=GetSessionToken, GetSessionToken",
         "POST, /?Action=GetCallerIdentity, GetCallerIdentity",
         "POST, /?Action=assumerole, NotImplemented",
-        "POST, /?Action=AssumeRoleWithWebIdentity, NotImplemented",
+        "POST, /?Action=AssumeRoleWithWebIdentity, AssumeRoleWithWebIdentity",
         "POST, /?Action=, NotImplemented",
         "POST, /, NotImplemented",
         "POST, /?Action=AssumeRole&Tags.member.1.Key=a, NotImplemented",
