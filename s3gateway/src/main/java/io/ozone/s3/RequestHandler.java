@@ -15,6 +15,7 @@ import io.ozone.s3.error.S3Error;
 import io.ozone.s3.error.S3Exception;
 import io.ozone.s3.http.ClientGoneException;
 import io.ozone.s3.http.Exchange;
+import io.ozone.s3.http.ForwardedRequest;
 import io.ozone.s3.http.HeapShare;
 import io.ozone.s3.http.HostNames;
 import io.ozone.s3.http.Level;
@@ -129,7 +130,9 @@ final class RequestHandler extends Handler.Abstract {
             return;
         }
         crossOrigin.announce(exchange);
-        Identity caller = authenticate(exchange);
+        Identity caller = request instanceof ForwardedRequest forwarded
+                ? authenticator.resume(forwarded.token())
+                : authenticate(exchange);
         recordCaller(exchange, caller);
         if (caller.isPresigned()) {
             exchange.target(ChecksumOfNothing.leftOutOf(exchange.target()));
@@ -272,8 +275,9 @@ final class RequestHandler extends Handler.Abstract {
     }
 
     private RequestTarget target(Request request) {
-        return RequestTarget.parse(
-                RawTargets.of(request), hostNames.bucket(request.getHeaders().get(HttpHeader.HOST)));
+        // The console's host name never names a bucket.
+        String host = request instanceof ForwardedRequest ? null : request.getHeaders().get(HttpHeader.HOST);
+        return RequestTarget.parse(RawTargets.of(request), hostNames.bucket(host));
     }
 
     private Identity authenticate(Exchange exchange) throws IOException {

@@ -2,6 +2,7 @@ package io.ozone.s3;
 
 import io.ozone.client.ClientSettings;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.rpc.Channels;
 import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.Setting;
 import io.ozone.common.settings.Settings;
@@ -12,6 +13,11 @@ import io.ozone.s3.access.BucketAuthorizer;
 import io.ozone.s3.auth.Authenticator;
 import io.ozone.s3.auth.SessionTokens;
 import io.ozone.s3.bucketlogging.RequestLogs;
+import io.ozone.s3.console.Console;
+import io.ozone.s3.console.ConsoleActions;
+import io.ozone.s3.console.ConsoleSessions;
+import io.ozone.s3.console.KeySignIn;
+import io.ozone.s3.console.Traffic;
 import io.ozone.s3.encryption.ObjectEncryption;
 import io.ozone.s3.http.HostNames;
 import io.ozone.s3.keys.KeyRing;
@@ -38,8 +44,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.eclipse.jetty.server.Connector;
+import org.eclipse.jetty.server.RequestLog;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.slf4j.Logger;
@@ -98,7 +106,7 @@ public final class S3Gateway implements AutoCloseable {
         try {
             OzoneObjectStore store = OzoneObjectStore.connect(settings, security.credentials());
             S3Gateway gateway =
-                    start(security.http(settings), store, Clock.SYSTEM, new OmProbe(store::ping), beforeListening);
+                    start(security.http(settings), store, security, Clock.SYSTEM, new OmProbe(store::ping), beforeListening);
             gateway.keepCurrent(security);
             if (!SecuritySettings.checksRights(settings, S3Settings.ACL_ENABLED)) {
                 LOG.warn(
@@ -143,12 +151,13 @@ public final class S3Gateway implements AutoCloseable {
 
     /** Owns the store: closes it with the gateway, also when the start fails. */
     static S3Gateway start(Settings settings, ObjectStore store, Clock clock) {
-        return start(settings, store, clock, Optional::empty, () -> {});
+        return start(settings, store, ServerSecurity.off(), clock, Optional::empty, () -> {});
     }
 
     private static S3Gateway start(
             Settings settings,
             ObjectStore store,
+            ServerSecurity security,
             Clock clock,
             Supplier<Optional<String>> obstacle,
             Runnable beforeListening) {
@@ -168,7 +177,13 @@ public final class S3Gateway implements AutoCloseable {
                 settings.get(S3Settings.OLD_SIGNATURES),
                 clock);
         WebIdentities webIdentities = orClose(() -> new WebIdentities(settings, authenticator, clock), store, metrics);
-        List<Operation> operations = Operations.all(settings, authorizer, encryption, tokens, authenticator, webIdentities, clock);
+        List<Operation> operations =
+                new ArrayList<>(Operations.all(settings, authorizer, encryption, tokens, authenticator, webIdentities, clock));
+        Traffic traffic = new Traffic(clock);
+        Channels toRecon = security.newChannels();
+        List<String> urls = new CopyOnWriteArrayList<>();
+        operations.addAll(orClose(
+                () -> new ConsoleActions(settings, authorizer, tokens, toRecon, traffic, urls, clock).all(), store, metrics));
         RequestLogs logs = new RequestLogs(settings, authorizer, store, encryption, metrics, clock);
         RequestHandler handler = new RequestHandler(
                 new HostNames(settings.get(S3Settings.DOMAIN_NAME)),
@@ -184,10 +199,19 @@ public final class S3Gateway implements AutoCloseable {
                 clock);
         Server server = S3HttpServer.build(settings, handler);
         AuditLog audit = new AuditLog(AuditLog.S3_GATEWAY, settings.get(S3Settings.QUIET_AUDITS), metrics);
-        server.setRequestLog(new RequestJournal(metrics, settings.get(S3Settings.ACCESS_LOG), logs, audit, clock));
+        server.setRequestLog(new RequestLog.Collection(
+                new RequestJournal(metrics, settings.get(S3Settings.ACCESS_LOG), logs, audit, clock), traffic));
+        S3HttpServer.afterStop(server, toRecon::close);
         HttpConsole console = new HttpConsole("S3 Gateway", settings, shownSettings(), metrics)
                 .auditTo(audit)
                 .readiness(obstacle);
+        if (settings.get(S3Settings.CONSOLE_ENABLED)) {
+            ConsoleSessions sessions =
+                    new ConsoleSessions(authenticator, settings.get(S3Settings.CONSOLE_SESSION), audit, clock);
+            KeySignIn keySignIn = new KeySignIn(authenticator, tokens, sessions, server.getThreadPool(), clock);
+            Console web = new Console(server, handler, sessions, keySignIn);
+            console.mount(Console.PATH, "Open the console: buckets, users and keys", web);
+        }
         try {
             beforeListening.run();
         } catch (RuntimeException e) {
@@ -195,6 +219,7 @@ public final class S3Gateway implements AutoCloseable {
             throw e;
         }
         String address = open(server, settings, () -> shut(server, logs, console, metrics, store));
+        urls.addAll(urls(settings, server));
         console.fact("S3 endpoint", () -> address);
         console.fact("Volume", () -> settings.get(S3Settings.VOLUME_NAME));
         try {
@@ -257,6 +282,10 @@ public final class S3Gateway implements AutoCloseable {
 
     /** The URL of each listener, the one of HTTP first. */
     public List<String> urls() {
+        return urls(settings, server);
+    }
+
+    private static List<String> urls(Settings settings, Server server) {
         return Arrays.stream(server.getConnectors())
                 .map(connector -> (connector.getConnectionFactory("ssl") == null ? "http://" : "https://")
                         + address(settings, connector))
@@ -271,6 +300,14 @@ public final class S3Gateway implements AutoCloseable {
     /** host:port of the console; empty = off. */
     public String adminAddress() {
         return console.address();
+    }
+
+    /** The URL of the web console; empty = off. */
+    public Optional<String> consoleUrl() {
+        String scheme = settings.get(ServerSettings.HTTP_POLICY).isPlain() ? "http://" : "https://";
+        return settings.get(S3Settings.CONSOLE_ENABLED) && !console.address().isEmpty()
+                ? Optional.of(scheme + console.address() + Console.PATH + "/")
+                : Optional.empty();
     }
 
     /** Overrides {@link S3Settings#HTTP_IDLE_TIMEOUT} for the connections that are open now. */

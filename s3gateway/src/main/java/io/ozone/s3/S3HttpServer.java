@@ -23,6 +23,7 @@ import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.handler.GracefulHandler;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.VirtualThreads;
+import org.eclipse.jetty.util.component.LifeCycle;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /** Configures the HTTP server. */
@@ -63,6 +64,15 @@ final class S3HttpServer {
         server.setHandler(new GracefulHandler(handler));
         server.setErrorHandler(S3HttpServer::answerUnreadable);
         return server;
+    }
+
+    static void afterStop(Server server, Runnable action) {
+        server.addEventListener(new LifeCycle.Listener() {
+            @Override
+            public void lifeCycleStopped(LifeCycle stopped) {
+                action.run();
+            }
+        });
     }
 
     /** Responds to malformed HTTP and oversized headers, which never become a request. */

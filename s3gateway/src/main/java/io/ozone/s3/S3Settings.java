@@ -34,6 +34,22 @@ public final class S3Settings {
             19878,
             "The gateway serves its HTTP console at this address. Port 0 selects a free port.");
 
+    public static final Setting<Boolean> CONSOLE_ENABLED = Setting.flag(
+            "ozone.s3g.console.enabled",
+            true,
+            "If true, the gateway serves the web console for users at /console/ of ozone.s3g.webadmin.http-address.");
+
+    public static final Setting<Duration> CONSOLE_SESSION = Setting.duration(
+            "ozone.s3g.console.session.duration",
+            "8h",
+            "A session of the web console expires this long after the user has signed in.");
+
+    public static final Setting<String> CONSOLE_S3_URL = Setting.text(
+            "ozone.s3g.console.s3.url",
+            "",
+            "The web console's share links lead to the S3 endpoint at this URL, such as https://s3.example.com. If"
+                    + " empty, the links have the console's host name and the gateway's S3 port.");
+
     public static final Setting<String> VOLUME_NAME = Setting.text(
             "ozone.s3g.volume.name",
             "s3v",
@@ -223,6 +239,9 @@ public final class S3Settings {
             ADMIN_HTTPS_ADDRESS,
             HTTP_ADDRESS,
             ADMIN_ADDRESS,
+            CONSOLE_ENABLED,
+            CONSOLE_SESSION,
+            CONSOLE_S3_URL,
             VOLUME_NAME,
             DOMAIN_NAME,
             REGION,

@@ -2,7 +2,9 @@ package io.ozone.s3;
 
 import com.google.protobuf.ByteString;
 import io.ozone.client.BegunUpload;
+import io.ozone.client.BucketChange;
 import io.ozone.client.BucketInfo;
+import io.ozone.client.BucketSnapshots;
 import io.ozone.client.CompleteOptions;
 import io.ozone.client.DeleteMarkerException;
 import io.ozone.client.DeleteOptions;
@@ -191,6 +193,16 @@ public final class MemoryObjectStore implements ObjectStore {
     @Override
     public ObjectStore expectingSnapshots(Predicate<String> buckets) {
         return this;
+    }
+
+    @Override
+    public void changeBucket(String bucket, BucketChange change) {
+        throw ErrorCode.NOT_IMPLEMENTED.failure("the store in memory has no quotas and no replication");
+    }
+
+    @Override
+    public BucketSnapshots snapshots(String bucket) {
+        throw ErrorCode.NOT_IMPLEMENTED.failure("the store in memory has no snapshots");
     }
 
     @Override

@@ -24,6 +24,7 @@ final class FrontPage {
             nav{display:flex;flex-wrap:wrap;gap:.2rem 1.1rem;color:var(--quiet)}
             .mark{border-radius:1rem;padding:.1rem .65rem;font-size:.85rem;font-weight:600;white-space:nowrap}
             header .mark{white-space:normal}
+            .open{display:inline-block;padding:.6rem 1.2rem;border-radius:.5rem;background:var(--link);color:var(--card);font-weight:600}
             .good{color:var(--good);background:var(--good-back)}.warning{color:var(--warn);background:var(--warn-back)}
             .bad{color:var(--bad);background:var(--bad-back)}
             dl{display:grid;grid-template-columns:repeat(auto-fit,minmax(12.5rem,1fr));gap:.7rem;margin:1.2rem 0 0}
@@ -52,6 +53,7 @@ final class FrontPage {
     /**
      * @param obstacle why the daemon can't serve; empty = it is ready
      * @param others host:port of other daemons' consoles, by the daemon's name
+     * @param applications the label of each web application, by its path
      * @param secure whether consoles serve only HTTPS
      */
     static ConsoleResponse of(
@@ -61,9 +63,11 @@ final class FrontPage {
             List<ConsoleTable> tables,
             Map<String, String> others,
             Set<String> paths,
+            Map<String, String> applications,
             boolean secure) {
         FrontPage front = new FrontPage(secure);
         front.head(title, obstacle, others);
+        applications.forEach(front::application);
         front.facts(facts);
         tables.forEach(front::table);
         front.tools(paths);
@@ -87,6 +91,14 @@ final class FrontPage {
             others.forEach((name, console) -> page.append(' ').append(link(name, console)));
             page.append("</nav>");
         }
+    }
+
+    private void application(String path, String label) {
+        page.append("<p><a class=\"open\" href=\"")
+                .append(escape(path))
+                .append("/\">")
+                .append(escape(label))
+                .append("</a></p>");
     }
 
     private void facts(Map<String, String> facts) {
@@ -165,15 +177,8 @@ final class FrontPage {
         page.append("</nav>");
     }
 
-    /** @param console its plain address; see {@link HttpListeners} for the encrypted one */
     private String link(String text, String console) {
-        return "<a href=\"" + escape(secure ? "https://" + nextPort(console) : "http://" + console) + "/\">"
-                + escape(text) + "</a>";
-    }
-
-    private static String nextPort(String address) {
-        int colon = address.lastIndexOf(':');
-        return address.substring(0, colon + 1) + (Integer.parseInt(address.substring(colon + 1)) + 1);
+        return "<a href=\"" + escape(OtherConsoles.url(console, secure)) + "\">" + escape(text) + "</a>";
     }
 
     static String escape(String text) {

@@ -106,6 +106,8 @@ public final class HttpConsole implements AutoCloseable {
     private final Set<String> forAdministrators = ConcurrentHashMap.newKeySet();
     private final Set<String> withoutLogin = ConcurrentHashMap.newKeySet();
     private final Map<String, Page> pages = new ConcurrentHashMap<>();
+    private final Map<String, Request.Handler> applications = new ConcurrentHashMap<>();
+    private final Map<String, String> applicationLabels = new ConcurrentHashMap<>();
     private final Map<String, Supplier<String>> facts = new LinkedHashMap<>();
     private final List<Supplier<ConsoleTable>> tables = new CopyOnWriteArrayList<>();
     private final long startNanos = System.nanoTime();
@@ -138,6 +140,7 @@ public final class HttpConsole implements AutoCloseable {
                         tables.stream().map(Supplier::get).toList(),
                         others,
                         new TreeMap<>(pages).keySet(),
+                        applicationLabels,
                         !settings.get(ServerSettings.HTTP_POLICY).isPlain()));
         if (settings.get(ServerSettings.PROMETHEUS_ENABLED)) {
             route("/prom", standard::metrics);
@@ -200,6 +203,23 @@ public final class HttpConsole implements AutoCloseable {
     public HttpConsole auditTo(AuditLog log) {
         access.auditTo(log);
         return this;
+    }
+
+    /**
+     * Passes a path and all below it to a web application, which checks its callers itself and must not block.
+     *
+     * @param path one segment, such as {@code /console}
+     * @param label of the button on the front page
+     */
+    public HttpConsole mount(String path, String label, Request.Handler application) {
+        applications.put(path, application);
+        applicationLabels.put(path, label);
+        return this;
+    }
+
+    private Optional<Request.Handler> application(String path) {
+        int end = path.indexOf('/', 1);
+        return Optional.ofNullable(applications.get(end < 0 ? path : path.substring(0, end)));
     }
 
     /** Serves all paths that have no page of their own. */
@@ -289,6 +309,7 @@ public final class HttpConsole implements AutoCloseable {
         return path.equals("/health")
                 || path.equals("/ready")
                 || withoutLogin.contains(path)
+                || application(path).isPresent()
                 || (hasToken && path.equals("/prom"))
                 || path.equals("/dbCheckpoint");
     }
@@ -315,8 +336,12 @@ public final class HttpConsole implements AutoCloseable {
 
     private final class Dispatch extends Handler.Abstract {
         @Override
-        public boolean handle(Request request, Response response, Callback callback) {
+        public boolean handle(Request request, Response response, Callback callback) throws Exception {
             String path = Request.getPathInContext(request);
+            Optional<Request.Handler> application = application(path);
+            if (application.isPresent()) {
+                return application.get().handle(request, response, callback);
+            }
             ConsoleResponse answer = answer(path, request);
             response.setStatus(answer.status());
             response.getHeaders().put(HttpHeader.CONTENT_TYPE, answer.contentType());

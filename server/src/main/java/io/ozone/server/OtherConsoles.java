@@ -10,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -17,13 +18,31 @@ import java.util.stream.Stream;
  * Finds the addresses of the consoles of OM, SCM, Recon and the S3 gateway in this daemon's settings. Consoles of
  * datanodes and of further gateways are not registered anywhere.
  */
-final class OtherConsoles {
+public final class OtherConsoles {
+    public static final String RECON = "Recon";
+    public static final String S3_GATEWAY = "S3 gateway";
+
     private static final int OM_PORT = 9874;
     private static final int SCM_PORT = 9876;
     private static final int S3_PORT = 19878;
     private static final int RECON_PORT = 9888;
 
     private OtherConsoles() {}
+
+    /** The URL of one daemon's console, with a slash at the end; empty = the settings don't name it. */
+    public static Optional<String> url(Settings settings, String daemon) {
+        boolean secure = !settings.get(ServerSettings.HTTP_POLICY).isPlain();
+        return Optional.ofNullable(of(settings).get(daemon)).map(console -> url(console, secure));
+    }
+
+    /** @param console its plain address; see {@link HttpListeners} for the encrypted one */
+    static String url(String console, boolean secure) {
+        if (!secure) {
+            return "http://" + console + "/";
+        }
+        int colon = console.lastIndexOf(':');
+        return "https://" + console.substring(0, colon + 1) + (Integer.parseInt(console.substring(colon + 1)) + 1) + "/";
+    }
 
     /** host:port of each console, by the daemon's name. */
     static Map<String, String> of(Settings settings) {
@@ -44,11 +63,11 @@ final class OtherConsoles {
                 "ozone.scm",
                 SCM_PORT,
                 () -> ScmEndpoints.CLIENT.of(settings).get(0));
-        settings.text("ozone.s3g.webadmin.http-address").ifPresent(own -> put(found, "S3 gateway", own, "", S3_PORT));
+        settings.text("ozone.s3g.webadmin.http-address").ifPresent(own -> put(found, S3_GATEWAY, own, "", S3_PORT));
         settings.text("ozone.recon.address")
                 .ifPresent(service -> put(
                         found,
-                        "Recon",
+                        RECON,
                         settings.text("ozone.recon.http-address").orElse(""),
                         service,
                         RECON_PORT));

@@ -11,12 +11,14 @@ import io.ozone.s3.auth.Identity;
 import io.ozone.s3.configuration.DefaultEncryption;
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.http.Exchange;
+import io.ozone.s3.policy.BucketPolicy;
 import io.ozone.s3.policy.BucketPolicy.Verdict;
 import io.ozone.s3.policy.Question;
 import io.ozone.s3.policy.S3Actions;
 import io.ozone.s3.store.ObjectStore;
 import io.ozone.s3.store.RecentAnswers;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -186,11 +188,25 @@ public final class BucketAuthorizer {
      * @throws io.ozone.s3.error.S3Exception AccessDenied
      */
     public void requireWithoutBucket(Exchange exchange, Identity caller, AccessRequest request) {
-        Question question = context(exchange, caller, request);
-        if (!caller.isWithinSession(question)
-                || !Ground.withoutBucket(caller.rights(), question).allows()) {
+        if (!allowsWithoutBucket(exchange, caller, request)) {
             throw denied(caller, request);
         }
+    }
+
+    public boolean allowsWithoutBucket(Exchange exchange, Identity caller, AccessRequest request) {
+        Question question = context(exchange, caller, request);
+        return caller.isWithinSession(question)
+                && Ground.withoutBucket(caller.rights(), question).allows();
+    }
+
+    /**
+     * The prefixes that the conditions of the bucket's policy name, for any caller.
+     *
+     * @throws OzoneException BUCKET_NOT_FOUND
+     */
+    public List<String> prefixesOfPolicy(String bucket, Question question) {
+        BucketPolicy policy = rules(bucket).policy();
+        return policy == null ? List.of() : policy.prefixes(question);
     }
 
     /** What the caller's own policies say, without the session policy. */

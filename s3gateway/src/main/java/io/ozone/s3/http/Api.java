@@ -6,7 +6,9 @@ public enum Api {
     /** AWS' Security Token Service: temporary credentials. */
     STS("sts"),
     /** AWS' Identity and Access Management: users, groups, roles and policies. */
-    IAM("iam");
+    IAM("iam"),
+    /** The calls of the web console that S3 lacks. The S3 port does not serve them. */
+    CONSOLE("ozone");
 
     private final String service;
 

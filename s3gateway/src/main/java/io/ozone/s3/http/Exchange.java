@@ -49,7 +49,7 @@ public final class Exchange {
     private HttpFields headers;
     private RequestTarget target;
     private UploadForm form;
-    private Api api = Api.S3;
+    private Api api;
     private ActionRequest actionRequest;
     private final Map<String, String> errorHeaders = new HashMap<>(4);
     private final RequestBody body;
@@ -73,6 +73,7 @@ public final class Exchange {
             Duration documentTimeout) {
         request.setAttribute(ATTRIBUTE, this);
         this.request = request;
+        this.api = request instanceof ForwardedRequest forwarded ? forwarded.api() : Api.S3;
         this.headers = request.getHeaders();
         this.response = response;
         this.callback = callback;

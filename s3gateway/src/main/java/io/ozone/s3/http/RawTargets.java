@@ -55,6 +55,9 @@ public final class RawTargets {
 
     /** The target of a request exactly as it was sent: path and query, or a whole URI. */
     public static String of(Request request) {
+        if (request instanceof ForwardedRequest forwarded) {
+            return forwarded.target();
+        }
         String path = request.getHttpURI().getPath();
         return new String(Base64.getUrlDecoder().decode(path.substring(1)), StandardCharsets.UTF_8);
     }

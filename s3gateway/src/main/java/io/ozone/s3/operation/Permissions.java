@@ -6,6 +6,7 @@ import io.ozone.s3.access.BucketAuthorizer;
 import io.ozone.s3.access.CopySourceName;
 import io.ozone.s3.auth.Identity;
 import io.ozone.s3.error.S3Error;
+import io.ozone.s3.http.Api;
 import io.ozone.s3.http.Exchange;
 import io.ozone.s3.http.RequestTarget;
 import io.ozone.s3.operation.acl.AccessControl;
@@ -345,9 +346,9 @@ public final class Permissions {
         rule(operation).require(authorizer, exchange, caller);
     }
 
-    /** An operation of IAM checks the permission of its own name. */
+    /** An operation of IAM or of the console checks the permission of its own name. */
     private static Rule rule(Operation operation) {
-        return operation instanceof IamOperation
+        return operation instanceof IamOperation || operation.match().api() == Api.CONSOLE
                 ? KNOWN
                 : RULES.get(operation.match().name());
     }

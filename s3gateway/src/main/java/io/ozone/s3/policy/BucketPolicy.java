@@ -83,4 +83,9 @@ public final class BucketPolicy {
     public boolean isPublic() {
         return rules.isPublic();
     }
+
+    /** The prefixes that the policy's conditions name. Whether the caller may list them is not decided. */
+    public List<String> prefixes(Question question) {
+        return rules.prefixes(question);
+    }
 }

@@ -1,6 +1,7 @@
 package io.ozone.s3.policy;
 
 import io.ozone.s3.error.S3Error;
+import io.ozone.s3.error.S3Exception;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -91,6 +92,20 @@ final class Condition {
                 values.stream()
                         .map(value -> operator.test(key.isGrant() ? grantees(value) : value, variables))
                         .toList());
+    }
+
+    /** The beginnings of the values of a condition on {@code s3:prefix}; none for other keys. */
+    Stream<String> prefixes(Question question) {
+        return key == ConditionKey.PREFIX ? values.stream().flatMap(value -> start(value, question)) : Stream.empty();
+    }
+
+    private static Stream<String> start(String value, Question question) {
+        try {
+            return Stream.of(Glob.pattern(value, true, false).start(question));
+        } catch (S3Exception e) {
+            // In a policy of the old version, the dollar is a plain character.
+            return Stream.of(Glob.pattern(value, false, false).start(question));
+        }
     }
 
     /** A list of grantees without quotes and blanks, which make no difference to the ACL. */

@@ -105,6 +105,19 @@ final class Glob {
                 text);
     }
 
+    /** The text before the first wildcard, with the question's values for variables. */
+    String start(Question question) {
+        StringBuilder text = new StringBuilder();
+        for (Token token : tokens) {
+            String value = token.kind() == Kind.VARIABLE ? token.variable().in(question) : null;
+            if (value == null && token.kind() != Kind.CHARACTER) {
+                break;
+            }
+            text.append(value == null ? Character.toString(token.character()) : value);
+        }
+        return text.toString();
+    }
+
     boolean hasVariable() {
         return hasVariable;
     }

@@ -3,6 +3,7 @@ package io.ozone.s3.policy;
 import io.ozone.s3.policy.BucketPolicy.Verdict;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /**
  * The policy of a user, a group, a role or temporary credentials. It has no principals, and applies to all buckets and
@@ -19,6 +20,11 @@ public final class IdentityPolicy {
     public static IdentityPolicy parse(String document) {
         return new IdentityPolicy(
                 Rules.parse(ByteBuffer.wrap(document.getBytes(StandardCharsets.UTF_8)), Statement::ofIdentity));
+    }
+
+    /** The prefixes that the policy's conditions name. Whether the caller may list them is not decided. */
+    public List<String> prefixes(Question question) {
+        return rules.prefixes(question);
     }
 
     public boolean allows(Question question) {

@@ -106,6 +106,10 @@ final class Rules {
         return allowed ? Verdict.ALLOWED : Verdict.OPEN;
     }
 
+    List<String> prefixes(Question question) {
+        return statements.stream().flatMap(statement -> statement.prefixes(question)).toList();
+    }
+
     List<Statement> statements() {
         return statements;
     }

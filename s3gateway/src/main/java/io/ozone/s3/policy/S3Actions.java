@@ -4,6 +4,7 @@ import io.ozone.s3.error.S3Error;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -59,6 +60,21 @@ public final class S3Actions {
                     + " PutBucketObjectLockConfiguration PutBucketOwnershipControls PutBucketPolicy PutBucketPublicAccessBlock PutBucketTagging"
                     + " PutEncryptionConfiguration PutLifecycleConfiguration");
 
+    /** The console's actions on buckets, for which S3 has no names. */
+    private static final Set<String> CONSOLE_READING = Set.of("ozone:GetBucketInfo", "ozone:ListSnapshots");
+
+    private static final Set<String> CONSOLE_CONFIGURING = Set.of(
+            "ozone:CreateSnapshot",
+            "ozone:DeleteSnapshot",
+            "ozone:PutBucketQuota",
+            "ozone:PutBucketReplication",
+            "ozone:PutSnapshotSchedule",
+            "ozone:RestoreSnapshot");
+
+    private static final Set<String> ALL_OF_BUCKETS = Stream.of(OF_BUCKETS, CONSOLE_READING, CONSOLE_CONFIGURING)
+            .flatMap(Set::stream)
+            .collect(Collectors.toUnmodifiableSet());
+
     /** Actions on no existing bucket, which bucket policies can't name. */
     private static final Set<String> OF_NO_BUCKET = prefixed("CreateBucket ListAllMyBuckets");
 
@@ -90,11 +106,11 @@ public final class S3Actions {
 
     /** Whether the action sets or deletes a bucket configuration. */
     public static boolean isConfiguring(String action) {
-        return CONFIGURING.contains(action);
+        return CONFIGURING.contains(action) || CONSOLE_CONFIGURING.contains(action);
     }
 
     public static boolean isKnown(String action) {
-        return OF_OBJECTS.contains(action) || OF_BUCKETS.contains(action) || OF_NO_BUCKET.contains(action);
+        return OF_OBJECTS.contains(action) || ALL_OF_BUCKETS.contains(action) || OF_NO_BUCKET.contains(action);
     }
 
     /** @throws io.ozone.s3.error.S3Exception MalformedPolicy when the names stand for nothing that can be done */
@@ -111,7 +127,7 @@ public final class S3Actions {
 
     private static Glob pattern(String written) {
         Glob pattern = Glob.pattern(written, false, true);
-        if (Stream.of(OF_OBJECTS, OF_BUCKETS, OF_NO_BUCKET).noneMatch(names -> anyMatches(pattern, names))) {
+        if (Stream.of(OF_OBJECTS, ALL_OF_BUCKETS, OF_NO_BUCKET).noneMatch(names -> anyMatches(pattern, names))) {
             throw S3Error.MALFORMED_POLICY
                     .failure("Policy has invalid action: '%s'", written)
                     .with("Detail", written);
@@ -124,7 +140,7 @@ public final class S3Actions {
     }
 
     static boolean anyOfBuckets(List<Glob> patterns) {
-        return patterns.stream().anyMatch(pattern -> anyMatches(pattern, OF_BUCKETS));
+        return patterns.stream().anyMatch(pattern -> anyMatches(pattern, ALL_OF_BUCKETS));
     }
 
     private static boolean anyMatches(Glob pattern, Set<String> names) {

@@ -226,6 +226,10 @@ final class Statement {
                         || conditions.stream().allMatch(condition -> condition.holds(question, allows)));
     }
 
+    Stream<String> prefixes(Question question) {
+        return conditions.stream().flatMap(condition -> condition.prefixes(question));
+    }
+
     private static boolean any(List<Glob> patterns, String text, Question question) {
         for (Glob pattern : patterns) {
             if (pattern.matches(text, question)) {

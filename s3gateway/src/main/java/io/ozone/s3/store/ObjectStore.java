@@ -2,7 +2,9 @@ package io.ozone.s3.store;
 
 import com.google.protobuf.ByteString;
 import io.ozone.client.BegunUpload;
+import io.ozone.client.BucketChange;
 import io.ozone.client.BucketInfo;
+import io.ozone.client.BucketSnapshots;
 import io.ozone.client.CompleteOptions;
 import io.ozone.client.DeleteOptions;
 import io.ozone.client.DeleteResult;
@@ -99,6 +101,12 @@ public interface ObjectStore extends AutoCloseable {
 
     /** @param versioning not UNVERSIONED, since versioning can only be suspended */
     void setVersioning(String bucket, Versioning versioning);
+
+    /** Changes quotas or replication. The caller has checked the permission. */
+    void changeBucket(String bucket, BucketChange change);
+
+    /** The caller has checked the permission for what it does with them. */
+    BucketSnapshots snapshots(String bucket);
 
     /** Replaces the configuration of this kind. The caller has checked the permission. */
     void putConfiguration(String bucket, BucketConfiguration configuration);

@@ -7,6 +7,7 @@ import io.ozone.client.BucketChange;
 import io.ozone.client.BucketFiles;
 import io.ozone.client.BucketInfo;
 import io.ozone.client.BucketOptions;
+import io.ozone.client.BucketSnapshots;
 import io.ozone.client.ClientSettings;
 import io.ozone.client.CompleteOptions;
 import io.ozone.client.DeleteOptions;
@@ -236,6 +237,16 @@ public final class OzoneObjectStore implements ObjectStore {
     @Override
     public void setVersioning(String bucket, Versioning versioning) {
         clientOf(bucket).setBucket(volume, bucket, BucketChange.NONE.withVersioning(versioning));
+    }
+
+    @Override
+    public void changeBucket(String bucket, BucketChange change) {
+        clientOf(bucket).setBucket(volume, bucket, change);
+    }
+
+    @Override
+    public BucketSnapshots snapshots(String bucket) {
+        return keysOf(bucket).snapshots();
     }
 
     @Override

@@ -27,8 +27,17 @@ final class AuditedRequest {
             Map.entry("UploadPart", "CREATE_MULTIPART_KEY"),
             Map.entry("UploadPartCopy", "CREATE_MULTIPART_KEY_BY_COPY"));
 
-    /** What a request to STS or IAM is about. Other parameters may be secret. */
+    /** What a request to STS, IAM or the console is about. Other parameters may be secret. */
     private static final List<String> SHOWN_PARAMETERS = List.of(
+            "Snapshot",
+            "Bytes",
+            "Keys",
+            "Replication",
+            "Hourly",
+            "Daily",
+            "Weekly",
+            "Monthly",
+            "Seconds",
             "UserName",
             "GroupName",
             "RoleName",

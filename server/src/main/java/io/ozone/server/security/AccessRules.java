@@ -19,7 +19,7 @@ final class AccessRules {
             Map.entry("ozone.raft.LogFeed/TakeCheckpoint", Set.of(Party.ADMINISTRATORS)),
             Map.entry("ozone.raft.LogFeed/GetKeyFiles", Set.of(Party.ADMINISTRATORS)),
             // Recon has no key that checks users' tokens, since it could sign tokens with it.
-            Map.entry("ozone.recon.Recon", Set.of(Party.OM, Party.SCM)),
+            Map.entry("ozone.recon.Recon", Set.of(Party.OM, Party.SCM, Party.GATEWAYS)),
             Map.entry("ozone.scm.ScmBlocks", Set.of(Party.OM)),
             Map.entry("ozone.scm.ScmDatanodes", Set.of(Party.DATANODES)),
             Map.entry("ozone.scm.ScmAdmin", Set.of(Party.ADMINISTRATORS)),

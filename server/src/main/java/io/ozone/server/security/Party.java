@@ -13,6 +13,7 @@ enum Party {
     SCM("SCM", identity -> identity.isMember(Role.SCM)),
     OM("OM", identity -> identity.isMember(Role.OM)),
     RECON("Recon", identity -> identity.isMember(Role.RECON)),
+    GATEWAYS("S3 gateways", Identity::isGateway),
     DATANODES("datanodes", identity -> identity.isMember(Role.DATANODE)),
     MEMBERS("the cluster's daemons", identity -> identity.member() != null),
     /** The service checks the token in the request. */

@@ -1,0 +1,142 @@
+package io.ozone.s3.console;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.ozone.common.time.Clock;
+import io.ozone.s3.auth.Authenticator;
+import io.ozone.s3.auth.Crypto;
+import io.ozone.s3.auth.Identity;
+import io.ozone.s3.auth.SessionTokens;
+import io.ozone.s3.error.S3Error;
+import io.ozone.s3.error.S3Exception;
+import io.ozone.server.audit.AuditLine;
+import io.ozone.server.audit.AuditLog;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.eclipse.jetty.http.HttpCookie;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+
+/** Keeps the token of a session in a cookie, and audits signing in and out. */
+public final class ConsoleSessions {
+    private static final String SIGN_IN = "CONSOLE_SIGN_IN";
+    private static final String SIGN_OUT = "CONSOLE_SIGN_OUT";
+
+    /** Browsers drop a cookie whose name and value have more than 4,096 bytes. */
+    private static final int MAX_TOKEN_LENGTH = 4_000;
+
+    private static final int MAX_ENDED = 100_000;
+
+    private final Authenticator authenticator;
+    private final Duration duration;
+    private final AuditLog audit;
+    private final Clock clock;
+
+    /** Hashes of the tokens whose users have signed out. No server stores sessions, so other gateways don't know. */
+    private final Cache<String, Boolean> ended;
+
+    public ConsoleSessions(Authenticator authenticator, Duration duration, AuditLog audit, Clock clock) {
+        this.authenticator = authenticator;
+        this.duration = duration;
+        this.audit = audit;
+        this.clock = clock;
+        this.ended = Caffeine.newBuilder()
+                .maximumSize(MAX_ENDED)
+                .expireAfterWrite(duration)
+                .ticker(clock::nanos)
+                .build();
+    }
+
+    /** The longest time for which a session may be issued. */
+    public Duration duration() {
+        return duration;
+    }
+
+    /**
+     * Signs the browser in: sets the cookie, and writes the audit line.
+     *
+     * @param issued a token for the console
+     * @throws S3Exception PackedPolicyTooLarge when the token does not fit into a cookie
+     */
+    public void begin(Request request, Response response, SessionTokens.Issued issued) {
+        if (issued.token().length() > MAX_TOKEN_LENGTH) {
+            throw S3Error.PACKED_POLICY_TOO_LARGE.failure(
+                    "The session has %d characters, and a cookie holds %d; have the provider send fewer claims",
+                    issued.token().length(), MAX_TOKEN_LENGTH);
+        }
+        Identity user = authenticator.resume(issued.token());
+        setCookie(request, response, issued.token(), (issued.expires().toEpochMilli() - clock.millis()) / 1000);
+        succeeded(request, user, SIGN_IN);
+    }
+
+    /** Audits a failed attempt to sign in. @param accessId empty = none is known */
+    public void refused(Request request, String accessId, S3Exception reason) {
+        audit.failed(() -> line(request, "", SIGN_IN, accessId).failed(reason.code(), "", age(request)));
+    }
+
+    void end(Request request, Response response) {
+        caller(request).ifPresent(user -> {
+            ended.put(hash(token(request)), true);
+            succeeded(request, user, SIGN_OUT);
+        });
+        setCookie(request, response, "", 0);
+    }
+
+    boolean isSignedIn(Request request) {
+        return caller(request).isPresent();
+    }
+
+    /** Empty = none. Of two cookies with this name, a page on another port of the host has planted one. */
+    String token(Request request) {
+        String name = cookieName(request);
+        List<String> tokens = Request.getCookies(request).stream()
+                .filter(cookie -> cookie.getName().equals(name))
+                .map(HttpCookie::getValue)
+                .toList();
+        return tokens.size() == 1 && ended.getIfPresent(hash(tokens.get(0))) == null ? tokens.get(0) : "";
+    }
+
+    private Optional<Identity> caller(Request request) {
+        try {
+            return Optional.of(authenticator.resume(token(request)));
+        } catch (S3Exception invalid) {
+            return Optional.empty();
+        }
+    }
+
+    private void succeeded(Request request, Identity user, String action) {
+        AuditLine line = line(request, user.user(), action, user.key().getName());
+        user.role().ifPresent(role -> line.with("session", user.sessionName()));
+        audit.succeeded(action, () -> line.succeeded(age(request)));
+    }
+
+    private static AuditLine line(Request request, String user, String action, String accessId) {
+        AuditLine line = new AuditLine(user, Request.getRemoteAddr(request), action);
+        return accessId.isEmpty() ? line : line.with("AccessKeyId", accessId);
+    }
+
+    private static long age(Request request) {
+        return System.nanoTime() - request.getBeginNanoTime();
+    }
+
+    private static void setCookie(Request request, Response response, String token, long seconds) {
+        String secure = SameOrigin.isSecure(request) ? "; Secure" : "";
+        response.getHeaders()
+                .add(
+                        HttpHeader.SET_COOKIE,
+                        cookieName(request) + "=" + token + "; Path=" + Console.PATH + "; Max-Age=" + seconds
+                                + "; HttpOnly; SameSite=Strict" + secure);
+    }
+
+    /** Cookies ignore ports, so the name has the port by which the browser tells the clusters of one host apart. */
+    private static String cookieName(Request request) {
+        return (SameOrigin.isSecure(request) ? "__Secure-" : "") + "ozone-console-" + Request.getServerPort(request);
+    }
+
+    private static String hash(String token) {
+        return Crypto.hex(Crypto.digest("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8)));
+    }
+}
