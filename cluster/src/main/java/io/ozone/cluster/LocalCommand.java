@@ -266,6 +266,7 @@ final class LocalCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw ErrorCode.IO_ERROR.failure("The S3 key pair can't be stored: %s", IoReason.of(e));
         }
+        new LocalAdministrator(cluster, accessKey, secretKey).appoint(() -> stopping);
         buckets.forEach(bucket -> createBucket(cluster, bucket));
         cluster.awaitWritable(Units.parseDuration(startupTimeout));
     }
@@ -442,6 +443,9 @@ final class LocalCommand implements Callable<Integer> {
                                 : "This key pair is kept in "
                                         + cluster.directory().resolve(LocalKeyPair.FILE));
             }
+            new LocalAdministrator(cluster, accessKey, secretKey)
+                    .warning()
+                    .ifPresent(warning -> out.printf("              %s%n", warning));
         }
         out.printf(
                 "  OM          %s   console %s%n", cluster.address("om.client"), scheme + cluster.address("om.http"));

@@ -1,8 +1,14 @@
 package io.ozone.cluster.node;
 
+import io.ozone.client.OzoneClient;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.identity.IdentityNames;
 import io.ozone.common.settings.Environment;
+import io.ozone.common.time.Clock;
+import io.ozone.s3.error.S3Exception;
+import io.ozone.s3.iam.Iam;
+import io.ozone.s3.iam.Users;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.HexFormat;
@@ -10,6 +16,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
+import org.slf4j.LoggerFactory;
 
 /** The S3 key pair from the environment. Its access key is also the name of a user who may administer the cluster. */
 public record FirstAdministrator(String accessKey, String secretKey) {
@@ -44,6 +51,26 @@ public record FirstAdministrator(String accessKey, String secretKey) {
                     SECRET_KEY, secret.get().length(), SHORTEST_SECRET);
         }
         return Optional.of(new FirstAdministrator(access.get(), secret.get()));
+    }
+
+    /**
+     * Attaches the policy for administrators to the user, unless an earlier start has done so.
+     *
+     * @return false = OM can't store this yet, because its upgrade is not finalized or it is read-only
+     */
+    public static boolean appoint(OzoneClient client, String user) {
+        try {
+            new Iam(client.identities(), Clock.SYSTEM).change(rows -> Users.makeFirstAdministrator(rows, user));
+        } catch (S3Exception e) {
+            LoggerFactory.getLogger(FirstAdministrator.class)
+                    .warn("User {} was not made an administrator: {}", user, e.getMessage());
+        } catch (OzoneException e) {
+            if (e.code() == ErrorCode.NOT_FINALIZED || e.code() == ErrorCode.READ_ONLY) {
+                return false;
+            }
+            throw e;
+        }
+        return true;
     }
 
     /** An access id that stands for this pair. Audit logs show access ids, so guessing the secret from it is slow. */

@@ -52,6 +52,8 @@ record Opening(Settings settings, Progress progress) {
             throw ErrorCode.NOT_READY.failure("start a peer with the same %s", FirstAdministrator.SECRET_KEY);
         }
         client.setS3Secret(first.accessKey(), first.secretKey(), first.accessKey());
+        // A new OM group has the newest version before it takes a command. Older clusters use 'ozone iam'.
+        FirstAdministrator.appoint(client, first.accessKey());
         client.setS3Secret(mark, S3Secrets.random(), mark);
     }
 

@@ -52,6 +52,11 @@ public final class IdentityNames {
         return "attachment/" + policyArn + END + holder;
     }
 
+    /** Records that a start of the cluster has made the user an administrator. It outlives the user. */
+    public static String firstAdministrator(String user) {
+        return "first-administrator/" + user;
+    }
+
     /** Whether the user is as setting a secret creates it: nobody has given or taken any right. */
     public static boolean isUntouched(IdentityRow user) {
         return user.getUser().getDefaultRights()

@@ -14,6 +14,20 @@ public final class Users {
         return rows.create(Kind.USER, name, IdentityRow.newBuilder().setUser(IamUser.getDefaultInstance()));
     }
 
+    /** Takes effect once for a name, so that a restart does not return a policy that an operator has detached. */
+    public static void makeFirstAdministrator(Rows rows, String name) {
+        String mark = IdentityNames.firstAdministrator(name);
+        if (rows.find(mark).isEmpty()) {
+            Grants.attach(rows, Kind.USER, name, BuiltInPolicy.ADMINISTRATOR.arn());
+            rows.put(
+                    mark,
+                    IdentityRow.newBuilder()
+                            .setName(name)
+                            .setLink(Kind.USER.row(name))
+                            .build());
+        }
+    }
+
     /** @throws io.ozone.s3.error.S3Exception DeleteConflict while the user has keys, groups or policies */
     public static void delete(Rows rows, String name) {
         IdentityRow user = rows.get(Kind.USER, name);

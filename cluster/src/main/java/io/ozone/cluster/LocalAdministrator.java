@@ -1,0 +1,95 @@
+package io.ozone.cluster;
+
+import io.ozone.client.OzoneClient;
+import io.ozone.cluster.node.FirstAdministrator;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
+import io.ozone.common.settings.SecuritySettings;
+import io.ozone.common.settings.Settings;
+import io.ozone.s3.S3Settings;
+import io.ozone.s3.iam.Kind;
+import io.ozone.s3.iam.Rights;
+import io.ozone.server.ServerSettings;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes the user of the key pair of {@code ozone local} an administrator. The secret from the manual qualifies only in
+ * a cluster without security that listens on loopback, where every local user can call OM as anybody anyway.
+ */
+final class LocalAdministrator {
+    private static final Logger LOG = LoggerFactory.getLogger(LocalAdministrator.class);
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    private final EmbeddedCluster cluster;
+    private final String user;
+    private final boolean exposed;
+
+    LocalAdministrator(EmbeddedCluster cluster, String user, String secret) {
+        this.cluster = cluster;
+        this.user = user;
+        this.exposed = secret.equals(LocalKeyPair.PUBLIC_SECRET) && !isPrivate(cluster.gatewaySettings());
+    }
+
+    static boolean isPrivate(Settings gateway) {
+        return !gateway.get(SecuritySettings.ENABLED)
+                && Stream.of(S3Settings.HTTP_ADDRESS, S3Settings.ADMIN_ADDRESS)
+                        .map(port -> ServerSettings.bindHost(gateway, gateway.get(port).getHostString()))
+                        .map(host -> new InetSocketAddress(host, 0))
+                        .allMatch(address ->
+                                !address.isUnresolved() && address.getAddress().isLoopbackAddress());
+    }
+
+    /** OM activates a new cluster version some time after SCM, so the attempts continue in the background. */
+    void appoint(BooleanSupplier stopping) {
+        if (exposed || attempt()) {
+            return;
+        }
+        Thread later = new Thread(
+                () -> {
+                    do {
+                        LockSupport.parkNanos(PAUSE.toNanos());
+                    } while (!stopping.getAsBoolean() && !attempt());
+                },
+                "first-administrator");
+        later.setDaemon(true);
+        later.start();
+    }
+
+    private boolean attempt() {
+        try (OzoneClient client = cluster.client()) {
+            return FirstAdministrator.appoint(client, user);
+        } catch (OzoneException e) {
+            LOG.warn("User {} was not made an administrator: {}", user, e.getMessage());
+            return e.code().retry() == ErrorCode.Retry.NEVER;
+        }
+    }
+
+    /** What the operator must know about a public secret. An earlier start on loopback may have appointed its user. */
+    Optional<String> warning() {
+        if (!exposed) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                isAdministrator()
+                        ? "WARNING: this secret is public, and its user is an administrator. Start with --s3-secret-key."
+                        : "This secret is public, so its user is no administrator. Start with --s3-secret-key to get one.");
+    }
+
+    private boolean isAdministrator() {
+        try (OzoneClient client = cluster.client()) {
+            return Rights.of(client.identities().principal(Kind.USER.row(user))).isAdministrator();
+        } catch (OzoneException e) {
+            if (e.code() == ErrorCode.NOT_FINALIZED) {
+                return false;
+            }
+            throw e;
+        }
+    }
+}
