@@ -66,6 +66,7 @@
     <roaringbitmap.version>1.6.32</roaringbitmap.version>
     <caffeine.version>3.3.1</caffeine.version>
     <nimbus.version>10.10</nimbus.version>
+    <bucket4j.version>8.21.0</bucket4j.version>
     <jna.version>5.19.1</jna.version>
     <asm.version>9.10.1</asm.version>
     <hadoop.version>3.4.3</hadoop.version>
@@ -154,6 +155,7 @@
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
       <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>${caffeine.version}</version></dependency>
       <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>${nimbus.version}</version></dependency>
+      <dependency><groupId>com.bucket4j</groupId><artifactId>bucket4j_jdk17-core</artifactId><version>${bucket4j.version}</version></dependency>
       <dependency><groupId>org.roaringbitmap</groupId><artifactId>RoaringBitmap</artifactId><version>${roaringbitmap.version}</version></dependency>
       <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId><version>${jna.version}</version></dependency>
       <dependency><groupId>me.tongfei</groupId><artifactId>progressbar</artifactId><version>${progressbar.version}</version></dependency>

@@ -19,6 +19,7 @@
   <dependencies>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-client</artifactId></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-server</artifactId></dependency>
+    <dependency><groupId>com.bucket4j</groupId><artifactId>bucket4j_jdk17-core</artifactId></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
     <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId></dependency>
     <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId></dependency>
@@ -39,7 +40,7 @@
           <execution>
             <id>memory-store</id>
             <goals><goal>test-jar</goal></goals>
-            <!-- For MemoryStoreContractIT. It is empty when the modules are built without tests. -->
+            <!-- For MemoryStoreContractIT and IamFiguresIT. It is empty when the modules are built without tests. -->
             <configuration><includes><include>io/ozone/s3/Memory*.class</include></includes><skip>false</skip></configuration>
           </execution>
         </executions>

@@ -17,6 +17,7 @@
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-harness</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.ozone</groupId><artifactId>ozone-s3gateway</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 
   <build>

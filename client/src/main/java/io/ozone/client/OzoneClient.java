@@ -424,6 +424,11 @@ public final class OzoneClient implements AutoCloseable {
                 .getBucketConfiguration();
     }
 
+    /** The rate limits of the volume's buckets. Makes no call to OM. */
+    public BucketLimits bucketLimits(String volume) {
+        return new BucketLimits(om, volume);
+    }
+
     /** Everything that the S3 gateway needs to authorize requests to a bucket, read at one point in time. */
     public BucketAccess bucketAccess(String volume, String bucket) {
         return om.query(OmQuery.newBuilder()

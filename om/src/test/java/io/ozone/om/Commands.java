@@ -46,11 +46,13 @@ import io.ozone.wire.om.NotificationRule;
 import io.ozone.wire.om.NotificationRules;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.PutBucketConfigurationCommand;
+import io.ozone.wire.om.RateLimit;
 import io.ozone.wire.om.RenameKeyCommand;
 import io.ozone.wire.om.RenamePathCommand;
 import io.ozone.wire.om.RestoreSnapshotCommand;
 import io.ozone.wire.om.Retention;
 import io.ozone.wire.om.RetentionMode;
+import io.ozone.wire.om.SetBucketLimitCommand;
 import io.ozone.wire.om.SetBucketPropertyCommand;
 import io.ozone.wire.om.SetKeyLockCommand;
 import io.ozone.wire.om.SetKeyMetadataCommand;
@@ -367,6 +369,15 @@ public final class Commands {
                         .setBucket(bucket)
                         .setSnapshot(name)
                         .setLimit(limit))
+                .build();
+    }
+
+    public static OmCommand limit(String volume, String bucket, long requestsPerSecond) {
+        return OmCommand.newBuilder()
+                .setSetBucketLimit(SetBucketLimitCommand.newBuilder()
+                        .setVolume(volume)
+                        .setBucket(bucket)
+                        .setRateLimit(RateLimit.newBuilder().setRequestsPerSecond(requestsPerSecond)))
                 .build();
     }
 

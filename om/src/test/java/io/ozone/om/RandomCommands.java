@@ -342,6 +342,9 @@ public final class RandomCommands {
         return switch (random.nextInt(4)) {
             case 0 -> Commands.deleteBucket(volume(), bucket());
             case 1 -> {
+                if (random.nextInt(4) == 0) {
+                    yield Commands.limit(volume(), bucket(), random.nextInt(3));
+                }
                 SetBucketPropertyCommand.Builder change = SetBucketPropertyCommand.newBuilder()
                         .setVolume(volume())
                         .setBucket(bucket());

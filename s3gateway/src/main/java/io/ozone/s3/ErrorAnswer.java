@@ -3,9 +3,12 @@ package io.ozone.s3;
 import io.ozone.s3.error.S3Exception;
 import io.ozone.s3.http.Api;
 import io.ozone.s3.http.Exchange;
+import io.ozone.s3.http.RequestBody;
+import io.ozone.s3.limit.Throttle;
 import io.ozone.s3.xml.XmlWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,12 +27,22 @@ final class ErrorAnswer {
     private static final int ERRORS = 400;
     private static final int SERVER_ERRORS = 500;
 
+    private interface AfterDrain {
+        /** @param ended whether the body was read to its end */
+        void run(boolean ended) throws IOException;
+    }
+
     void send(Exchange exchange, S3Exception failure) {
         S3Exception error = exchange.api() != Api.S3 ? ActionErrors.of(exchange, failure) : failure;
         if (error.status() >= ERRORS) {
             exchange.context().failed(error.code());
         }
         log(exchange, error);
+        Throttle throttle = exchange.throttle();
+        throttle.stop();
+        if (throttle.hasRefused()) {
+            exchange.setErrorHeader("retry-after", Long.toString(throttle.retryAfterSeconds()));
+        }
         if (exchange.hasWaited()) {
             exchange.answer(error.status(), document(exchange, error));
             return;
@@ -51,21 +64,33 @@ final class ErrorAnswer {
     }
 
     private static void sendWhole(Exchange exchange, S3Exception error) throws IOException {
-        boolean ended = exchange.body().isEnded();
-        boolean heldBack = !ended && exchange.body().isHeldBack() && !isWorthAskingFor(exchange);
-        if (!ended && !heldBack) {
-            ended = drain(exchange, KEEP_ALIVE_BYTES);
-        }
-        if (!ended) {
+        RequestBody body = exchange.body();
+        if (body.isEnded()) {
+            respond(exchange, error);
+        } else if (body.isHeldBack() && !isWorthAskingFor(exchange)) {
             exchange.closeConnection();
+            respond(exchange, error);
+        } else {
+            drain(exchange, body.received() + KEEP_ALIVE_BYTES, ended -> {
+                if (ended) {
+                    respond(exchange, error);
+                } else {
+                    respondAndLinger(exchange, error);
+                }
+            });
         }
+    }
+
+    private static void respond(Exchange exchange, S3Exception error) {
         exchange.status(error.status());
-        ByteBuffer body = body(exchange, error);
-        exchange.sendLast(body);
-        if (!ended && !heldBack) {
-            drain(exchange, LINGER_BYTES);
-        }
-        exchange.complete();
+        exchange.finish(body(exchange, error));
+    }
+
+    private static void respondAndLinger(Exchange exchange, S3Exception error) throws IOException {
+        exchange.closeConnection();
+        exchange.status(error.status());
+        exchange.sendLast(body(exchange, error));
+        drain(exchange, exchange.body().received() + LINGER_BYTES, ended -> exchange.complete());
     }
 
     /**
@@ -102,16 +127,25 @@ final class ErrorAnswer {
                 .toBytes();
     }
 
-    /** Discards up to this many bytes of the body; true when it ended. */
-    private static boolean drain(Exchange exchange, long limit) {
-        long left = limit;
+    /**
+     * Discards the body until this many bytes of it were received. A caller over its limit may be sending very many
+     * bodies, so no thread waits for those.
+     */
+    private static void drain(Exchange exchange, long untilBytes, AfterDrain next) throws IOException {
+        RequestBody body = exchange.body();
+        Duration timeout = exchange.throttle().hasRefused() ? Duration.ZERO : RequestBody.FOREVER;
+        boolean ended = false;
         try {
-            while (left > 0 && !exchange.body().isBroken()) {
-                ByteBuffer piece = exchange.body().read();
+            while (body.received() < untilBytes && !body.isBroken()) {
+                ByteBuffer piece = body.read(timeout);
                 if (piece == null) {
-                    return exchange.body().isEnded() && !exchange.body().isBroken();
+                    ended = body.isEnded() && !body.isBroken();
+                    break;
                 }
-                left -= piece.remaining();
+                if (!piece.hasRemaining()) {
+                    exchange.resumeWhenReadable(() -> drain(exchange, untilBytes, next));
+                    return;
+                }
             }
         } catch (IOException | S3Exception e) {
             LOG.debug(
@@ -119,11 +153,13 @@ final class ErrorAnswer {
                     exchange.context().requestId(),
                     e);
         }
-        return false;
+        next.run(ended);
     }
 
     private static void log(Exchange exchange, S3Exception error) {
-        if (error.status() >= SERVER_ERRORS && error.status() != NOT_IMPLEMENTED) {
+        if (error.status() >= SERVER_ERRORS
+                && error.status() != NOT_IMPLEMENTED
+                && !exchange.throttle().hasRefused()) {
             LOG.warn(
                     "Request {} {} {} failed: {} {}",
                     exchange.context().requestId(),

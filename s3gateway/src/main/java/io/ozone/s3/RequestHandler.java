@@ -13,6 +13,7 @@ import io.ozone.s3.auth.Identity;
 import io.ozone.s3.body.ChecksumOfNothing;
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.error.S3Exception;
+import io.ozone.s3.http.Api;
 import io.ozone.s3.http.ClientGoneException;
 import io.ozone.s3.http.Exchange;
 import io.ozone.s3.http.ForwardedRequest;
@@ -23,6 +24,8 @@ import io.ozone.s3.http.RawTargets;
 import io.ozone.s3.http.RequestContext;
 import io.ozone.s3.http.RequestTarget;
 import io.ozone.s3.http.UploadForm;
+import io.ozone.s3.limit.Allowances;
+import io.ozone.s3.limit.Throttle;
 import io.ozone.s3.operation.HeaderRules;
 import io.ozone.s3.operation.Operation;
 import io.ozone.s3.operation.Permissions;
@@ -31,6 +34,7 @@ import io.ozone.s3.operation.object.ObjectKeys;
 import io.ozone.s3.operation.object.ObjectVersion;
 import io.ozone.s3.operation.sts.AssumeRoleWithWebIdentity;
 import io.ozone.server.trace.Tracing;
+import io.ozone.wire.om.RateLimit;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -59,6 +63,7 @@ final class RequestHandler extends Handler.Abstract {
     private final Authenticator authenticator;
     private final BucketAuthorizer authorizer;
     private final Permissions permissions;
+    private final Allowances allowances;
     private final CrossOrigin crossOrigin;
     private final ErrorAnswer errors;
     private final RequestIds requestIds;
@@ -73,6 +78,7 @@ final class RequestHandler extends Handler.Abstract {
             Authenticator authenticator,
             BucketAuthorizer authorizer,
             Permissions permissions,
+            Allowances allowances,
             CrossOrigin crossOrigin,
             ErrorAnswer errors,
             RequestIds requestIds,
@@ -84,6 +90,7 @@ final class RequestHandler extends Handler.Abstract {
         this.authenticator = authenticator;
         this.authorizer = authorizer;
         this.permissions = permissions;
+        this.allowances = allowances;
         this.crossOrigin = crossOrigin;
         this.errors = errors;
         this.requestIds = requestIds;
@@ -96,8 +103,9 @@ final class RequestHandler extends Handler.Abstract {
     public boolean handle(Request request, Response response, Callback callback) {
         String requestId = requestIds.next();
         RequestContext context = new RequestContext(requestId, clock::nanos);
-        Exchange exchange =
-                new Exchange(request, response, callback, context, UNKNOWN_TARGET, pieceMemory, documentTimeout);
+        Throttle throttle = allowances.newThrottle();
+        Exchange exchange = new Exchange(
+                request, response, callback, context, throttle, UNKNOWN_TARGET, pieceMemory, documentTimeout);
         exchange.setErrorHeader("server", "Ozone");
         exchange.setErrorHeader("x-amz-request-id", requestId);
         Context ofRequest = trace(request, context).context();
@@ -134,6 +142,7 @@ final class RequestHandler extends Handler.Abstract {
                 ? authenticator.resume(forwarded.token())
                 : authenticate(exchange);
         recordCaller(exchange, caller);
+        admit(exchange, caller);
         if (caller.isPresigned()) {
             exchange.target(ChecksumOfNothing.leftOutOf(exchange.target()));
         }
@@ -216,6 +225,15 @@ final class RequestHandler extends Handler.Abstract {
         exchange.context().unsigned();
     }
 
+    private static void admit(Exchange exchange, Identity caller) {
+        RateLimit limit = caller.rights().principal().getLimit();
+        if (exchange.api() == Api.S3) {
+            exchange.throttle().admitUser(caller.user(), limit);
+        } else {
+            exchange.throttle().admitCall(caller.user(), limit);
+        }
+    }
+
     private static RequestOrigin origin(Operation operation, Exchange exchange) {
         return new RequestOrigin(exchange.remoteAddress(), exchange.context().requestId(), operation.name(exchange));
     }
@@ -238,6 +256,7 @@ final class RequestHandler extends Handler.Abstract {
             permissions.require(operation, exchange, caller);
             checkExpectedOwner(exchange, caller);
         });
+        exchange.throttle().admit();
         RequestTarget target = exchange.target();
         // Only in a snapshot does the limit apply to the original name.
         if (SnapshotPath.isReserved(target.key()) && !exchange.basis().expectsSnapshots(target.bucket())) {

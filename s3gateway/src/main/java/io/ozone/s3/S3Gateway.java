@@ -21,6 +21,7 @@ import io.ozone.s3.console.Traffic;
 import io.ozone.s3.encryption.ObjectEncryption;
 import io.ozone.s3.http.HostNames;
 import io.ozone.s3.keys.KeyRing;
+import io.ozone.s3.limit.Allowances;
 import io.ozone.s3.oidc.WebIdentities;
 import io.ozone.s3.operation.Operation;
 import io.ozone.s3.operation.Operations;
@@ -191,6 +192,7 @@ public final class S3Gateway implements AutoCloseable {
                 authenticator,
                 authorizer,
                 new Permissions(operations, authorizer),
+                new Allowances(metrics, clock),
                 new CrossOrigin(store),
                 new ErrorAnswer(),
                 new RequestIds(clock),

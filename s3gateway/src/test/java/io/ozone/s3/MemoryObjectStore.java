@@ -39,6 +39,7 @@ import io.ozone.wire.om.Encryption;
 import io.ozone.wire.om.EncryptionKey;
 import io.ozone.wire.om.EncryptionKeyVersion;
 import io.ozone.wire.om.KeyLock;
+import io.ozone.wire.om.RateLimit;
 import io.ozone.wire.om.Versioning;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -48,6 +49,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -91,6 +93,7 @@ public final class MemoryObjectStore implements ObjectStore {
 
         final Map<String, Long> bucketIds = new TreeMap<>();
         final Map<String, String> links = new TreeMap<>();
+        final Map<Long, RateLimit> limits = new TreeMap<>();
         long lastBucketId;
         long generation;
     }
@@ -216,6 +219,13 @@ public final class MemoryObjectStore implements ObjectStore {
         bound.baseGeneration = baseGeneration;
         bound.boundIds = bucketIds;
         return bound;
+    }
+
+    /** As {@code ozone iam limit set --bucket}. */
+    public void limit(String bucket, RateLimit limit) {
+        synchronized (shared) {
+            shared.limits.put(idOf(shelf(bucket)), limit);
+        }
     }
 
     /** Gives a bucket another name. */
@@ -380,8 +390,9 @@ public final class MemoryObjectStore implements ObjectStore {
         shared.accessReads.incrementAndGet();
         synchronized (shared) {
             MemoryBucket shelf = shelf(bucket);
-            return BucketAccess.newBuilder()
-                    .setBucketId(idOf(shelf))
+            BucketAccess.Builder access = BucketAccess.newBuilder();
+            Optional.ofNullable(shared.limits.get(idOf(shelf))).ifPresent(access::setLimit);
+            return access.setBucketId(idOf(shelf))
                     .setOwner(shelf.info().owner())
                     .setVolumeOwner(GATEWAY)
                     .addAllConfigurations(shelf.ofAccess())

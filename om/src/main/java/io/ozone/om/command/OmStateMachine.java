@@ -6,6 +6,7 @@ import io.ozone.om.command.bucket.CreateBucket;
 import io.ozone.om.command.bucket.DeleteBucket;
 import io.ozone.om.command.bucket.DeleteBucketConfiguration;
 import io.ozone.om.command.bucket.PutBucketConfiguration;
+import io.ozone.om.command.bucket.SetBucketLimit;
 import io.ozone.om.command.bucket.SetBucketProperty;
 import io.ozone.om.command.identity.ChangeIdentities;
 import io.ozone.om.command.identity.SecretUsers;
@@ -80,6 +81,7 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
                     .on(CommandCase.DELETE_VOLUME, OmCommand::getDeleteVolume, DeleteVolume::apply)
                     .on(CommandCase.CREATE_BUCKET, OmCommand::getCreateBucket, CreateBucket::apply)
                     .on(CommandCase.SET_BUCKET_PROPERTY, OmCommand::getSetBucketProperty, SetBucketProperty::apply)
+                    .on(CommandCase.SET_BUCKET_LIMIT, OmCommand::getSetBucketLimit, SetBucketLimit::apply)
                     .on(CommandCase.DELETE_BUCKET, OmCommand::getDeleteBucket, DeleteBucket::apply)
                     .on(CommandCase.PUT_BUCKET_CONFIGURATION, PutBucketConfiguration::apply)
                     .on(

@@ -11,7 +11,7 @@ import io.ozone.wire.om.GetBucketAccessQuery;
 import io.ozone.wire.om.OmAnswer;
 import java.util.List;
 
-/** The owners and access configurations of a bucket, which the S3 gateway needs for each request. */
+/** The owners, access configurations and rate limit of a bucket, which the S3 gateway needs for each request. */
 final class GetBucketAccess {
     private static final List<BucketConfigurationKind> KINDS = List.of(
             BucketConfigurationKind.POLICY,
@@ -31,6 +31,9 @@ final class GetBucketAccess {
                 .setBucketId(row.getObjectId())
                 .setOwner(row.getOwner())
                 .setVolumeOwner(Namespace.volume(reader, volume).getOwner());
+        if (row.hasLimit()) {
+            access.setLimit(row.getLimit());
+        }
         for (BucketConfigurationKind kind : KINDS) {
             reader.get(OmTables.BUCKET_CONFIGURATIONS, Rows.bucketConfiguration(volume, bucket, kind))
                     .ifPresent(access::addConfigurations);

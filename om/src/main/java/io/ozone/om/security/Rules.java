@@ -70,6 +70,7 @@ final class Rules {
                 CommandCase.SET_BUCKET_PROPERTY,
                 bucket(WRITE),
                 bucket(WRITE_ACL).when("to change its owner", Rules::changesBucketOwner));
+        on(CommandCase.SET_BUCKET_LIMIT, Who.ADMINISTRATORS);
         on(CommandCase.DELETE_BUCKET, bucket(DELETE));
         on(CommandCase.PUT_BUCKET_CONFIGURATION, bucket(WRITE_ACL));
         on(CommandCase.DELETE_BUCKET_CONFIGURATION, bucket(WRITE_ACL));

@@ -1,6 +1,7 @@
 package io.ozone.om.service;
 
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.identity.RateLimits;
 import io.ozone.om.security.Authorizer;
 import io.ozone.om.state.Names;
 import io.ozone.om.state.Refusal;
@@ -13,6 +14,7 @@ import io.ozone.wire.om.DeleteBucketConfigurationCommand;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.PutBucketConfigurationCommand;
 import io.ozone.wire.om.RevokeS3SecretCommand;
+import io.ozone.wire.om.SetBucketLimitCommand;
 import io.ozone.wire.om.SetBucketPropertyCommand;
 import io.ozone.wire.om.SetS3SecretCommand;
 import io.ozone.wire.om.SetVolumePropertyCommand;
@@ -86,6 +88,7 @@ public final class Admission {
             case DELETE_VOLUME -> ready(deleteVolume(command));
             case CREATE_BUCKET -> ready(createBucket(command));
             case SET_BUCKET_PROPERTY -> ready(setBucketProperty(command));
+            case SET_BUCKET_LIMIT -> ready(setBucketLimit(command));
             case DELETE_BUCKET -> ready(deleteBucket(command));
             case PUT_BUCKET_CONFIGURATION -> ready(putBucketConfiguration(command));
             case DELETE_BUCKET_CONFIGURATION -> ready(deleteBucketConfiguration(command));
@@ -211,6 +214,14 @@ public final class Admission {
         if (request.hasReplication()) {
             Replications.check(request.getReplication());
         }
+        return command;
+    }
+
+    private OmCommand setBucketLimit(OmCommand command) {
+        SetBucketLimitCommand request = command.getSetBucketLimit();
+        names.checkVolume(request.getVolume());
+        names.checkBucket(request.getVolume(), request.getBucket());
+        RateLimits.check(request.getRateLimit());
         return command;
     }
 

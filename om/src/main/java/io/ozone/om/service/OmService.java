@@ -203,6 +203,7 @@ public final class OmService extends OzoneManagerImplBase {
                     || command.hasSetSnapshotSchedule()
                     || command.hasChangeIdentities()
                     || command.hasRecordKeyUse()
+                    || command.hasSetBucketLimit()
                     || !command.getCreateKey().getSourceKey().isEmpty()) {
                 Since.require(command, node.version());
             }

@@ -10,6 +10,7 @@ import io.ozone.s3.policy.Question;
 import io.ozone.wire.om.BucketAccess;
 import io.ozone.wire.om.BucketConfiguration;
 import io.ozone.wire.om.BucketConfigurationKind;
+import io.ozone.wire.om.RateLimit;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -37,7 +38,8 @@ record BucketAccessRules(
         PublicAccessBlock block,
         Acl acl,
         DefaultEncryption encryption,
-        BucketConfiguration logging) {
+        BucketConfiguration logging,
+        RateLimit limit) {
     private static final Logger LOG = LoggerFactory.getLogger(BucketAccessRules.class);
 
     private static final String DENIES_ALL = """
@@ -63,7 +65,8 @@ record BucketAccessRules(
                 find(access, BucketConfigurationKind.ENCRYPTION)
                         .map(DefaultEncryption::of)
                         .orElse(null),
-                find(access, BucketConfigurationKind.LOGGING).orElse(null));
+                find(access, BucketConfigurationKind.LOGGING).orElse(null),
+                access.getLimit());
     }
 
     private static Owners owners(BucketAccess access) {

@@ -294,11 +294,14 @@ public final class BucketAuthorizer {
         }
         BucketAccessRules rules = deciding(exchange, request.bucket());
         Ground ground = Ground.of(caller.rights(), rules, question, strict);
-        if (ground != Ground.NO_GRANT) {
-            return ground.allows();
+        boolean allowed = ground != Ground.NO_GRANT
+                ? ground.allows()
+                : isGranted(exchange, caller, rules, context, request)
+                        || (OF_INITIATORS.contains(request.action()) && context.isInitiator());
+        if (allowed) {
+            exchange.throttle().allowedIn(request.bucket(), rules.id(), rules.limit());
         }
-        return isGranted(exchange, caller, rules, context, request)
-                || (OF_INITIATORS.contains(request.action()) && context.isInitiator());
+        return allowed;
     }
 
     /** Whether the caller may learn if the object exists: listing with its name as the prefix must be allowed. */

@@ -3,7 +3,6 @@ package io.ozone.s3.body;
 import io.ozone.s3.auth.Crypto;
 import io.ozone.s3.body.ContentChecksum.Kind;
 import io.ozone.s3.error.S3Error;
-import io.ozone.s3.http.AccessBasis;
 import io.ozone.s3.http.Exchange;
 import io.ozone.s3.http.UploadForm;
 import java.io.IOException;
@@ -15,8 +14,8 @@ import org.eclipse.jetty.http.HttpFields;
 
 /** The file of an upload form. */
 public final class FormFile extends ObjectBody {
+    private final Exchange exchange;
     private final UploadForm form;
-    private final AccessBasis basis;
     private final long minBytes;
     private final long maxBytes;
     private final MessageDigest md5 = Crypto.digest("MD5");
@@ -32,8 +31,8 @@ public final class FormFile extends ObjectBody {
      * @param maxBytes more are EntityTooLarge
      */
     public FormFile(Exchange exchange, HttpFields fields, long minBytes, long maxBytes) {
+        this.exchange = exchange;
         this.form = exchange.form();
-        this.basis = exchange.basis();
         this.minBytes = minBytes;
         this.maxBytes = maxBytes;
         this.claim = ChecksumClaim.read(fields, false);
@@ -50,7 +49,7 @@ public final class FormFile extends ObjectBody {
         return form.mostFileBytes();
     }
 
-    /** Waits up to the connection's idle timeout, as people upload few forms. */
+    /** Waits up to the connection's idle timeout, as people upload few forms. Only a rate limit pauses it. */
     @Override
     public boolean transferTo(ByteSink sink, Duration timeout) throws IOException {
         for (ByteBuffer run = form.readFile(); run != null; run = form.readFile()) {
@@ -65,6 +64,9 @@ public final class FormFile extends ObjectBody {
                 checksum.update(run.duplicate());
             }
             sink.accept(run);
+            if (exchange.throttle().mustPause() && !exchange.body().isEnded()) {
+                return false;
+            }
         }
         if (received < minBytes) {
             throw S3Error.ENTITY_TOO_SMALL
@@ -78,8 +80,13 @@ public final class FormFile extends ObjectBody {
         if (checksum != null) {
             claim.check(claim.expected(), checksum.base64());
         }
-        basis.checkAgain();
+        exchange.basis().checkAgain();
         return true;
+    }
+
+    @Override
+    public void resumeWhenReadable(Exchange.Step next) {
+        exchange.resumeWhenReadable(next);
     }
 
     @Override

@@ -21,7 +21,8 @@ public abstract class ObjectBody {
      * Passes bytes on as they arrive. Returns true only when the body is complete and every check has passed.
      *
      * @param timeout for more bytes to arrive
-     * @return false after the timeout; the caller must call {@link #resumeWhenReadable}, and then this method again
+     * @return false after the timeout, or for the pause of a rate limit; the caller must call
+     *     {@link #resumeWhenReadable}, and then this method again
      */
     public abstract boolean transferTo(ByteSink sink, Duration timeout) throws IOException;
 

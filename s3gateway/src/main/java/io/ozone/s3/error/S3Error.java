@@ -67,6 +67,8 @@ public enum S3Error {
     SERVICE_UNAVAILABLE("ServiceUnavailable", 503),
     SIGNATURE_DOES_NOT_MATCH("SignatureDoesNotMatch", 403),
     TOO_MANY_SIGN_INS("TooManySignIns", 429),
+    SLOW_DOWN("SlowDown", 503),
+    THROTTLING("Throttling", 400),
     UNRESOLVABLE_GRANT_BY_EMAIL_ADDRESS("UnresolvableGrantByEmailAddress", 400),
     VALIDATION_ERROR("ValidationError", 400),
     CONTENT_SHA256_MISMATCH("XAmzContentSHA256Mismatch", 400),

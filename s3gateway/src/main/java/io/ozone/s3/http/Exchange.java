@@ -1,5 +1,6 @@
 package io.ozone.s3.http;
 
+import io.ozone.s3.limit.Throttle;
 import io.ozone.s3.xml.XmlWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.server.Components;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Blocker;
@@ -29,13 +30,16 @@ import org.eclipse.jetty.util.Callback;
  *
  * <p>Used by one thread at a time. Reads and writes block, which passes back-pressure on to the other side. Before a
  * long wait the thread can be released: {@link #resumeWhenReadable} and {@link #resumeWhenWritable} continue in another
- * one. Every exchange ends with exactly one of {@link #answer}, {@link #finish}, {@link #complete} and {@link #abort}.
+ * one, after the pause that a rate limit demands. Every exchange ends with exactly one of {@link #answer},
+ * {@link #finish}, {@link #complete} and {@link #abort}.
  */
 public final class Exchange {
     private static final String ATTRIBUTE = Exchange.class.getName();
 
     private static final String XML = "application/xml";
     private static final byte[] WHITE_SPACE = {' '};
+    /** A pause ends by the gateway's clock, which the scheduler does not follow. So the clock is read this often. */
+    private static final long PAUSE_STEP_NANOS = Duration.ofMillis(100).toNanos();
 
     /** Part of the work on a request, done by one thread. */
     public interface Step {
@@ -46,6 +50,7 @@ public final class Exchange {
     private final Response response;
     private final Callback callback;
     private final RequestContext context;
+    private final Throttle throttle;
     private HttpFields headers;
     private RequestTarget target;
     private UploadForm form;
@@ -57,6 +62,7 @@ public final class Exchange {
     private final AccessBasis basis = new AccessBasis();
     private Runnable beforeAnswer = () -> {};
     private boolean waited;
+    private boolean paused;
     private Consumer<Step> stepRunner;
 
     /**
@@ -68,6 +74,7 @@ public final class Exchange {
             Response response,
             Callback callback,
             RequestContext context,
+            Throttle throttle,
             RequestTarget target,
             HeapShare pieceMemory,
             Duration documentTimeout) {
@@ -78,8 +85,9 @@ public final class Exchange {
         this.response = response;
         this.callback = callback;
         this.context = context;
+        this.throttle = throttle;
         this.target = target;
-        this.body = new RequestBody(request, context, documentTimeout);
+        this.body = new RequestBody(request, context, throttle, documentTimeout);
         this.writer = new ResponseWriter(request, response, pieceMemory);
     }
 
@@ -117,6 +125,10 @@ public final class Exchange {
 
     public RequestContext context() {
         return context;
+    }
+
+    public Throttle throttle() {
+        return throttle;
     }
 
     public HttpFields headers() {
@@ -173,14 +185,26 @@ public final class Exchange {
     }
 
     private void resume(CompletableFuture<Void> event, Step next) {
-        Executor threads = request.getComponents().getExecutor();
-        event.whenComplete((done, failure) -> {
-            try {
-                threads.execute(() -> stepRunner.accept(next));
-            } catch (RejectedExecutionException stopping) {
-                abort(stopping);
+        if (!paused && throttle.mustPause()) {
+            paused = true;
+            // The gateway is the one that waits. Reads and writes still time out.
+            request.addIdleTimeoutListener(timeout -> false);
+        }
+        Components components = request.getComponents();
+        event.whenComplete((done, failure) -> resumeAfterPause(components, next));
+    }
+
+    private void resumeAfterPause(Components components, Step next) {
+        long nanos = Math.min(throttle.pauseNanos(), PAUSE_STEP_NANOS);
+        try {
+            if (nanos > 0) {
+                components.getScheduler().schedule(() -> resumeAfterPause(components, next), Duration.ofNanos(nanos));
+            } else {
+                components.getExecutor().execute(() -> stepRunner.accept(next));
             }
-        });
+        } catch (RejectedExecutionException stopping) {
+            abort(stopping);
+        }
     }
 
     private void releaseBuffers() {
@@ -350,6 +374,7 @@ public final class Exchange {
         beforeAnswer.run();
         context.responds();
         releaseBuffers();
+        throttle.moved(data.remaining());
         response.write(true, data, callback);
     }
 

@@ -2,6 +2,7 @@ package io.ozone.s3.http;
 
 import io.ozone.s3.S3Settings;
 import io.ozone.s3.error.S3Error;
+import io.ozone.s3.limit.Throttle;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -25,6 +26,7 @@ public final class RequestBody {
 
     private final Request request;
     private final RequestContext context;
+    private final Throttle throttle;
     private final Duration documentTimeout;
     private Content.Chunk chunk;
     /** Completes when more of the body has arrived, or its end or a failure. */
@@ -40,9 +42,10 @@ public final class RequestBody {
 
     private boolean deadlineLifted;
 
-    RequestBody(Request request, RequestContext context, Duration documentTimeout) {
+    RequestBody(Request request, RequestContext context, Throttle throttle, Duration documentTimeout) {
         this.request = request;
         this.context = context;
+        this.throttle = throttle;
         this.documentTimeout = documentTimeout;
     }
 
@@ -65,8 +68,8 @@ public final class RequestBody {
     }
 
     /**
-     * The next bytes, like {@link #read()}; empty after the timeout. The caller must then call
-     * {@link Exchange#resumeWhenReadable}.
+     * The next bytes, like {@link #read()}; empty after the timeout, or while a rate limit demands a pause. The caller
+     * must then call {@link Exchange#resumeWhenReadable}.
      */
     public ByteBuffer read(Duration timeout) throws IOException {
         release();
@@ -74,6 +77,8 @@ public final class RequestBody {
         while (!ended && !broken) {
             if (timeout.equals(FOREVER)) {
                 checkDeadline();
+            } else if (throttle.mustPause() && received != length()) {
+                return NONE_YET;
             }
             Content.Chunk next = request.read();
             if (next == null) {
@@ -89,6 +94,7 @@ public final class RequestBody {
                     context.received();
                 }
                 received += next.remaining();
+                throttle.moved(next.remaining());
                 if (next.hasRemaining()) {
                     chunk = next;
                     return next.getByteBuffer();

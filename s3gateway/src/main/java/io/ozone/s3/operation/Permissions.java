@@ -62,7 +62,10 @@ public final class Permissions {
         }
     };
 
-    /** The permissions depend on the body, so the operation checks them after reading it. */
+    /**
+     * The permissions depend on the body, so the operation checks them after reading it, and then calls
+     * {@link io.ozone.s3.limit.Throttle#admit}.
+     */
     private static final Rule LATER = (authorizer, exchange, caller) ->
             authorizer.requireAnyChance(exchange, caller, exchange.target().bucket());
 

@@ -116,6 +116,7 @@ public final class ObjectLocks {
         if (bypassGovernance) {
             authorizer.require(exchange, caller, request.withAction(S3Actions.BYPASS_GOVERNANCE));
         }
+        exchange.throttle().admit();
         caller.store()
                 .basedOn(ObjectVersion.authorizedGeneration(exchange))
                 .setLock(target.bucket(), target.key(), ObjectVersion.named(target), lock, bypassGovernance);

@@ -18,7 +18,6 @@ import io.ozone.s3.operation.listing.Listing;
 import io.ozone.s3.operation.object.CopySource;
 import io.ozone.s3.operation.object.ObjectHeaders;
 import io.ozone.s3.operation.transfer.ByteRange;
-import io.ozone.s3.operation.transfer.LongAnswer;
 import io.ozone.s3.operation.transfer.StoredBody;
 import io.ozone.s3.xml.XmlWriter;
 import java.io.IOException;
@@ -61,12 +60,7 @@ final class UploadPartCopy {
         long replaced = CopySource.replacedGeneration(exchange, caller.store(), source);
         ContentKey contentKey = encryption.keyOfPart(exchange, upload.encryption());
         StoredBody body = new StoredBody(
-                caller.store(),
-                source,
-                encryption.keyOf(source, customerKey),
-                range,
-                wanted.kind(),
-                new LongAnswer(exchange, clock));
+                exchange, caller.store(), source, encryption.keyOf(source, customerKey), range, wanted.kind(), clock);
         storing.store(
                 caller.store().basedOn(replaced),
                 target,

@@ -26,7 +26,6 @@ import io.ozone.s3.operation.multipart.PartChecksum;
 import io.ozone.s3.operation.multipart.UploadChecksum;
 import io.ozone.s3.operation.tagging.ObjectTags;
 import io.ozone.s3.operation.transfer.ByteRange;
-import io.ozone.s3.operation.transfer.LongAnswer;
 import io.ozone.s3.operation.transfer.StoredBody;
 import io.ozone.s3.store.ObjectStore;
 import io.ozone.s3.xml.XmlWriter;
@@ -35,6 +34,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Copies an object, with its own or new metadata and tags. Within a bucket, the copy shares the source's blocks if it
@@ -88,6 +88,7 @@ public final class CopyObject {
         KeyInfo source = CopySource.find(exchange, caller.store(), ReadRange.ALL);
         if (!newTags) {
             Permissions.requireCopyOfTags(authorizer, exchange, caller, source);
+            exchange.throttle().admit();
         }
         ObjectRights rights = ObjectRights.ofHeaders(exchange, caller, authorizer);
         CopySource.requireSmall(source.length());
@@ -104,6 +105,8 @@ public final class CopyObject {
                         rights.in(newMetadata ? metadata : ObjectHeaders.toCopy(source, metadata)))
                 .withTags(newTags ? tags : source.tags())
                 .withCondition(WriteConditions.basedOn(options.condition(), replaced));
+        UnaryOperator<OzoneException> explanation =
+                e -> WriteConditions.explain(e, target.key(), options.condition().getAbsent());
         try {
             if (source.bucket().equals(target.bucket())
                     && keepsEncryption(source, contentKey, otherEncryption || replaced != 0)
@@ -111,12 +114,8 @@ public final class CopyObject {
                 return;
             }
             StoredBody body = new StoredBody(
-                    caller.store(),
-                    source,
-                    sourceKey,
-                    new ByteRange(0, source.length()),
-                    kind,
-                    new LongAnswer(exchange, clock));
+                    exchange, caller.store(), source, sourceKey, new ByteRange(0, source.length()), kind, clock);
+            body.explainLaterFailures(explanation);
             storing.store(
                     caller.store(),
                     target.bucket(),
@@ -126,7 +125,7 @@ public final class CopyObject {
                     contentKey,
                     copy -> answer(exchange, copy, PartChecksum.of(body)));
         } catch (OzoneException e) {
-            throw WriteConditions.explain(e, target.key(), options.condition().getAbsent());
+            throw explanation.apply(e);
         }
     }
 

@@ -83,6 +83,7 @@ public final class DeleteObjects implements Operation {
         String bucket = exchange.target().bucket();
         boolean bypass = ObjectLocks.bypassesGovernance(exchange);
         keepForbidden(exchange, caller, order, bypass);
+        exchange.throttle().admit();
         Map<VersionName, Deletion> deleted = deleteAll(caller.store(), bucket, order, bypass);
         order.conditions().forEach((name, condition) -> {
             if (!isNone(condition)) {

@@ -36,6 +36,7 @@ public final class PutObjectTagging implements Operation {
         ByteBuffer document = new Payload(exchange, caller, false).readWhole(ObjectTags.MAX_BODY_BYTES);
         Map<String, String> tags = ObjectTags.ofDocument(document);
         authorizer.require(exchange, caller, request(exchange.target()).withTags(tags));
+        exchange.throttle().admit();
         ObjectTags.set(exchange, caller.store(), tags);
         exchange.answer(200);
     }

@@ -73,7 +73,7 @@ public final class Download {
         }
     }
 
-    /** @return false when the client does not keep up */
+    /** @return false when the client does not keep up, or a rate limit demands a pause */
     private boolean sendAll() throws IOException {
         try {
             while (position < end) {
@@ -85,7 +85,9 @@ public final class Download {
                 piece.put(data.slice(data.position(), count));
                 data.position(data.position() + count);
                 position += count;
-                if (!exchange.send(position == end, TIMEOUT)) {
+                exchange.throttle().moved(count);
+                if (!exchange.send(position == end, TIMEOUT)
+                        || (position < end && exchange.throttle().mustPause())) {
                     quickRuns = 0;
                     return false;
                 }

@@ -93,6 +93,17 @@ final class S3Connection implements AutoCloseable {
         if (!status.startsWith("HTTP/1.1 200")) {
             throw new IOException(status);
         }
+        return receiveRest();
+    }
+
+    /** Reads an answer with any status to its end. */
+    int receiveStatus() throws IOException {
+        int status = Integer.parseInt(line().split(" ", 3)[1]);
+        receiveRest();
+        return status;
+    }
+
+    private long receiveRest() throws IOException {
         long length = 0;
         for (String line = line(); !line.isEmpty(); line = line()) {
             if (line.regionMatches(true, 0, "Content-Length:", 0, 15)) {
