@@ -5,18 +5,23 @@ import io.github.bucket4j.Bucket;
 import io.github.bucket4j.BucketConfiguration;
 import io.github.bucket4j.TimeMeter;
 import io.github.bucket4j.TokensInheritanceStrategy;
+import io.github.bucket4j.local.SynchronizationStrategy;
 import java.time.Duration;
 
 /** A token bucket that holds the tokens of one second, and may go into debt. Thread-safe. */
 final class Rate {
     private final Bucket tokens;
     private volatile long perSecond;
+    /** Whether the last loan left a debt. It saves most requests a look at the tokens. */
+    private volatile boolean indebted;
 
     Rate(long perSecond, TimeMeter time) {
         this.perSecond = perSecond;
         this.tokens = Bucket.builder()
                 .addLimit(bandwidth(perSecond))
                 .withCustomTimePrecision(time)
+                // The default strategy copies the state for every change.
+                .withSynchronizationStrategy(SynchronizationStrategy.SYNCHRONIZED)
                 .build();
     }
 
@@ -41,7 +46,9 @@ final class Rate {
 
     /** Returns the nanoseconds until the debt is repaid. */
     long borrow(long count) {
-        return tokens.consumeIgnoringRateLimits(count);
+        long nanos = tokens.consumeIgnoringRateLimits(count);
+        indebted = nanos > 0;
+        return nanos;
     }
 
     void giveBack(long count) {
@@ -50,6 +57,6 @@ final class Rate {
 
     /** The time that repaying the debt takes, in seconds, rounded up. */
     long debtSeconds() {
-        return Math.max(0, -Math.floorDiv(tokens.getAvailableTokens(), perSecond));
+        return indebted ? Math.max(0, -Math.floorDiv(tokens.getAvailableTokens(), perSecond)) : 0;
     }
 }

@@ -44,11 +44,26 @@ final class Glob {
     private final List<Token> tokens;
     private final boolean ignoreCase;
     private final boolean hasVariable;
+    /** The plain ASCII characters with which the pattern begins. Most resources are decided by them alone. */
+    private final String start;
+
+    private final boolean endsAfterStart;
+    private final boolean anyAfterStart;
 
     private Glob(List<Token> tokens, boolean ignoreCase) {
         this.tokens = tokens;
         this.ignoreCase = ignoreCase;
         this.hasVariable = tokens.stream().anyMatch(token -> token.kind() == Kind.VARIABLE);
+        StringBuilder plain = new StringBuilder();
+        for (Token token : tokens) {
+            if (ignoreCase || token.kind() != Kind.CHARACTER || token.character() >= ASCII.length) {
+                break;
+            }
+            plain.append((char) token.character());
+        }
+        this.start = plain.toString();
+        this.endsAfterStart = tokens.size() == start.length();
+        this.anyAfterStart = tokens.size() == start.length() + 1 && tokens.get(start.length()) == ANY;
     }
 
     /** @param variables false for old policy versions, where a dollar is a plain character */
@@ -129,6 +144,12 @@ final class Glob {
 
     /** A pattern with a variable that has no value matches nothing. */
     boolean matches(String text, Question question) {
+        if (!text.startsWith(start)) {
+            return false;
+        }
+        if (endsAfterStart || anyAfterStart) {
+            return anyAfterStart || text.length() == start.length();
+        }
         return hasVariable ? matchesWith(text, variable -> variable.in(question)) : matches(text);
     }
 

@@ -9,12 +9,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The statements of a policy. Unknown elements are refused. */
 final class Rules {
     private static final Set<String> NAMES = Set.of("Version", "Id", "Statement");
     private static final String WITH_VARIABLES = "2012-10-17";
     private static final String WITHOUT_VARIABLES = "2008-10-17";
+    private static final int MAX_CACHED_ACTIONS = 16;
 
     /** Makes a statement of its fields. */
     interface Reader {
@@ -23,6 +25,8 @@ final class Rules {
     }
 
     private final List<Statement> statements;
+    /** Matching actions is most of the work of a decision, and requests ask for few different ones. */
+    private final Map<String, List<Statement>> byAction = new ConcurrentHashMap<>(2);
 
     private Rules(List<Statement> statements) {
         this.statements = statements;
@@ -40,6 +44,18 @@ final class Rules {
             Fields.text(fields.get("Id"), "Id");
         }
         return new Rules(statements(fields, hasVariables(fields), reader));
+    }
+
+    private List<Statement> covering(String action) {
+        List<Statement> found = byAction.get(action);
+        if (found == null) {
+            found = statements.stream().filter(statement -> statement.covers(action)).toList();
+            if (byAction.size() >= MAX_CACHED_ACTIONS) {
+                byAction.clear();
+            }
+            byAction.put(action, found);
+        }
+        return found;
     }
 
     private static Map<String, Object> json(ByteBuffer document) {
@@ -94,9 +110,9 @@ final class Rules {
     /** A Deny statement overrides every Allow. */
     Verdict decide(Question question) {
         boolean allowed = false;
-        for (Statement statement : statements) {
+        for (Statement statement : covering(question.action())) {
             // After one Allow, further ones are skipped, since evaluating their conditions can be slow.
-            if ((!statement.allows() || !allowed) && statement.isAbout(question)) {
+            if ((!statement.allows() || !allowed) && statement.appliesTo(question)) {
                 if (!statement.allows()) {
                     return Verdict.DENIED;
                 }

@@ -217,10 +217,18 @@ final class Statement {
     }
 
     boolean isAbout(Question question) {
+        return covers(question.action()) && appliesTo(question);
+    }
+
+    boolean covers(String action) {
+        return actions.stream().anyMatch(pattern -> pattern.matches(action)) != otherActions;
+    }
+
+    /** For a question whose action the statement {@link #covers}. */
+    boolean appliesTo(Question question) {
         String action = question.action();
         boolean ofIdentities = action.startsWith("iam:") || action.startsWith("sts:");
-        return any(actions, action, question) != otherActions
-                && any(ofIdentities ? identities : resources, question.resource(), question) != otherResources
+        return any(ofIdentities ? identities : resources, question.resource(), question) != otherResources
                 && principals.hold(question, allows)
                 && (conditions.isEmpty()
                         || conditions.stream().allMatch(condition -> condition.holds(question, allows)));
