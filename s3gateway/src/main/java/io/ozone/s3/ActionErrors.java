@@ -24,7 +24,9 @@ final class ActionErrors {
     private ActionErrors() {}
 
     static S3Exception of(Exchange exchange, S3Exception error) {
-        boolean nobody = exchange.context().isAnonymous() && exchange.context().subject().isEmpty() && error.code().equals(S3Error.ACCESS_DENIED.code());
+        boolean nobody = exchange.context().isAnonymous()
+                && exchange.context().subject().isEmpty()
+                && error.code().equals(S3Error.ACCESS_DENIED.code());
         S3Error named = nobody ? S3Error.STS_MISSING_AUTHENTICATION_TOKEN : NAMES.get(error.code());
         return named == null ? error : named.failure(error, error.getMessage());
     }

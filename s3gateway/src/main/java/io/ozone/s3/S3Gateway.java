@@ -17,11 +17,13 @@ import io.ozone.s3.console.Console;
 import io.ozone.s3.console.ConsoleActions;
 import io.ozone.s3.console.ConsoleSessions;
 import io.ozone.s3.console.KeySignIn;
+import io.ozone.s3.console.OidcSignIn;
 import io.ozone.s3.console.Traffic;
 import io.ozone.s3.encryption.ObjectEncryption;
 import io.ozone.s3.http.HostNames;
 import io.ozone.s3.keys.KeyRing;
 import io.ozone.s3.limit.Allowances;
+import io.ozone.s3.oidc.ClientRegistration;
 import io.ozone.s3.oidc.WebIdentities;
 import io.ozone.s3.operation.Operation;
 import io.ozone.s3.operation.Operations;
@@ -106,8 +108,8 @@ public final class S3Gateway implements AutoCloseable {
         ServerSecurity security = openSecurity(settings);
         try {
             OzoneObjectStore store = OzoneObjectStore.connect(settings, security.credentials());
-            S3Gateway gateway =
-                    start(security.http(settings), store, security, Clock.SYSTEM, new OmProbe(store::ping), beforeListening);
+            S3Gateway gateway = start(
+                    security.http(settings), store, security, Clock.SYSTEM, new OmProbe(store::ping), beforeListening);
             gateway.keepCurrent(security);
             if (!SecuritySettings.checksRights(settings, S3Settings.ACL_ENABLED)) {
                 LOG.warn(
@@ -170,7 +172,8 @@ public final class S3Gateway implements AutoCloseable {
                 clock);
         KeyRing keys = new KeyRing(store, clock);
         SessionTokens tokens = new SessionTokens(keys, clock);
-        ObjectEncryption encryption = orClose(() -> new ObjectEncryption(EncryptionSettings.read(settings), keys, authorizer), store, metrics);
+        ObjectEncryption encryption = orClose(
+                () -> new ObjectEncryption(EncryptionSettings.read(settings), keys, authorizer), store, metrics);
         Authenticator authenticator = new Authenticator(
                 store,
                 tokens,
@@ -178,13 +181,15 @@ public final class S3Gateway implements AutoCloseable {
                 settings.get(S3Settings.OLD_SIGNATURES),
                 clock);
         WebIdentities webIdentities = orClose(() -> new WebIdentities(settings, authenticator, clock), store, metrics);
-        List<Operation> operations =
-                new ArrayList<>(Operations.all(settings, authorizer, encryption, tokens, authenticator, webIdentities, clock));
+        List<Operation> operations = new ArrayList<>(
+                Operations.all(settings, authorizer, encryption, tokens, authenticator, webIdentities, clock));
         Traffic traffic = new Traffic(clock);
         Channels toRecon = security.newChannels();
         List<String> urls = new CopyOnWriteArrayList<>();
         operations.addAll(orClose(
-                () -> new ConsoleActions(settings, authorizer, tokens, toRecon, traffic, urls, clock).all(), store, metrics));
+                () -> new ConsoleActions(settings, authorizer, tokens, toRecon, traffic, urls, clock).all(),
+                store,
+                metrics));
         RequestLogs logs = new RequestLogs(settings, authorizer, store, encryption, metrics, clock);
         RequestHandler handler = new RequestHandler(
                 new HostNames(settings.get(S3Settings.DOMAIN_NAME)),
@@ -212,6 +217,9 @@ public final class S3Gateway implements AutoCloseable {
                     new ConsoleSessions(authenticator, settings.get(S3Settings.CONSOLE_SESSION), audit, clock);
             KeySignIn keySignIn = new KeySignIn(authenticator, tokens, sessions, server.getThreadPool(), clock);
             Console web = new Console(server, handler, sessions, keySignIn);
+            orClose(() -> ClientRegistration.of(settings), store, metrics)
+                    .ifPresent(
+                            client -> new OidcSignIn(client, webIdentities, tokens, sessions, audit, clock).addTo(web));
             console.mount(Console.PATH, "Open the console: buckets, users and keys", web);
         }
         try {

@@ -205,6 +205,32 @@ public final class S3Settings {
             "5s",
             "The gateway waits at most this long for each response of an OpenID Connect provider.");
 
+    public static final Setting<String> CONSOLE_OIDC_ISSUER = Setting.text(
+            "ozone.s3g.console.oidc.issuer",
+            "",
+            "Users can sign in to the web console through the OpenID Connect provider with this URL. An administrator"
+                    + " must also create the provider in IAM. If empty, users sign in only with key pairs.");
+
+    public static final Setting<String> CONSOLE_OIDC_CLIENT_ID = Setting.text(
+            "ozone.s3g.console.oidc.client.id", "", "The web console has this client id at the provider.");
+
+    public static final Setting<String> CONSOLE_OIDC_SECRET_FILE = Setting.text(
+            "ozone.s3g.console.oidc.client.secret.file",
+            "",
+            "This file holds the web console's client secret. The gateway reads the file when it starts. If empty,"
+                    + " the console is a public client.");
+
+    public static final Setting<List<String>> CONSOLE_OIDC_SCOPES = Setting.list(
+            "ozone.s3g.console.oidc.scopes",
+            "profile,email",
+            "The web console asks the provider for these scopes, besides openid.");
+
+    public static final Setting<List<String>> CONSOLE_OIDC_ROLES = Setting.list(
+            "ozone.s3g.console.oidc.roles",
+            "",
+            "A user who signs in through the provider gets the first of these roles whose trust policy admits the"
+                    + " user's token.");
+
     public static final Setting<Boolean> OLD_SIGNATURES = Setting.flag(
             "ozone.s3g.signature.v2.enabled",
             false,
@@ -269,6 +295,11 @@ public final class S3Settings {
             VAULT_TIMEOUT,
             OIDC_CA_FILES,
             OIDC_TIMEOUT,
+            CONSOLE_OIDC_ISSUER,
+            CONSOLE_OIDC_CLIENT_ID,
+            CONSOLE_OIDC_SECRET_FILE,
+            CONSOLE_OIDC_SCOPES,
+            CONSOLE_OIDC_ROLES,
             OLD_SIGNATURES,
             ACCESS_LOG,
             LOG_INTERVAL,

@@ -177,12 +177,15 @@ class WebIdentityTest {
                 JWSAlgorithm.HS256,
                 "first",
                 new MACSigner(KEY.toPublicKey().getEncoded()));
-        String tooShort = sign(
-                claims, JWSAlgorithm.RS256, "weak", new RSASSASigner(weak, Set.of(AllowWeakRSAKey.getInstance())));
+        String tooShort =
+                sign(claims, JWSAlgorithm.RS256, "weak", new RSASSASigner(weak, Set.of(AllowWeakRSAKey.getInstance())));
         String unknown =
                 sign(claims, JWSAlgorithm.ES256, null, new ECDSASigner(new ECKeyGenerator(Curve.P_256).generate()));
         String[] parts = token().split("\\.", -1);
-        String altered = parts[0] + '.' + new Payload(provider.claims(gateway.clock, "sub", "root")).toBase64URL() + '.'
+        String altered = parts[0]
+                + '.'
+                + new Payload(provider.claims(gateway.clock, "sub", "root")).toBase64URL()
+                + '.'
                 + parts[2];
 
         refused(INVALID, "no signed", () -> assume(none));

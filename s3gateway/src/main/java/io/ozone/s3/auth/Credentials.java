@@ -123,9 +123,10 @@ final class Credentials {
 
     private Map<String, IamProvider> loadProviders() {
         try {
-            return new Iam(store.identities(), clock).run(rows -> rows.all(Kind.PROVIDER)).stream()
-                    .map(IdentityRow::getProvider)
-                    .collect(Collectors.toMap(IamProvider::getIssuer, provider -> provider));
+            return new Iam(store.identities(), clock)
+                    .run(rows -> rows.all(Kind.PROVIDER)).stream()
+                            .map(IdentityRow::getProvider)
+                            .collect(Collectors.toMap(IamProvider::getIssuer, provider -> provider));
         } catch (OzoneException e) {
             if (e.code() == ErrorCode.NOT_FINALIZED || e.code() == ErrorCode.NOT_IMPLEMENTED) {
                 return Map.of();

@@ -37,6 +37,7 @@ public final class WebIdentities {
     private final Authenticator authenticator;
     private final ProviderHttp http;
     private final LoadingCache<String, ProviderCache> caches;
+    private final int maxWaiting;
     private final Clock clock;
 
     /** @throws io.ozone.common.error.OzoneException CONFIGURATION when a file of certificates can't be used */
@@ -44,7 +45,7 @@ public final class WebIdentities {
         ProviderHttp client = new ProviderHttp(
                 ProviderTrust.of(S3Settings.OIDC_CA_FILES.name(), settings.get(S3Settings.OIDC_CA_FILES)),
                 settings.get(S3Settings.OIDC_TIMEOUT));
-        int maxWaiting = Math.min(MAX_WAITING, settings.get(S3Settings.HTTP_THREADS) / WAITING_PART_OF_THREADS);
+        this.maxWaiting = Math.min(MAX_WAITING, settings.get(S3Settings.HTTP_THREADS) / WAITING_PART_OF_THREADS);
         this.authenticator = authenticator;
         this.http = client;
         this.clock = clock;
@@ -88,6 +89,11 @@ public final class WebIdentities {
 
     ProviderHttp http() {
         return http;
+    }
+
+    /** How many threads may wait for one provider. */
+    int maxWaiting() {
+        return maxWaiting;
     }
 
     private IamProvider provider(String issuer) {

@@ -23,6 +23,8 @@ public record WebIdentity(String issuer, String subject, List<String> audiences,
     /** A session stores each value with its length. */
     private static final int BYTES_OF_LENGTH = 2;
 
+    private static final int MAX_SESSION_NAME = 64;
+
     static WebIdentity of(String issuer, String subject, List<String> audiences, Map<String, Object> token) {
         String prefix = prefix(issuer);
         Map<String, List<String>> claims = new HashMap<>();
@@ -51,6 +53,17 @@ public record WebIdentity(String issuer, String subject, List<String> audiences,
 
     private static String prefix(String issuer) {
         return Providers.name(issuer) + ':';
+    }
+
+    /** The name that people know the user by, with the characters and the length that a session's name may have. */
+    public String sessionName() {
+        String name = Stream.of("preferred_username", "email")
+                .flatMap(claim -> claim(claim).stream())
+                .filter(value -> !value.isEmpty())
+                .findFirst()
+                .orElse(subject)
+                .replaceAll("[^\\w+=,.@-]", "_");
+        return name.substring(0, Math.min(name.length(), MAX_SESSION_NAME));
     }
 
     String providerArn() {

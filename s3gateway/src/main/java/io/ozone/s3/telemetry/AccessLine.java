@@ -22,7 +22,8 @@ final class AccessLine {
 
     /** Readers of a log must not get usable presigned URLs or encryption keys. */
     private static final Pattern SECRETS = Pattern.compile(
-            "([?&](?:X-Amz-Signature|X-Amz-Security-Token|WebIdentityToken|Signature" + "|X-Amz-[a-z-]*Customer-Key)=)[^&]*",
+            "([?&](?:X-Amz-Signature|X-Amz-Security-Token|WebIdentityToken|Signature"
+                    + "|X-Amz-[a-z-]*Customer-Key)=)[^&]*",
             Pattern.CASE_INSENSITIVE);
 
     /**

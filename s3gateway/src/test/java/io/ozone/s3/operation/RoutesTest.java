@@ -48,8 +48,14 @@ class RoutesTest {
     private static final SessionTokens TOKENS = new SessionTokens(KEYS, Clock.SYSTEM);
     private static final Authenticator AUTHENTICATOR =
             new Authenticator(new MemoryObjectStore(Clock.SYSTEM), TOKENS, Duration.ZERO, false, Clock.SYSTEM);
-    private static final List<Operation> OPERATIONS =
-            Operations.all(Settings.defaults(), AUTHORIZER, ENCRYPTION, TOKENS, AUTHENTICATOR, new WebIdentities(Settings.defaults(), AUTHENTICATOR, Clock.SYSTEM), Clock.SYSTEM);
+    private static final List<Operation> OPERATIONS = Operations.all(
+            Settings.defaults(),
+            AUTHORIZER,
+            ENCRYPTION,
+            TOKENS,
+            AUTHENTICATOR,
+            new WebIdentities(Settings.defaults(), AUTHENTICATOR, Clock.SYSTEM),
+            Clock.SYSTEM);
     private static final Routes ROUTES = new Routes(OPERATIONS);
 
     private static final List<String> METHODS = List.of("GET", "HEAD", "PUT", "POST", "DELETE", "OPTIONS");

@@ -19,11 +19,9 @@ import io.ozone.s3.policy.Question;
 import io.ozone.s3.policy.TrustPolicy;
 import io.ozone.s3.xml.XmlWriter;
 import io.ozone.wire.om.IdentityRow;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * Issues temporary credentials with the permissions of a role, restricted by the session policy. A user with default
@@ -56,12 +54,16 @@ public final class AssumeRole implements Operation {
     public void serve(Exchange exchange, Identity caller) {
         RoleRequest request = RoleRequest.read(exchange.target());
         Optional<AssumedRole> role = admit(exchange, caller, request);
-        Issued issued = role.map(assumed -> tokens.issueForRole(caller, assumed, request.time(), request.session(), request.policy()))
+        Issued issued = role.map(assumed ->
+                        tokens.issueForRole(caller, assumed, request.time(), request.session(), request.policy()))
                 .orElseGet(() -> tokens.issue(caller, request.time(), request.session(), request.policy()));
 
         XmlWriter xml = TokenService.begin(NAME);
         TokenService.credentials(xml, issued);
-        request.describe(xml, role.map(AssumedRole::name).orElse(caller.user()), role.map(AssumedRole::id).orElse(caller.user()));
+        request.describe(
+                xml,
+                role.map(AssumedRole::name).orElse(caller.user()),
+                role.map(AssumedRole::id).orElse(caller.user()));
         TokenService.answer(exchange, NAME, xml);
     }
 

@@ -1,0 +1,36 @@
+package io.ozone.s3.console;
+
+import io.ozone.s3.error.S3Exception;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.StringUtil;
+
+/** Tells a person why a sign-in through a provider has failed. The browser shows this response as a page. */
+final class FailedSignInPage {
+    private static final String PAGE = """
+            <!doctype html>
+            <html lang="en">
+            <meta charset="utf-8">
+            <meta name="viewport" content="width=device-width, initial-scale=1">
+            <meta name="color-scheme" content="light dark">
+            <title>Sign-in failed - Ozone</title>
+            <main>
+            <h1>Sign-in failed</h1>
+            <p role="alert">%s</p>
+            <p><a href="../">Back to the sign-in page</a></p>
+            </main>
+            </html>
+            """;
+
+    private FailedSignInPage() {}
+
+    static void send(Response response, Callback callback, S3Exception reason) {
+        String page = PAGE.formatted(StringUtil.sanitizeXmlString(String.valueOf(reason.getMessage())));
+        response.setStatus(reason.status());
+        response.getHeaders().put(HttpHeader.CONTENT_TYPE, "text/html; charset=utf-8");
+        response.write(true, ByteBuffer.wrap(page.getBytes(StandardCharsets.UTF_8)), callback);
+    }
+}
