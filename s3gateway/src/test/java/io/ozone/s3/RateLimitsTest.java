@@ -125,7 +125,7 @@ class RateLimitsTest {
         Map<String, String> all = new HashMap<>(headers);
         all.put("content-length", Integer.toString(body.length));
         try (RawClient client = client(accessId)) {
-            return client.head(method, path, RawClient.sha256(body), all)
+            return client.head(method, path, body.length > KB ? UNSIGNED : RawClient.sha256(body), all)
                     .send(body)
                     .answer(method);
         }
@@ -206,10 +206,21 @@ class RateLimitsTest {
     }
 
     private static double refusalsOfUsers() throws IOException {
+        return metric("ozone_s3_throttled_total{limit=\"user\"}");
+    }
+
+    private static double pauses() throws IOException {
+        return metric("ozone_s3_throttle_pauses_total");
+    }
+
+    private static double metric(String name) throws IOException {
         URI page = URI.create("http://" + gateway.gateway.adminAddress() + "/prom");
         try (InputStream in = page.toURL().openStream()) {
-            return Double.parseDouble(new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                    .replaceAll("(?s).*ozone_s3_throttled_total\\{limit=\"user\"} (\\S+).*", "$1"));
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith(name + " "))
+                    .mapToDouble(line -> Double.parseDouble(line.substring(name.length())))
+                    .sum();
         }
     }
 
@@ -356,6 +367,7 @@ class RateLimitsTest {
         served(send(BOB, "DELETE", "/bucket/new"));
         limitAlice(0, CONTENT.length / 2);
         long start = gateway.clock.nanos();
+        double pausesBefore = pauses();
         ExecutorService threads = Executors.newCachedThreadPool();
         List<Future<?>> transfers = new ArrayList<>();
         for (int i = 0; i < 2; i++) {
@@ -365,7 +377,8 @@ class RateLimitsTest {
             }));
         }
         threads.shutdown();
-        Awaitility.await().pollInterval(Duration.ofMillis(60)).until(() -> {
+        Awaitility.await().pollInterval(Duration.ofMillis(20)).until(() -> pauses() == pausesBefore + transfers.size());
+        Awaitility.await().pollInterval(Duration.ofMillis(20)).until(() -> {
             boolean ended = threads.isTerminated();
             gateway.clock.move(Duration.ofSeconds(ended ? 0 : 1));
             return ended;

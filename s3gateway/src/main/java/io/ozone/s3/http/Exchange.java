@@ -185,7 +185,7 @@ public final class Exchange {
     }
 
     private void resume(CompletableFuture<Void> event, Step next) {
-        if (!paused && throttle.mustPause()) {
+        if (throttle.beginPause() && !paused) {
             paused = true;
             // The gateway is the one that waits. Reads and writes still time out.
             request.addIdleTimeoutListener(timeout -> false);

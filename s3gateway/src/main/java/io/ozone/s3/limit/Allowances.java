@@ -17,6 +17,7 @@ public final class Allowances {
     private final LoadingCache<Long, Allowance> buckets;
     private final Counter userRefusals;
     private final Counter bucketRefusals;
+    private final Counter pauses;
     private final Clock clock;
 
     public Allowances(Metrics metrics, Clock clock) {
@@ -35,6 +36,7 @@ public final class Allowances {
         this.buckets = Caffeine.newBuilder().maximumSize(MAX_KEPT).build(id -> new Allowance(time));
         this.userRefusals = refusals(metrics, "user");
         this.bucketRefusals = refusals(metrics, "bucket");
+        this.pauses = metrics.counter("ozone.s3.throttle.pauses", "Counts how often a rate limit paused a transfer.");
         this.clock = clock;
     }
 
@@ -58,6 +60,10 @@ public final class Allowances {
     /** By id, so that all names of a bucket share one allowance, and a new bucket of the same name does not. */
     Allowance ofBucket(long id, RateLimit limit) {
         return buckets.get(id).under(limit);
+    }
+
+    void countPause() {
+        pauses.increment();
     }
 
     void countRefusal(boolean ofBucket) {

@@ -144,6 +144,15 @@ public final class Throttle {
         return pauseNanos() > 0;
     }
 
+    /** Call it when the transfer gives up its thread. Returns whether that begins a pause. */
+    public boolean beginPause() {
+        boolean due = mustPause();
+        if (due) {
+            allowances.countPause();
+        }
+        return due;
+    }
+
     public boolean isLimited() {
         return admitted > 0;
     }
