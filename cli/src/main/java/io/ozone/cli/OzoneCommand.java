@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -68,6 +69,7 @@ public final class OzoneCommand {
                         "Work with files and directories, using the commands of 'hadoop fs'",
                         OzoneCommand::launched))
                 .add(word("s3", "Manage S3 secrets and encryption keys", S3Commands::group))
+                .add(word("iam", "Manage the users, keys, groups, roles and policies of S3", OzoneCommand::iam))
                 .add(word(
                         "admin",
                         "Inspect and manage OM, SCM, safe mode, pipelines, datanodes and containers",
@@ -99,6 +101,13 @@ public final class OzoneCommand {
                 .example("ozone sh key put vol1/bucket1/key1 file.bin")
                 .example("ozone admin safemode status")
                 .example("ozone --daemon start|stop|status om           manage a daemon in the background");
+    }
+
+    private static Object iam() {
+        return ServiceLoader.load(IamGroupProvider.class)
+                .findFirst()
+                .<Object>map(IamGroupProvider::group)
+                .orElseGet(OzoneCommand::launched);
     }
 
     private static Object launched() {

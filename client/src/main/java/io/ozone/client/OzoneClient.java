@@ -29,6 +29,8 @@ import io.ozone.wire.om.DeleteBucketCommand;
 import io.ozone.wire.om.DeleteBucketConfigurationCommand;
 import io.ozone.wire.om.DeleteVolumeCommand;
 import io.ozone.wire.om.EncryptionKey;
+import io.ozone.wire.om.ExplainAccessQuery;
+import io.ozone.wire.om.ExplainedAccess;
 import io.ozone.wire.om.GetBucketAccessQuery;
 import io.ozone.wire.om.GetBucketConfigurationQuery;
 import io.ozone.wire.om.GetEncryptionKeyQuery;
@@ -573,6 +575,11 @@ public final class OzoneClient implements AutoCloseable {
                         .setGetS3Secret(GetS3SecretQuery.newBuilder().setAccessId(accessId)))
                 .getS3Secret();
         return S3Secret.of(row);
+    }
+
+    /** For administrators: whether another user may run an operation, and why. The operation does not run. */
+    public ExplainedAccess explainAccess(ExplainAccessQuery query) {
+        return om.query(OmQuery.newBuilder().setExplainAccess(query)).getExplained();
     }
 
     /** The stored users, groups, roles and policies of the S3 endpoint. */

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param before commands to run once, so that the shell finds {@code ozone}
  * @param command one word for the shell: {@code ozone}, or a path such as {@code ./ozone} or {@code bin/ozone}
  */
-record Launcher(List<String> before, String command) {
+public record Launcher(List<String> before, String command) {
     private static final String NAME = "ozone";
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_@%+=:,./][A-Za-z0-9_@%+=:,./~-]*");
 
@@ -66,7 +66,7 @@ record Launcher(List<String> before, String command) {
     }
 
     /** Quotes a text that the shell would split or expand. */
-    static String quote(String text) {
+    public static String quote(String text) {
         return PLAIN.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 

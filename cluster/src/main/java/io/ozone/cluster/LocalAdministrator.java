@@ -38,9 +38,14 @@ final class LocalAdministrator {
     }
 
     static boolean isPrivate(Settings gateway) {
+        Stream<String> plain = Stream.of(S3Settings.HTTP_ADDRESS, S3Settings.ADMIN_ADDRESS)
+                .map(port -> gateway.get(port).getHostString());
+        Stream<String> encrypted = Stream.of(S3Settings.HTTPS_ADDRESS, S3Settings.ADMIN_HTTPS_ADDRESS)
+                .map(port -> gateway.get(port).replaceFirst(":\\d+$", ""))
+                .filter(host -> !host.isEmpty());
         return !gateway.get(SecuritySettings.ENABLED)
-                && Stream.of(S3Settings.HTTP_ADDRESS, S3Settings.ADMIN_ADDRESS)
-                        .map(port -> ServerSettings.bindHost(gateway, gateway.get(port).getHostString()))
+                && Stream.concat(plain, encrypted)
+                        .map(host -> ServerSettings.bindHost(gateway, host))
                         .map(host -> new InetSocketAddress(host, 0))
                         .allMatch(address ->
                                 !address.isUnresolved() && address.getAddress().isLoopbackAddress());

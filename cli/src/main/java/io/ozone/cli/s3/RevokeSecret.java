@@ -6,7 +6,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(
-        description = "Delete the secret of an access id. The S3 gateway then refuses requests signed with it.",
+        description = {
+            "Delete the secret of an access id. The S3 gateway then refuses requests signed with it.",
+            "",
+            "If the access id is the name of its user, the command also deletes the keys that IAM has created for that"
+                    + " user. 'ozone iam key delete' deletes only one key."
+        },
         footerHeading = "%nExample:%n",
         footer = "  ozone s3 revokesecret --user alice")
 final class RevokeSecret extends SecretAction {

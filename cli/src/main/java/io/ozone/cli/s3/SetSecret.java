@@ -4,9 +4,14 @@ import io.ozone.cli.DurationText;
 import io.ozone.cli.S3Secrets;
 import io.ozone.client.OzoneClient;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
+import io.ozone.common.identity.IdentityNames;
 import io.ozone.common.text.TextFile;
+import io.ozone.wire.om.IdentityList;
+import io.ozone.wire.om.ReadIdentitiesQuery;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -40,6 +45,7 @@ final class SetSecret extends SecretAction {
         if (secret == null) {
             String made = S3Secrets.make(client, accessId, keepFormer).secret();
             output().record(Map.of("accessId", accessId, "secret", made));
+            noteOtherKeys(client, accessId);
             return;
         }
         if (secret.equals("-")) {
@@ -51,5 +57,29 @@ final class SetSecret extends SecretAction {
         }
         client.setS3Secret(accessId, secret, "", keepFormer);
         output().done("Secret of " + accessId + " set.", Map.of("accessId", accessId));
+        noteOtherKeys(client, accessId);
+    }
+
+    /** Whoever replaces a stolen secret must know that the thief may have created keys with it. */
+    private void noteOtherKeys(OzoneClient client, String user) {
+        IdentityList keys;
+        try {
+            keys = client.identities()
+                    .read(ReadIdentitiesQuery.newBuilder()
+                            .setPrefix(IdentityNames.key(user, ""))
+                            .build());
+        } catch (OzoneException e) {
+            // Only administrators may list keys, and older clusters have none. The secret is set in any case.
+            return;
+        }
+        List<String> others = keys.getIdentitiesList().stream()
+                .map(key -> key.getRow().getName())
+                .filter(accessId -> !accessId.equals(user))
+                .toList();
+        if (!others.isEmpty()) {
+            note(
+                    "User %s has other keys, which have not changed: %s. 'ozone iam key delete' deletes a key.",
+                    user, String.join(", ", others));
+        }
     }
 }

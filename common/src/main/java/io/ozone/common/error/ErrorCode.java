@@ -67,6 +67,9 @@ public enum ErrorCode {
     KEY_IS_ENCRYPTED(Status.Code.FAILED_PRECONDITION, "InvalidRequest", 400, 9, NEVER),
     ENCRYPTION_KEY_NOT_FOUND(Status.Code.NOT_FOUND, "InvalidRequest", 400, 3, NEVER),
     ACCESS_ID_NOT_FOUND(Status.Code.NOT_FOUND, "InvalidAccessKeyId", 403, 3, NEVER),
+    IDENTITY_NOT_FOUND(Status.Code.NOT_FOUND, "NoSuchEntity", 404, 3, NEVER),
+    IDENTITY_ALREADY_EXISTS(Status.Code.ALREADY_EXISTS, "EntityAlreadyExists", 409, 4, NEVER),
+    IDENTITY_IN_USE(Status.Code.FAILED_PRECONDITION, "DeleteConflict", 409, 5, NEVER),
 
     // Block space
     SCM_IN_SAFE_MODE(Status.Code.UNAVAILABLE, "ServiceUnavailable", 503, 8, LATER),

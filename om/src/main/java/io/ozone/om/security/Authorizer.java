@@ -7,6 +7,8 @@ import io.ozone.kv.Reader;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
 import io.ozone.wire.Caller;
+import io.ozone.wire.om.ExplainAccessQuery;
+import io.ozone.wire.om.ExplainedAccess;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmQuery;
 import io.ozone.wire.om.RevokeS3SecretCommand;
@@ -119,6 +121,13 @@ public final class Authorizer {
         if (!options.administrators().include(subject)) {
             check(subject, rows, rule, inside(query));
         }
+    }
+
+    /** @param subject the user whom the query names; null = ACLs are off */
+    public ExplainedAccess explain(Subject subject, Reader rows, ExplainAccessQuery query) {
+        return options == null
+                ? AccessExplanation.withoutAcls(query)
+                : new AccessExplanation(options, subject, rows, query).explain();
     }
 
     private static Message inside(Message whole) {

@@ -6,8 +6,11 @@ import io.ozone.wire.om.AclEntry;
 public final class NativeAuthorizer implements AccessAuthorizer {
     @Override
     public boolean allows(AccessRequest request) {
-        return request.acls().stream()
-                .anyMatch(entry -> request.right().isIn(entry.getRights()) && isFor(entry, request.subject()));
+        return request.acls().stream().anyMatch(entry -> grants(entry, request));
+    }
+
+    static boolean grants(AclEntry entry, AccessRequest request) {
+        return request.right().isIn(entry.getRights()) && isFor(entry, request.subject());
     }
 
     private static boolean isFor(AclEntry entry, Subject subject) {

@@ -189,6 +189,7 @@ final class Rules {
         on(QueryCase.GET_ENCRYPTION_KEY, Who.ADMINISTRATORS);
         on(QueryCase.READ_IDENTITIES, Who.READING_ADMINISTRATORS);
         on(QueryCase.GET_PRINCIPAL, Who.READING_ADMINISTRATORS);
+        on(QueryCase.EXPLAIN_ACCESS, Who.READING_ADMINISTRATORS);
         on(QueryCase.LIST_OPEN_FILES, Who.READING_ADMINISTRATORS);
         on(QueryCase.RENEW_LEASES, Who.EVERYBODY);
         on(QueryCase.GET_SPACE, Who.EVERYBODY);

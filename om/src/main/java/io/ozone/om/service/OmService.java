@@ -21,6 +21,7 @@ import io.ozone.server.Metrics;
 import io.ozone.server.security.Identity;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.Caller;
+import io.ozone.wire.om.ExplainAccessQuery;
 import io.ozone.wire.om.OmAnswer;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmCommand.CommandCase;
@@ -300,6 +301,9 @@ public final class OmService extends OzoneManagerImplBase {
             if (query.hasRenewLeases()) {
                 return barrier.thenApplyAsync(nothing -> recovery.renew(query.getRenewLeases()), listThreads);
             }
+            if (query.hasExplainAccess()) {
+                return barrier.thenComposeAsync(nothing -> explain(query, subject), listThreads);
+            }
             CompletableFuture<OmAnswer> read = queries.needsSnapshot(query)
                     ? barrier.thenApplyAsync(nothing -> answerAtOneMoment(query, subject), listThreads)
                     : barrier.thenApply(nothing -> answer(node.store().reader(), query, subject));
@@ -310,6 +314,27 @@ public final class OmService extends OzoneManagerImplBase {
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
+    }
+
+    /** The caller is checked first, because finding the groups of a name can start a process. */
+    private CompletableFuture<OmAnswer> explain(OmQuery query, Subject caller) {
+        if (caller != null) {
+            authorizer.checkRights(caller, node.store().reader(), query);
+        }
+        ExplainAccessQuery asked = query.getExplainAccess();
+        CompletableFuture<Subject> user = authorizer.hasAcls()
+                ? authorizer.resolve(
+                        Caller.newBuilder().setUser(asked.getUser()).build())
+                : CompletableFuture.completedFuture(null);
+        return user.thenApplyAsync(
+                subject -> {
+                    try (Snapshot rows = node.store().snapshot()) {
+                        return OmAnswer.newBuilder()
+                                .setExplained(authorizer.explain(subject, rows, asked))
+                                .build();
+                    }
+                },
+                listThreads);
     }
 
     private OmAnswer answerAtOneMoment(OmQuery query, Subject subject) {

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 /** Managed policies and their versions. */
 public final class Policies {
     static final int MAX_BYTES = 20 << 10;
-    private static final int MAX_VERSIONS = 5;
+    public static final int MAX_VERSIONS = 5;
 
     private Policies() {}
 

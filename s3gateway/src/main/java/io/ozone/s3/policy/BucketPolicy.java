@@ -3,6 +3,7 @@ package io.ozone.s3.policy;
 import io.ozone.s3.error.S3Error;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A bucket policy. Parsing is strict: unknown elements are refused, since ignoring them could allow what the author
@@ -62,9 +63,18 @@ public final class BucketPolicy {
 
     /** A Deny statement overrides every Allow. The result is the same for each name that links give the bucket. */
     public Verdict decide(Question question) {
+        return rules.decide(renamed(question));
+    }
+
+    /** Names the first Allow, or the first Deny, that applies. */
+    public Optional<String> statement(Question question, boolean allows) {
+        return rules.applying(renamed(question), allows);
+    }
+
+    private Question renamed(Question question) {
         String resource = question.resource();
         int slash = resource.indexOf('/');
-        return rules.decide(new Renamed(question, slash < 0 ? bucket : bucket + resource.substring(slash)));
+        return new Renamed(question, slash < 0 ? bucket : bucket + resource.substring(slash));
     }
 
     /**

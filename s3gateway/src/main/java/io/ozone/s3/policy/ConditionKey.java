@@ -99,7 +99,7 @@ public enum ConditionKey {
     }
 
     /** @throws io.ozone.s3.error.S3Exception MalformedPolicy */
-    static ConditionKey of(String written) {
+    public static ConditionKey of(String written) {
         if (OF_PROVIDER.matcher(written).matches()) {
             return CLAIM;
         }
@@ -126,7 +126,7 @@ public enum ConditionKey {
     }
 
     /** The tag that a key names as it is written; empty for keys that name none. */
-    String tag(String written) {
+    public String tag(String written) {
         return namesTag() || this == CLAIM ? written.substring(text.length()) : "";
     }
 

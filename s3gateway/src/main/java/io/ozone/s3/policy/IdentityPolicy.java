@@ -4,6 +4,7 @@ import io.ozone.s3.policy.BucketPolicy.Verdict;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The policy of a user, a group, a role or temporary credentials. It has no principals, and applies to all buckets and
@@ -33,6 +34,11 @@ public final class IdentityPolicy {
 
     public Verdict decide(Question question) {
         return rules.decide(question);
+    }
+
+    /** Names the first Allow, or the first Deny, that applies. */
+    public Optional<String> statement(Question question, boolean allows) {
+        return rules.applying(question, allows);
     }
 
     /**

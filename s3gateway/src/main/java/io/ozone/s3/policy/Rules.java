@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -49,7 +50,9 @@ final class Rules {
     private List<Statement> covering(String action) {
         List<Statement> found = byAction.get(action);
         if (found == null) {
-            found = statements.stream().filter(statement -> statement.covers(action)).toList();
+            found = statements.stream()
+                    .filter(statement -> statement.covers(action))
+                    .toList();
             if (byAction.size() >= MAX_CACHED_ACTIONS) {
                 byAction.clear();
             }
@@ -123,7 +126,20 @@ final class Rules {
     }
 
     List<String> prefixes(Question question) {
-        return statements.stream().flatMap(statement -> statement.prefixes(question)).toList();
+        return statements.stream()
+                .flatMap(statement -> statement.prefixes(question))
+                .toList();
+    }
+
+    /** The Sid, or else the number from 1, of the first statement with this effect that applies. */
+    Optional<String> applying(Question question, boolean allows) {
+        for (int i = 0; i < statements.size(); i++) {
+            Statement statement = statements.get(i);
+            if (statement.allows() == allows && statement.isAbout(question)) {
+                return Optional.of(statement.id().isEmpty() ? Integer.toString(i + 1) : "'" + statement.id() + "'");
+            }
+        }
+        return Optional.empty();
     }
 
     List<Statement> statements() {

@@ -2,6 +2,7 @@ package io.ozone.s3.policy;
 
 import io.ozone.s3.error.S3Error;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -107,6 +108,19 @@ public final class S3Actions {
     /** Whether the action sets or deletes a bucket configuration. */
     public static boolean isConfiguring(String action) {
         return CONFIGURING.contains(action) || CONSOLE_CONFIGURING.contains(action);
+    }
+
+    /** Whether only the caller's own rights decide, because the action is on no existing bucket. */
+    public static boolean isOfNoBucket(String action) {
+        return OF_NO_BUCKET.contains(action);
+    }
+
+    /** The action in its usual spelling. */
+    public static Optional<String> named(String anyCase) {
+        return Stream.of(OF_OBJECTS, OF_BUCKETS, OF_NO_BUCKET)
+                .flatMap(Set::stream)
+                .filter(anyCase::equalsIgnoreCase)
+                .findFirst();
     }
 
     public static boolean isKnown(String action) {

@@ -29,6 +29,7 @@ final class Statement {
     private static final Pattern WITHOUT_ACCOUNT = Pattern.compile("arn:aws:iam:\\*?:(\\*|aws)?:.+");
     private static final Pattern OTHER_ARN = Pattern.compile("arn:aws:(?!s3:)[a-z0-9-]+:[^:]*:[^:]*:.+");
 
+    private final String id;
     private final boolean allows;
     private final Principals principals;
     private final List<Glob> actions;
@@ -54,6 +55,7 @@ final class Statement {
                 throw S3Error.MALFORMED_POLICY.failure("Unknown field %s", name).with("Detail", name);
             }
         }
+        this.id = fields.containsKey("Sid") ? Fields.text(fields.get("Sid"), "Sid") : "";
         this.allows = allows(fields.get("Effect"));
         this.principals = principals.get();
         this.otherActions = fields.containsKey("NotAction");
@@ -210,6 +212,11 @@ final class Statement {
     /** Whether it is an Allow with NotPrincipal. */
     boolean allowsOthers() {
         return allows && principals.others();
+    }
+
+    /** The Sid; empty = none. */
+    String id() {
+        return id;
     }
 
     boolean allows() {

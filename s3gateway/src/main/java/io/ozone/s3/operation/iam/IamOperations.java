@@ -5,6 +5,7 @@ import io.ozone.s3.auth.Authenticator;
 import io.ozone.s3.iam.Kind;
 import io.ozone.s3.operation.Operation;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Creates all operations of the IAM API. */
@@ -12,6 +13,25 @@ public final class IamOperations {
     private IamOperations() {}
 
     public static List<Operation> all(Authenticator authenticator, Clock clock) {
+        return actions()
+                .<Operation>map(action -> new IamOperation(action, authenticator, clock))
+                .toList();
+    }
+
+    /** The action in its usual spelling, such as {@code iam:GetUser}. */
+    public static Optional<String> named(String anyCase) {
+        return actions()
+                .map(action -> "iam:" + action.name())
+                .filter(anyCase::equalsIgnoreCase)
+                .findFirst();
+    }
+
+    /** Whether users need no permission for the action on their own ARN. */
+    public static boolean isSelfService(String name) {
+        return actions().anyMatch(action -> action.selfService() && name.equals("iam:" + action.name()));
+    }
+
+    private static Stream<Action> actions() {
         return Stream.of(
                         UserActions.all(),
                         KeyActions.all(),
@@ -26,8 +46,6 @@ public final class IamOperations {
                         TagActions.of(Kind.ROLE, "Role"),
                         TagActions.of(Kind.POLICY, "Policy"),
                         TagActions.of(Kind.PROVIDER, "OpenIDConnectProvider"))
-                .flatMap(List::stream)
-                .<Operation>map(action -> new IamOperation(action, authenticator, clock))
-                .toList();
+                .flatMap(List::stream);
     }
 }

@@ -1,0 +1,26 @@
+package io.ozone.cluster.iam;
+
+import io.ozone.common.error.ErrorCode;
+import java.util.regex.Pattern;
+
+/** A bucket, and a key or prefix in it. @param key empty = none */
+record Place(String bucket, String key) {
+    private static final Pattern BUCKET = Pattern.compile("[\\w.-]{1,63}");
+
+    /** Takes {@code BUCKET/KEY}, also as an {@code s3://} URL or an ARN. */
+    static Place parse(String text) {
+        String path = text.replaceFirst("^(s3://|arn:aws:s3:::)", "");
+        int slash = path.indexOf('/');
+        Place place = slash < 0 ? new Place(path, "") : new Place(path.substring(0, slash), path.substring(slash + 1));
+        if (!BUCKET.matcher(place.bucket).matches()) {
+            throw ErrorCode.INVALID_ARGUMENT.failure(
+                    "'%s' does not begin with the name of an S3 bucket; write BUCKET or BUCKET/NAME", text);
+        }
+        return place;
+    }
+
+    @Override
+    public String toString() {
+        return key.isEmpty() ? bucket : bucket + "/" + key;
+    }
+}
