@@ -18,6 +18,7 @@ public final class IamCommands implements IamGroupProvider {
                 .add(word("policy", "Manage policies, and attach them", PolicyCommands::group))
                 .add(word("role", "Manage roles, which give temporary credentials", RoleCommands::group))
                 .add(word("provider", "Manage OpenID Connect providers", ProviderCommands::group))
+                .add(word("limit", "Limit the request rate and throughput of a user or bucket", LimitCommands::group))
                 .add(word("explain", "Show whether a user may do something, and why", Explain::new))
                 .example("ozone iam group create readers")
                 .example("ozone iam grant read photos --group readers")

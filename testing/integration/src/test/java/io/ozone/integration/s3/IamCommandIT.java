@@ -1,6 +1,7 @@
 package io.ozone.integration.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.ozone.client.OzoneBucket;
@@ -12,6 +13,7 @@ import io.ozone.common.acl.AclText;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.harness.Invocation;
+import io.ozone.wire.om.RateLimit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +24,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -106,6 +109,28 @@ class IamCommandIT {
         assertThat(iam("key list")).doesNotContain(third.accessKeyId());
         iam("group delete readers --force");
         assertThat(iam("user info bob")).doesNotContain("readers");
+    }
+
+    @Test
+    void limitsAreSetListedAndClearedByAdministratorsOnly() {
+        assertThat(status(OWNER, "PUT", "/busy")).isEqualTo(200);
+        AwsBasicCredentials greedy = key("user create greedy");
+        iam("limit set --bucket busy --requests 1");
+        iam("limit set --user greedy --bytes 10MB");
+        assertThat(iam("limit set --user greedy --requests 1")).contains("1 requests and 10.0 MB a second");
+        assertThat(iam("limit list")).containsPattern("user +greedy +1 +10.0 MB").containsPattern("bucket +busy +1 ");
+        Awaitility.await().until(() -> status(OWNER, "GET", "/busy") == 503);
+        Awaitility.await().until(() -> status(greedy, "GET", "/") == 503);
+
+        assertThat(failure("limit set --user greedy --bytes 1KB", 2)).contains("64KB");
+        assertThat(failure("limit clear", 2)).contains("exactly one");
+        assertThatThrownBy(() -> client.as("owner").bucketLimits("s3v").set("busy", RateLimit.getDefaultInstance()))
+                .hasMessageContaining("That takes an administrator");
+
+        iam("limit clear --user greedy");
+        iam("limit clear --bucket busy");
+        assertThat(status(greedy, "GET", "/")).isEqualTo(403);
+        assertThat(iam("limit list")).doesNotContain("greedy", "busy");
     }
 
     @Test
