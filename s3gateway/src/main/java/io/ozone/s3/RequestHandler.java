@@ -295,7 +295,9 @@ final class RequestHandler extends Handler.Abstract {
 
     private RequestTarget target(Request request) {
         // The console's host name never names a bucket.
-        String host = request instanceof ForwardedRequest ? null : request.getHeaders().get(HttpHeader.HOST);
+        String host = request instanceof ForwardedRequest
+                ? null
+                : request.getHeaders().get(HttpHeader.HOST);
         return RequestTarget.parse(RawTargets.of(request), hostNames.bucket(host));
     }
 

@@ -164,8 +164,8 @@ class RateLimitsTest {
 
     @Test
     void allKeysAndSessionsOfAUserShareItsLimitAndOtherUsersAreServed() throws IOException {
-        String session = served(call("sts", "Action=GetSessionToken&Version=2011-06-15"))
-                .text();
+        String session =
+                served(call("sts", "Action=GetSessionToken&Version=2011-06-15")).text();
         limitAlice(3, 0);
         served(put(ALICE, "/bucket/new", new byte[1]));
         served(send(ALICES_OTHER_KEY, "HEAD", "/bucket/new"));
@@ -321,7 +321,8 @@ class RateLimitsTest {
 
     private static Answer putUnknownLength(byte[] data) throws IOException {
         try (RawClient client = client(ALICE)) {
-            return sendChunks(client.head("PUT", "/bucket/new", UNSIGNED, Map.of("transfer-encoding", "chunked")), data);
+            return sendChunks(
+                    client.head("PUT", "/bucket/new", UNSIGNED, Map.of("transfer-encoding", "chunked")), data);
         }
     }
 

@@ -95,7 +95,8 @@ public final class Throttle {
             Payer payer = payers.get(admitted);
             long excessSeconds = Math.max(0, payer.allowance().backlogSeconds() - MAX_BACKLOG_SECONDS);
             if (excessSeconds > 0 || !payer.allowance().tryRequest()) {
-                payers.subList(0, admitted).forEach(earlier -> earlier.allowance().refund(movedBytes));
+                payers.subList(0, admitted)
+                        .forEach(earlier -> earlier.allowance().refund(movedBytes));
                 stop();
                 throw refusal(S3Error.SLOW_DOWN, payer, excessSeconds);
             }
@@ -110,9 +111,8 @@ public final class Throttle {
         allowances.countRefusal(payer.bucket());
         retryAfterSeconds = Math.max(1, excessSeconds);
         RateLimit limit = payer.allowance().limit();
-        String rate = excessSeconds > 0
-                ? limit.getBytesPerSecond() + " bytes"
-                : limit.getRequestsPerSecond() + " requests";
+        String rate =
+                excessSeconds > 0 ? limit.getBytesPerSecond() + " bytes" : limit.getRequestsPerSecond() + " requests";
         return error.failure("Please reduce your request rate: " + (payer.bucket() ? "the bucket " : "") + payer.name()
                 + " is limited to " + rate + " a second");
     }

@@ -105,8 +105,8 @@ public final class CopyObject {
                         rights.in(newMetadata ? metadata : ObjectHeaders.toCopy(source, metadata)))
                 .withTags(newTags ? tags : source.tags())
                 .withCondition(WriteConditions.basedOn(options.condition(), replaced));
-        UnaryOperator<OzoneException> explanation =
-                e -> WriteConditions.explain(e, target.key(), options.condition().getAbsent());
+        UnaryOperator<OzoneException> explanation = e ->
+                WriteConditions.explain(e, target.key(), options.condition().getAbsent());
         try {
             if (source.bucket().equals(target.bucket())
                     && keepsEncryption(source, contentKey, otherEncryption || replaced != 0)

@@ -263,7 +263,10 @@ final class IamFiguresIT {
 
     private void refuseOneAndServeAnother(Case other) throws Exception {
         Case greedy = iamUser(
-                "refused", "team-f", 1, RateLimit.newBuilder().setRequestsPerSecond(10).build());
+                "refused",
+                "team-f",
+                1,
+                RateLimit.newBuilder().setRequestsPerSecond(10).build());
         ExecutorService threads = Executors.newCachedThreadPool();
         List<Future<Map<Integer, Integer>>> floods = new ArrayList<>();
         for (int i = 0; i < 8; i++) {

@@ -118,7 +118,9 @@ class IamCommandIT {
         iam("limit set --bucket busy --requests 1");
         iam("limit set --user greedy --bytes 10MB");
         assertThat(iam("limit set --user greedy --requests 1")).contains("1 requests and 10.0 MB a second");
-        assertThat(iam("limit list")).containsPattern("user +greedy +1 +10.0 MB").containsPattern("bucket +busy +1 ");
+        assertThat(iam("limit list"))
+                .containsPattern("user +greedy +1 +10.0 MB")
+                .containsPattern("bucket +busy +1 ");
         Awaitility.await().until(() -> status(OWNER, "GET", "/busy") == 503);
         Awaitility.await().until(() -> status(greedy, "GET", "/") == 503);
 
