@@ -1,29 +1,27 @@
 package io.ozone.recon;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.recon.api.Api;
 import io.ozone.server.ConsoleResponse;
 import io.ozone.server.HttpConsole;
+import io.ozone.server.WebFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Serves the API, and the files of the pages from the class path. */
 final class Pages implements HttpConsole.Page {
-    private static final Pattern FILE = Pattern.compile("(/[a-z0-9]+){1,2}\\.(html|css|js|svg)");
-    private static final Map<String, String> TYPES =
-            Map.of("html", "text/html", "css", "text/css", "js", "text/javascript", "svg", "image/svg+xml");
-
     private final Api api;
     private final PageAccess access;
+    private final String consoleUrl;
+    private final WebFiles files = new WebFiles(Pages.class);
 
-    Pages(Api api, PageAccess access) {
+    /** @param consoleUrl of the S3 gateway's web console; empty = not known */
+    Pages(Api api, PageAccess access, String consoleUrl) {
+        this.consoleUrl = consoleUrl;
         this.api = api;
         this.access = access;
     }
@@ -46,23 +44,22 @@ final class Pages implements HttpConsole.Page {
             return ConsoleResponse.of(
                     200, "application/json", api.answer(path.substring(Api.ROOT.length()), query.parameters()));
         }
-        Matcher file = FILE.matcher(path.equals("/") ? "/index.html" : path);
-        try (InputStream in = file.matches() ? Pages.class.getResourceAsStream(resource(file.group())) : null) {
-            return in == null
-                    ? ConsoleResponse.text(404, "There is no page " + path + "\n")
-                    : ConsoleResponse.of(
-                            200, TYPES.get(file.group(2)) + ";charset=utf-8", new String(in.readAllBytes(), UTF_8));
+        if (path.equals("/links.json")) {
+            return ConsoleResponse.json(Map.of("console", consoleUrl));
         }
+        return (path.equals("/d3.js") ? Optional.of(d3()) : files.find(path))
+                .map(file -> new ConsoleResponse(200, file.contentType(), Map.of(), out -> out.write(file.bytes())))
+                .orElseGet(() -> ConsoleResponse.text(404, "There is no page " + path + "\n"));
     }
 
-    private static String resource(String file) throws IOException {
-        if (!file.equals("/d3.js")) {
-            return "web" + file;
-        }
+    private static WebFiles.File d3() throws IOException {
         Properties d3 = new Properties();
         try (InputStream in = Pages.class.getResourceAsStream("/META-INF/maven/org.webjars.npm/d3/pom.properties")) {
             d3.load(in);
         }
-        return "/META-INF/resources/webjars/d3/" + d3.getProperty("version") + "/dist/d3.min.js";
+        String path = "/META-INF/resources/webjars/d3/" + d3.getProperty("version") + "/dist/d3.min.js";
+        try (InputStream in = Pages.class.getResourceAsStream(path)) {
+            return new WebFiles.File("text/javascript;charset=utf-8", in.readAllBytes());
+        }
     }
 }

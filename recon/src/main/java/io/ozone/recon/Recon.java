@@ -25,6 +25,7 @@ import io.ozone.server.GrpcServer;
 import io.ozone.server.HttpConsole;
 import io.ozone.server.Metrics;
 import io.ozone.server.OpenParts;
+import io.ozone.server.OtherConsoles;
 import io.ozone.server.PeriodicTasks;
 import io.ozone.server.ServerSettings;
 import io.ozone.server.audit.AuditLog;
@@ -107,7 +108,10 @@ public final class Recon implements AutoCloseable {
                     security,
                     settings));
             PageAccess access = new PageAccess(settings, directory);
-            Pages pages = new Pages(api, access);
+            String consoleUrl = OtherConsoles.url(settings, OtherConsoles.S3_GATEWAY)
+                    .map(gateway -> gateway + "console/")
+                    .orElse("");
+            Pages pages = new Pages(api, access, consoleUrl);
             console = parts.add(new HttpConsole("Recon", security.http(settings), ReconSettings.ALL, metrics))
                     .securedBy(security)
                     .auditTo(new AuditLog(AuditLog.RECON, List.of(), metrics))

@@ -1,6 +1,8 @@
 // Shows the page that the address names, and again every few seconds.
 
 import { ago, setClock } from './format.js';
+import { icon } from './shared/icons.js';
+import { themeButton } from './shared/theme.js';
 import { address, api, choice, failure, h } from './view.js';
 import { deletions, writes } from './pages/activity.js';
 import { buckets, volumes } from './pages/buckets.js';
@@ -13,11 +15,16 @@ import { usage } from './pages/usage.js';
 const REFRESH_MILLIS = 5000;
 const OLD_MILLIS = 30_000;
 const MENU = { overview, datanodes, containers, pipelines, volumes, buckets, usage, capacity, writes, deletions, groups };
+const ICONS = {
+  overview: 'pulse', datanodes: 'server', containers: 'box', pipelines: 'pipeline', volumes: 'layers', buckets: 'bucket',
+  usage: 'pie', capacity: 'chart', writes: 'upload', deletions: 'trash', groups: 'group',
+};
 const PAGES = new Map(Object.entries({ ...MENU, container }));
 
 const content = document.getElementById('content');
 const heading = document.querySelector('h1');
 const title = name => name[0].toUpperCase() + name.slice(1);
+let consoleLink = [];
 let shownStatus = [];
 let turn = 0;
 let timer;
@@ -50,7 +57,8 @@ function replace(name, parts) {
   document.title = `${title(name)} · Ozone Recon`;
   heading.textContent = title(name);
   document.querySelector('nav').replaceChildren(
-    ...Object.keys(MENU).map(page => choice(title(page), address(page), page.startsWith(name))));
+    ...Object.keys(MENU).map(page => choice([icon(ICONS[page]), title(page)], address(page), page.startsWith(name))),
+    ...consoleLink);
   content.replaceChildren(h('div', parts));
   focusable()[focused]?.focus({ preventScroll: true });
 }
@@ -72,4 +80,9 @@ addEventListener('hashchange', () => {
   heading.focus();
   show();
 });
-show();
+document.querySelector('.account').append(themeButton());
+fetch(new URL('links.json', location.origin + location.pathname)).then(response => response.json()).then(links => {
+  if (links.console) {
+    consoleLink = [h('small', 'Objects and users'), h('a', { href: links.console }, icon('external'), 'Console')];
+  }
+}).finally(show);

@@ -1,0 +1,78 @@
+import { h } from '../lib/dom.js';
+import { number, size, UNITS } from '../lib/format.js';
+import { call, text, xml } from '../lib/http.js';
+import { go, refresh } from '../lib/routes.js';
+import { bucketPath, onBucket, setVersioning } from '../lib/s3.js';
+import { bucketFrame, bucketInfo, bucketSummary, REPLICATIONS } from '../parts/bucket-frame.js';
+import { badge, button, field, form, guardedSection, input, note, row, section, select, submitButton, toast } from '../parts/controls.js';
+import { ask, typedName } from '../parts/dialogs.js';
+import { lifecycleSection } from '../parts/lifecycle.js';
+
+const QUOTA_POWERS = [2, 3, 4, 5];
+
+export async function settings({ bucket }) {
+  const [info, versioning, lifecycle] = await Promise.all([bucketInfo(bucket), versioningSection(bucket), lifecycleSection(bucket)]);
+  return [
+    bucketFrame(bucket, 'settings', bucketSummary(info)),
+    versioning,
+    info
+      ? h('div.pair', quotaSection(bucket, info), replicationSection(bucket, info))
+      : section({ title: 'Quota and replication' }, note('info', 'You need the permission ozone:GetBucketInfo to see them.')),
+    lifecycle,
+    section({
+      title: 'Delete this bucket',
+      remark: 'Only a bucket without objects, versions and snapshots can be deleted.',
+      actions: button('Delete bucket', () => askToDelete(bucket), { picture: 'trash', style: 'danger' }),
+    })];
+}
+
+function saved(message) {
+  toast(message);
+  refresh();
+}
+
+const versioningSection = bucket => guardedSection('Versioning', async () => {
+  const status = text(await xml(onBucket('GET', bucket, { versioning: '' })), 'Status');
+  const on = status === 'Enabled';
+  const toggle = () => setVersioning(bucket, on ? 'Suspended' : 'Enabled').then(() => saved(`Versioning is ${on ? 'suspended' : 'on'}`));
+  return section({
+    title: ['Versioning ', on ? badge('On', 'good') : badge(status || 'Off')],
+    remark: 'With versioning, replaced and deleted objects can be restored. Suspending it keeps the existing versions.',
+    actions: button(on ? 'Suspend' : 'Turn on', toggle),
+  });
+});
+
+function quotaSection(bucket, { quotaBytes, quotaKeys, usedBytes, usedKeys }) {
+  const power = quotaBytes > 0 ? QUOTA_POWERS.findLast(one => quotaBytes % 1024 ** one === 0) ?? QUOTA_POWERS[0] : 3;
+  const unit = select('power', QUOTA_POWERS.map(one => [one, UNITS[one]]), power);
+  const save = async data => {
+    const Bytes = Math.ceil(Number(data.get('space')) * 1024 ** Number(data.get('power')));
+    await call('POST', bucketPath(bucket), 'PutBucketQuota', { Bytes, Keys: Number(data.get('keys')) });
+    saved('Saved the quota');
+  };
+  const limit = (name, value, step) => input(name, { type: 'number', min: 0, step, placeholder: 'No limit', value: value > 0 && value });
+  return section({ title: 'Quota', remark: 'Writes beyond a limit fail. Space counts all copies and versions.' }, form(save,
+    h('div.columns.quota',
+      field('Space', limit('space', quotaBytes / 1024 ** power, 'any'), `${size(usedBytes)} used`),
+      field('Unit', unit),
+      field('Objects', limit('keys', quotaKeys, 1), `${number(usedKeys)} used`)),
+    row(submitButton('Save quota', ''))));
+}
+
+function replicationSection(bucket, { replication }) {
+  const known = new Map(REPLICATIONS).has(replication);
+  const options = known ? REPLICATIONS : [[replication, replication || 'The default of the cluster'], ...REPLICATIONS];
+  const save = async data => {
+    await call('POST', bucketPath(bucket), 'PutBucketReplication', { Replication: data.get('replication') });
+    saved('Saved the replication');
+  };
+  return section({ title: 'Replication', remark: 'Applies to new objects. Existing objects keep theirs.' }, form(save,
+    field('Store new objects as', Object.assign(select('replication', options, replication), { required: true }),
+      'Three copies need 3 datanodes, and the code 6+3 needs 9.'),
+    row(submitButton('Save replication', ''))));
+}
+
+const askToDelete = bucket => ask({
+  title: `Delete the bucket ${bucket}`, submit: 'Delete bucket', danger: true, after: () => go('buckets'),
+  action: () => onBucket('DELETE', bucket).then(() => `Deleted ${bucket}`),
+}, typedName(bucket));
