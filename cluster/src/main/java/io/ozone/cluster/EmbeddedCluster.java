@@ -38,6 +38,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -335,6 +336,11 @@ public final class EmbeddedCluster implements AutoCloseable {
     public URI s3Endpoint() {
         boolean secure = layout.s3Gateway().get(ServerSettings.HTTP_POLICY) == HttpPolicy.HTTPS_ONLY;
         return URI.create(secure ? "https://" + s3.address() : "http://" + layout.address("s3g.http"));
+    }
+
+    /** The URL of the web console; empty = the cluster runs without it. */
+    public Optional<String> consoleUrl() {
+        return s3 == null ? Optional.empty() : s3.consoleUrl();
     }
 
     public Path directory() {

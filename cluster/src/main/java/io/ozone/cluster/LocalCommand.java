@@ -446,6 +446,7 @@ final class LocalCommand implements Callable<Integer> {
             new LocalAdministrator(cluster, accessKey, secretKey)
                     .warning()
                     .ifPresent(warning -> out.printf("              %s%n", warning));
+            cluster.consoleUrl().ifPresent(url -> out.printf("  Console     %s   sign in with this key pair%n", url));
         }
         out.printf(
                 "  OM          %s   console %s%n", cluster.address("om.client"), scheme + cluster.address("om.http"));

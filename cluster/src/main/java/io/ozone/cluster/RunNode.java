@@ -114,6 +114,7 @@ final class RunNode extends DaemonCommand {
                         ? "SCM, OM, datanode, S3 gateway"
                         : "datanode, S3 gateway; " + addresses.host() + " is not in --peers"));
         report("  S3          " + String.join("  ", addresses.s3()));
+        addresses.console().ifPresent(url -> report("  Console     " + url));
         addresses.root().ifPresent(root -> report("  Root CA     " + root));
         report("  Access key  "
                 + options.administrator()

@@ -73,7 +73,7 @@ class PageAccessTest {
                 Optional.ofNullable(principal),
                 "",
                 false);
-        return new Pages(null, new PageAccess(settings, directory))
+        return new Pages(null, new PageAccess(settings, directory), "")
                 .answer(query)
                 .status();
     }

@@ -9,7 +9,8 @@ import java.util.Optional;
  * How users reach a node that has started.
  *
  * @param s3 the URLs of its gateway
+ * @param console the URL of its web console; empty = off
  * @param configuration the directory for {@code ozone --config}
  * @param root the certificate that HTTPS clients must trust; empty without security
  */
-public record Addresses(String host, List<String> s3, Settings settings, Path configuration, Optional<Path> root) {}
+public record Addresses(String host, List<String> s3, Optional<String> console, Settings settings, Path configuration, Optional<Path> root) {}

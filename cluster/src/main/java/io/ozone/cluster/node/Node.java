@@ -151,6 +151,7 @@ public final class Node implements AutoCloseable {
         return new Addresses(
                 self,
                 gateway.urls(),
+                gateway.consoleUrl(),
                 settings,
                 directories.configuration(),
                 NodeFiles.writeRoot(directories, settings));

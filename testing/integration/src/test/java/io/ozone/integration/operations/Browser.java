@@ -61,6 +61,10 @@ final class Browser implements AutoCloseable {
         return found.orElseThrow();
     }
 
+    ChromeDriver driver() {
+        return driver;
+    }
+
     void open(String address) {
         driver.get(address);
     }

@@ -60,7 +60,7 @@ function report({ configured, problems, state, failure }) {
   return [
     problems && problemList(problems),
     failure && notice('warn', problems ? 'Recon does not know the capacity' : 'Recon does not answer',
-      sentence(failure), !problems && '. Problems and capacity are not known until it is back.'),
+      sentence(failure), !problems && [h('br'), 'Problems and capacity come from Recon. It runs only if it was started, for example with ', h('code', '--recon'), '.']),
     state && capacity(state)];
 }
 

@@ -1,0 +1,423 @@
+package io.ozone.integration.operations;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ozone.client.BucketChange;
+import io.ozone.client.BucketInfo;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
+import software.amazon.awssdk.services.s3.model.EncodingType;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+import software.amazon.awssdk.services.s3.model.S3Object;
+
+/** The console in Chromium, with the effects checked through S3. Pictures of all pages stay in {@code target/proof/console}. */
+@Timeout(600)
+final class ConsoleIT {
+    private static final String ODD_NAME = "<img src=x onerror=alert(1)> #1&a=100%?+.html";
+    private static final String PAGE = "<script>window.stolen = true</script>";
+
+    @TempDir
+    static Path directory;
+
+    private static ConsoleCluster ozone;
+    private static ConsoleUser user;
+
+    @BeforeAll
+    static void start() {
+        ozone = new ConsoleCluster(directory.resolve("cluster"));
+        user = new ConsoleUser(ozone.url());
+    }
+
+    @AfterAll
+    static void stop() {
+        try {
+            if (user != null) {
+                user.close();
+            }
+        } finally {
+            ozone.close();
+        }
+    }
+
+    @BeforeEach
+    void signIn() {
+        user.signIn(ozone.administrator);
+    }
+
+    @AfterEach
+    void noScriptHasFailed() {
+        assertThat(user.errors()).isEmpty();
+    }
+
+    @Test
+    void threeUsersGetReadAccessAFourthGetsWriteAccessAndKeysAreRotatedAndRevoked() throws IOException {
+        createBucket("reports");
+        createBucket("payroll");
+        put("reports", "q1.csv", "figures");
+
+        user.click("Groups");
+        user.click("Create group");
+        user.type("name", "analysts");
+        user.type("bucket", "reports");
+        user.submit("Create group");
+        user.sees("analysts", "Read: reports");
+
+        user.click("Users");
+        Map<String, AwsBasicCredentials> keys = new HashMap<>();
+        for (String name : List.of("ana", "ben", "cleo", "dmitri")) {
+            user.click("Create user");
+            user.type("name", name);
+            if (!name.equals("dmitri")) {
+                user.click("analysts");
+            }
+            user.submit("Create user");
+            keys.put(name, user.newKey());
+            user.click("Done");
+        }
+        user.click("dmitri");
+        user.click("Give bucket access");
+        user.type("bucket", "reports");
+        user.click("Read and write");
+        user.photograph("give-access");
+        user.submit("Give access");
+        user.sees("Read and write: reports");
+
+        keys.forEach((name, key) -> {
+            try (S3Client s3 = ozone.s3(key)) {
+                assertThat(get(s3, "reports", "q1.csv")).isEqualTo("figures");
+                assertRefused("AccessDenied", () -> s3.listObjectsV2(request -> request.bucket("payroll")));
+                Runnable write = () -> s3.putObject(request -> request.bucket("reports").key(name), RequestBody.empty());
+                if (name.equals("dmitri")) {
+                    write.run();
+                } else {
+                    assertRefused("AccessDenied", write);
+                }
+            }
+        });
+
+        user.click("Rotate");
+        user.submit("Create key");
+        AwsBasicCredentials rotated = user.newKey();
+        user.photograph("new-key");
+        user.submit("Deactivate the old key");
+        user.sees("Inactive");
+        user.photograph("user");
+        user.click("Users");
+        user.click("cleo");
+        user.click("Revoke " + keys.get("cleo").accessKeyId());
+        user.submit("Revoke");
+        user.sees("No access keys");
+        try (S3Client fresh = ozone.s3(rotated);
+                S3Client old = ozone.s3(keys.get("dmitri"));
+                S3Client revoked = ozone.s3(keys.get("cleo"))) {
+            assertThat(get(fresh, "reports", "q1.csv")).isEqualTo("figures");
+            assertRefused("InvalidAccessKeyId", () -> get(old, "reports", "q1.csv"));
+            assertRefused("InvalidAccessKeyId", () -> get(revoked, "reports", "q1.csv"));
+        }
+        look("users", "users", "Administrator", "Read and write: reports");
+        look("groups", "groups", "Read: reports");
+        look("group", "group?name=analysts", "Members", "cleo");
+
+        user.signIn(keys.get("ana"));
+        assertThat(user.text()).contains("reports").doesNotContain("payroll", "Users", "Cluster", "Create bucket");
+        user.click("reports");
+        user.sees("q1.csv");
+        look("denied", "objects?bucket=payroll", "You have no permission");
+        look("own-keys", "keys", "You signed in with it");
+        user.click("Deactivate");
+        user.submit("Deactivate");
+        user.sees("Your session has ended");
+        user.photograph("sign-in");
+    }
+
+    @Test
+    void filesAndFoldersWithOddNamesAreUploadedDownloadedSharedAndDeleted() throws IOException {
+        user.click("Create bucket");
+        user.type("name", "inbox");
+        user.submit("Create bucket");
+        user.sees("This bucket is empty");
+        user.photograph("empty-bucket");
+
+        Path folder = Files.createDirectories(directory.resolve("trip 2030/day 1")).getParent();
+        Files.createDirectory(folder.resolve("empty"));
+        Files.writeString(folder.resolve("day 1/a+b.txt"), "nested");
+        Path page = Files.writeString(directory.resolve(ODD_NAME), PAGE);
+        user.drop(folder, page);
+        user.sees("trip 2030", "Uploaded 3 files");
+        assertThat(keys("inbox")).containsExactly(ODD_NAME, "trip 2030/day 1/a+b.txt", "trip 2030/empty/");
+
+        Files.writeString(page, PAGE + "new");
+        user.choose(page);
+        user.sees("An object with this name exists");
+        assertThat(get(ozone.s3, "inbox", ODD_NAME)).isEqualTo(PAGE);
+        user.click("Replace");
+        user.sees("Uploaded 1 file");
+
+        user.click(ODD_NAME);
+        user.sees(PAGE + "new");
+        assertThat(user.download("Download", directory.resolve("downloads"))).hasContent(PAGE + "new");
+        assertThat(user.run("return window.stolen ?? false")).isEqualTo(false);
+        user.click("Share");
+        user.click("Create link");
+        user.sees("The link works until");
+        user.photograph("share");
+        try (InputStream shared = URI.create(user.valueOf("Link")).toURL().openStream()) {
+            assertThat(shared).hasContent(PAGE + "new");
+        }
+
+        // A browser would resolve each of the odd keys to one of the plain ones.
+        List<String> plain = List.of("b", "数据/b", "数据/x");
+        List<String> odd = List.of("数据/../b", "数据/.", "数据//x", "数据/ b", "数据/x\r", "数据/x\u0001");
+        plain.forEach(key -> put("inbox", key, "plain"));
+        odd.forEach(key -> put("inbox", key, "odd"));
+        user.open("objects?bucket=inbox&prefix=数据/../");
+        assertThat(user.download("Download b", directory.resolve("dots"))).hasContent("odd");
+        user.click("数据");
+        user.click("Select all");
+        user.click("Select 数据/b");
+        user.click("Select 数据/x");
+        user.click("Delete");
+        user.submit("Delete");
+        assertThat(keys("inbox")).containsAll(plain).doesNotContainAnyElementsOf(odd);
+    }
+
+    @Test
+    void anInterruptedUploadOfPartsIsRetriedOrCancelled() throws IOException {
+        createBucket("videos");
+        byte[] content = new byte[17 << 20];
+        new Random(1).nextBytes(content);
+        Path kept = Files.write(directory.resolve("kept.mp4"), content);
+        Path dropped = Files.write(directory.resolve("dropped.mp4"), content);
+        user.open("objects?bucket=videos");
+        user.sees("This bucket is empty");
+
+        user.cutOff("partNumber=2");
+        user.choose(dropped, kept);
+        user.sees("dropped.mp4", "16 MB of 17 MB");
+        user.photograph("uploading");
+        user.click("Cancel dropped.mp4");
+        user.sees("kept.mp4", "The gateway does not answer");
+        user.cutOff("partNumber=1");
+        user.click("Retry");
+        user.sees("Uploaded 1 file");
+        user.cutOff("");
+
+        assertThat(keys("videos")).containsExactly("kept.mp4");
+        assertThat(ozone.s3.getObjectAsBytes(request -> request.bucket("videos").key("kept.mp4")).asByteArray())
+                .isEqualTo(content);
+        assertThat(ozone.s3.listMultipartUploads(request -> request.bucket("videos")).uploads()).isEmpty();
+    }
+
+    @Test
+    void versionsAndSnapshotsAreRestored() throws IOException {
+        createBucket("contracts");
+        user.open("settings?bucket=contracts");
+        user.click("Turn on");
+        user.sees("Suspend");
+        put("contracts", "lease.txt", "first");
+        put("contracts", "lease.txt", "the second");
+        ozone.s3.deleteObject(request -> request.bucket("contracts").key("lease.txt"));
+
+        user.click("Objects");
+        user.click("Show deleted");
+        user.click("lease.txt");
+        user.clickIn("5 B", "Restore");
+        user.submit("Restore");
+        user.sees("first", "Versions");
+        user.photograph("versions");
+        assertThat(get(ozone.s3, "contracts", "lease.txt")).isEqualTo("first");
+
+        user.open("snapshots?bucket=contracts");
+        user.click("Take snapshot");
+        user.type("name", "-signed");
+        String snapshot = user.valueOf("name");
+        user.submit("Take snapshot");
+        put("contracts", "lease.txt", "spoiled");
+        user.click(snapshot);
+        user.sees("read-only", "lease.txt");
+        user.photograph("in-snapshot");
+        user.click("Restore lease.txt");
+        user.submit("Restore");
+        assertThat(get(ozone.s3, "contracts", "lease.txt")).isEqualTo("first");
+
+        put("contracts", "lease.txt", "spoiled again");
+        put("contracts", "stray", "later");
+        user.click("Snapshots");
+        user.clickIn(snapshot, "Restore");
+        user.type("confirmation", "contracts");
+        user.submit("Restore bucket");
+        assertThat(keys("contracts")).containsExactly("lease.txt");
+        assertThat(get(ozone.s3, "contracts", "lease.txt")).isEqualTo("first");
+
+        user.sees("2 snapshots");
+        user.type("Daily", "7");
+        int daily = Integer.parseInt(user.valueOf("Daily"));
+        user.click("Save schedule");
+        user.sees("Saved the schedule");
+        assertThat(ozone.client.bucket("s3v", "contracts").snapshots().schedule().getDaily()).isEqualTo(daily);
+        user.photograph("snapshots");
+    }
+
+    @Test
+    void settingsAndPoliciesAreSaved() throws IOException {
+        createBucket("website");
+        put("website", "index.html", "welcome");
+        user.open("settings?bucket=website");
+        user.type("space", "2");
+        user.click("Save quota");
+        user.sees("Saved the quota");
+        user.type("replication", "Erasure code 6");
+        user.click("Save replication");
+        user.sees("Saved the replication");
+        for (String prefix : List.of("logs & <tmp>/", "drafts/")) {
+            user.click("Add rule");
+            user.type("id", "Clean " + prefix);
+            user.type("prefix", prefix);
+            user.type("Expiration", "30");
+            user.submit("Add rule");
+        }
+        user.sees("drafts/", "Delete objects after 30 days");
+        user.photograph("settings");
+        BucketInfo bucket = ozone.client.bucketInfo("s3v", "website");
+        assertThat(bucket.spaceQuota()).isEqualTo(2L << 30);
+        assertThat(bucket.replication().getCode().getData()).isEqualTo(6);
+        assertThat(ozone.s3.getBucketLifecycleConfiguration(request -> request.bucket("website")).rules())
+                .extracting(rule -> rule.filter().prefix())
+                .containsExactly("logs & <tmp>/", "drafts/");
+
+        user.click("Access");
+        user.type("document", "{\"Statment\": []}");
+        user.sees("Unknown field Statment");
+        user.type("template", "Anyone");
+        user.sees("makes the bucket public");
+        user.click("Save policy");
+        user.sees("Remove policy");
+        user.photograph("access");
+        try (InputStream open = ozone.cluster.s3Endpoint().resolve("/website/index.html").toURL().openStream()) {
+            assertThat(open).hasContent("welcome");
+        }
+
+        user.click("Policies");
+        user.click("Create policy");
+        user.type("name", "operators");
+        user.type("template", "See the state");
+        user.sees("The policy is valid");
+        user.photograph("new-policy");
+        user.submit("Create policy");
+        user.sees("operators");
+        user.photograph("policies");
+        user.click("operators");
+        user.click("Save policy");
+        user.sees("version v2");
+        user.photograph("policy");
+    }
+
+    @Test
+    void listingsPageAndTheClusterPageShowsReconsProblemsAndTheTraffic() throws IOException {
+        createBucket("research");
+        ozone.s3.putBucketVersioning(request -> request.bucket("research")
+                .versioningConfiguration(versioning -> versioning.status(BucketVersioningStatus.ENABLED)));
+        IntStream.range(0, 105).parallel().forEach(i -> put("research", "climate/stations/%03d.csv".formatted(i), "" + i));
+        List.of("models/v1.bin", "notebooks/a.ipynb").forEach(key -> put("research", "climate/" + key, "x"));
+        Map.of("README.md", 2_900, "forecast-2030.parquet", 5_400_000, "report.pdf", 840_000, "summary.csv", 61_000)
+                .forEach((name, bytes) -> put("research", "climate/" + name, "x".repeat(bytes)));
+        ozone.s3.putObject(request -> request.bucket("research").key("climate/heat-map.png"), RequestBody.fromBytes(image()));
+
+        user.open("objects?bucket=research&prefix=climate/stations/");
+        user.sees("099.csv", "Page 1");
+        user.click("Next");
+        user.sees("100.csv", "104.csv", "Page 2");
+        user.type("filter", "05");
+        user.sees("050.csv", "059.csv", "10 items");
+        look("objects", "objects?bucket=research&prefix=climate/", "summary.csv");
+        user.click("heat-map.png");
+        user.awaitTrue("document.querySelector('.preview img')?.naturalWidth === 480");
+        user.photograph("object");
+
+        long used = ozone.client.bucketInfo("s3v", "research").usedBytes();
+        ozone.client.setBucket("s3v", "research", BucketChange.NONE.withSpaceQuota(used + used / 20));
+        look("buckets", "buckets", "A bucket holds", "research");
+        user.click("Cluster");
+        user.sees("Bucket /s3v/research has used 95 %", "Datanodes", "1 healthy");
+        user.awaitTrue("document.querySelectorAll('.scale')[1].textContent.includes('MB/s') "
+                + "|| /[1-9]\\d+ KB/.test(document.querySelectorAll('.scale')[1].textContent)");
+        user.photograph("cluster");
+        user.click("Open Recon");
+        user.sees("Overview", "has used 95 %");
+        user.photograph("recon");
+        user.click("Console");
+        user.sees("A bucket holds objects");
+
+        ozone.cluster.stopRecon();
+        user.click("Cluster");
+        user.sees("Recon does not answer", "Traffic of this gateway");
+        user.click("Sign out");
+        user.sees("Sign in", "Secret key");
+    }
+
+    private static void look(String name, String page, String... texts) throws IOException {
+        user.open(page);
+        user.sees(texts);
+        user.photograph(name);
+    }
+
+    private static byte[] image() throws IOException {
+        BufferedImage image = new BufferedImage(480, 240, BufferedImage.TYPE_INT_RGB);
+        for (int x = 0; x < image.getWidth(); x++) {
+            for (int y = 0; y < image.getHeight(); y++) {
+                image.setRGB(x, y, (x / 2) << 16 | (60 + y / 2) << 8 | (255 - x / 3));
+            }
+        }
+        ByteArrayOutputStream png = new ByteArrayOutputStream();
+        ImageIO.write(image, "png", png);
+        return png.toByteArray();
+    }
+
+    private static void createBucket(String name) {
+        ozone.s3.createBucket(request -> request.bucket(name));
+    }
+
+    private static void put(String bucket, String key, String text) {
+        ozone.s3.putObject(request -> request.bucket(bucket).key(key), RequestBody.fromString(text));
+    }
+
+    private static String get(S3Client s3, String bucket, String key) {
+        return s3.getObjectAsBytes(request -> request.bucket(bucket).key(key)).asString(UTF_8);
+    }
+
+    private static List<String> keys(String bucket) {
+        return ozone.s3.listObjectsV2(request -> request.bucket(bucket).encodingType(EncodingType.URL)).contents().stream()
+                .map(S3Object::key)
+                .toList();
+    }
+
+    private static void assertRefused(String code, Runnable request) {
+        assertThatThrownBy(request::run)
+                .isInstanceOfSatisfying(
+                        S3Exception.class, e -> assertThat(e.awsErrorDetails().errorCode()).isEqualTo(code));
+    }
+}
