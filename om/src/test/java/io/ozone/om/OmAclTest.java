@@ -7,6 +7,7 @@ import io.ozone.common.acl.AclText;
 import io.ozone.common.acl.Right;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.identity.IdentityNames;
 import io.ozone.om.security.AccessAuthorizer;
 import io.ozone.om.security.AccessRequest;
 import io.ozone.om.state.OmTables;
@@ -20,6 +21,7 @@ import io.ozone.wire.om.AclObject;
 import io.ozone.wire.om.AttributeChange;
 import io.ozone.wire.om.BucketLayout;
 import io.ozone.wire.om.ChangeAclCommand;
+import io.ozone.wire.om.ChangeIdentitiesCommand;
 import io.ozone.wire.om.CreateBucketCommand;
 import io.ozone.wire.om.CreateDirectoryCommand;
 import io.ozone.wire.om.CreateVolumeCommand;
@@ -29,15 +31,20 @@ import io.ozone.wire.om.DeletePathCommand;
 import io.ozone.wire.om.FileCreation;
 import io.ozone.wire.om.GetAclQuery;
 import io.ozone.wire.om.GetPathQuery;
+import io.ozone.wire.om.IamUser;
+import io.ozone.wire.om.IdentityRow;
 import io.ozone.wire.om.InfoBucketQuery;
 import io.ozone.wire.om.KeyLock;
 import io.ozone.wire.om.ListKeysQuery;
+import io.ozone.wire.om.NamedIdentity;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmQuery;
 import io.ozone.wire.om.OpenedKey;
+import io.ozone.wire.om.ReadIdentitiesQuery;
 import io.ozone.wire.om.RenamePathCommand;
 import io.ozone.wire.om.RetentionMode;
 import io.ozone.wire.om.SetAttributesCommand;
+import io.ozone.wire.om.SetS3SecretCommand;
 import io.ozone.wire.om.SetVolumePropertyCommand;
 import io.ozone.wire.om.Versioning;
 import java.util.List;
@@ -336,6 +343,32 @@ class OmAclTest extends OneOmTest {
         return OmQuery.newBuilder()
                 .setGetPath(
                         GetPathQuery.newBuilder().setVolume(V).setBucket(TREE).setPath(path));
+    }
+
+    @Test
+    void onlyAdministratorsChangeIdentitiesAndAUserOfIamCannotGiveItselfASecret() {
+        switchAclsOn(Map.of());
+        OmCommand.Builder createBob = OmCommand.newBuilder()
+                .setChangeIdentities(ChangeIdentitiesCommand.newBuilder()
+                        .addIdentities(NamedIdentity.newBuilder()
+                                .setName(IdentityNames.user("bob"))
+                                .setRow(IdentityRow.newBuilder()
+                                        .setName("bob")
+                                        .setUser(IamUser.getDefaultInstance()))));
+        assertThat(bob.refused(createBob.clone())).isEqualTo(ErrorCode.PERMISSION_DENIED);
+        root.submit(createBob);
+
+        assertThat(bob.refused(secretOf("bob"))).isEqualTo(ErrorCode.PERMISSION_DENIED);
+        carol.submit(secretOf("carol"));
+        assertThat(carol.refused(OmQuery.newBuilder()
+                        .setReadIdentities(ReadIdentitiesQuery.newBuilder().setPrefix(""))))
+                .isEqualTo(ErrorCode.PERMISSION_DENIED);
+    }
+
+    private static OmCommand.Builder secretOf(String user) {
+        return OmCommand.newBuilder()
+                .setSetS3Secret(
+                        SetS3SecretCommand.newBuilder().setAccessId(user).setSecret("s"));
     }
 
     @Test

@@ -607,7 +607,8 @@ public final class RandomCommands {
             case 3 ->
                 command.setRecordKeyUse(RecordKeyUseCommand.newBuilder().setAccessId(accessId))
                         .build();
-            case 4 -> command.setChangeIdentities(newAccessKey(accessId)).build();
+            case 4 ->
+                command.setChangeIdentities(newAccessKey("iam-" + accessId)).build();
             case 0 ->
                 command.setSetS3Secret(SetS3SecretCommand.newBuilder()
                                 .setAccessId(accessId)
@@ -637,6 +638,9 @@ public final class RandomCommands {
                 .addIdentities(NamedIdentity.newBuilder()
                         .setName(IdentityNames.key(user, accessId))
                         .setRow(key))
+                .addIdentities(NamedIdentity.newBuilder()
+                        .setName(IdentityNames.user(user))
+                        .setRow(IdentityRow.newBuilder().setName(user)))
                 .setAccessId(accessId)
                 .setSecret("s");
     }

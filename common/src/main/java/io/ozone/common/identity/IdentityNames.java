@@ -30,6 +30,11 @@ public final class IdentityNames {
         return "role/" + name;
     }
 
+    /** Records that a role of this name has existed. */
+    public static String deletedRole(String name) {
+        return "deleted-role/" + name;
+    }
+
     public static String policy(String name) {
         return "policy/" + name;
     }

@@ -11,6 +11,7 @@ import io.ozone.wire.SchemaOptions;
 import io.ozone.wire.backup.Manifest;
 import io.ozone.wire.om.CreateKeyCommand;
 import io.ozone.wire.om.FileCreation;
+import io.ozone.wire.om.IdentityRow;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.raft.Epoch;
 import io.ozone.wire.recon.Amount;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
 class SchemaTest {
     private static final List<FileDescriptor> FILES = Stream.of(
                     OmCommand.getDescriptor(),
+                    IdentityRow.getDescriptor(),
                     ScmCommand.getDescriptor(),
                     Epoch.getDescriptor(),
                     Block.getDescriptor(),

@@ -7,6 +7,7 @@ import io.ozone.om.state.Rows;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.BucketAccess;
 import io.ozone.wire.om.BucketConfigurationKind;
+import io.ozone.wire.om.BucketName;
 import io.ozone.wire.om.GetBucketAccessQuery;
 import io.ozone.wire.om.OmAnswer;
 import java.util.List;
@@ -29,6 +30,7 @@ final class GetBucketAccess {
         Bucket row = Namespace.bucket(reader, volume, bucket);
         BucketAccess.Builder access = BucketAccess.newBuilder()
                 .setBucketId(row.getObjectId())
+                .setSource(BucketName.newBuilder().setVolume(volume).setBucket(bucket))
                 .setOwner(row.getOwner())
                 .setVolumeOwner(Namespace.volume(reader, volume).getOwner());
         if (row.hasLimit()) {

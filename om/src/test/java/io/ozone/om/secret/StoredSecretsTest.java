@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.ozone.common.identity.IdentityNames;
 import io.ozone.common.time.Clock;
 import io.ozone.common.token.SealingKeys;
 import io.ozone.om.Replica;
@@ -11,9 +12,13 @@ import io.ozone.om.command.secret.SealSecrets;
 import io.ozone.om.query.OmQueries;
 import io.ozone.om.state.OmTables;
 import io.ozone.wire.Caller;
+import io.ozone.wire.om.ChangeIdentitiesCommand;
 import io.ozone.wire.om.CreateEncryptionKeyCommand;
 import io.ozone.wire.om.GetEncryptionKeyQuery;
 import io.ozone.wire.om.GetS3SecretQuery;
+import io.ozone.wire.om.IamAccessKey;
+import io.ozone.wire.om.IdentityRow;
+import io.ozone.wire.om.NamedIdentity;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmQuery;
 import io.ozone.wire.om.S3Secret;
@@ -103,6 +108,30 @@ class StoredSecretsTest {
 
     private S3Secret stored() {
         return om.reader().get(OmTables.S3_SECRETS, "alice").orElseThrow();
+    }
+
+    @Test
+    void theSecretOfANewAccessKeyIsStoredEncrypted() {
+        om.must(secrets.seal(OmCommand.newBuilder()
+                .setSetS3Secret(
+                        SetS3SecretCommand.newBuilder().setAccessId("bob").setSecret("first"))
+                .build()));
+        IdentityRow.Builder key = IdentityRow.newBuilder()
+                .setName("alice")
+                .setKey(IamAccessKey.newBuilder().setUser("bob"));
+        OmCommand sealed = secrets.seal(OmCommand.newBuilder()
+                .setChangeIdentities(ChangeIdentitiesCommand.newBuilder()
+                        .addIdentities(NamedIdentity.newBuilder()
+                                .setName(IdentityNames.key("bob", "alice"))
+                                .setRow(key))
+                        .setAccessId("alice")
+                        .setSecret("s3cr3t"))
+                .build());
+        om.must(sealed);
+
+        assertThat(sealed.toByteString().toStringUtf8()).doesNotContain("s3cr3t");
+        assertThat(stored().toByteString().toStringUtf8()).doesNotContain("s3cr3t");
+        assertThat(secretFor(GATEWAY).getSecret()).isEqualTo("s3cr3t");
     }
 
     @Test

@@ -58,7 +58,12 @@ final class AclRules {
             return false;
         }
         KeyInfo object = requested.get();
-        return object != null && grants(object, grantee(user, rights, Owners.kept(object)), ofObject, ignorePublic);
+        return object != null
+                && grants(
+                        object,
+                        grantee(grantee(user, rights, rules.owner()), rights, Owners.kept(object)),
+                        ofObject,
+                        ignorePublic);
     }
 
     /** Without default rights, ownership grants nothing. Otherwise a writer would keep access when its policy goes. */

@@ -24,6 +24,7 @@ import org.slf4j.LoggerFactory;
  * A bucket's configurations for access, default encryption and logging, as the authorizer caches them.
  *
  * @param id tells the bucket from earlier and later buckets of the same name
+ * @param source for a link, the name of its bucket in S3; empty = none
  * @param volumeOwner may configure the bucket where no grants are needed
  * @param policy null = none
  * @param acl null = only the owner has access
@@ -32,6 +33,7 @@ import org.slf4j.LoggerFactory;
  */
 record BucketAccessRules(
         long id,
+        String source,
         Owners owners,
         String volumeOwner,
         BucketPolicy policy,
@@ -51,6 +53,7 @@ record BucketAccessRules(
     static BucketAccessRules of(String bucket, BucketAccess access) {
         return new BucketAccessRules(
                 access.getBucketId(),
+                access.getSource().getBucket(),
                 owners(access),
                 access.getVolumeOwner(),
                 find(access, BucketConfigurationKind.POLICY)

@@ -1,6 +1,7 @@
 package io.ozone.s3.access;
 
 import io.ozone.s3.iam.Rights;
+import io.ozone.s3.policy.BucketPolicy;
 import io.ozone.s3.policy.BucketPolicy.Verdict;
 import io.ozone.s3.policy.Question;
 import io.ozone.s3.policy.S3Actions;
@@ -8,7 +9,7 @@ import java.util.Set;
 
 /** The rule that decides a request. The first that applies, in this order, counts. */
 public enum Ground {
-    /** A Deny in a policy of the user, of one of its groups, or of the role. */
+    /** A Deny in a policy of the user, of one of its groups, or of the role; also one for a link's bucket. */
     IDENTITY_DENY(false),
     /** The owner and administrators can always replace the bucket's policy, so that it locks nobody out for good. */
     POLICY_RECOVERY(true),
@@ -38,7 +39,9 @@ public enum Ground {
     /** @param strict whether {@code ozone.acl.enabled} is on */
     static Ground of(Rights rights, BucketAccessRules bucket, Question question, boolean strict) {
         Verdict own = rights.decide(question);
-        if (own == Verdict.DENIED) {
+        if (own == Verdict.DENIED
+                || (!bucket.source().isEmpty()
+                        && rights.decide(BucketPolicy.inBucket(question, bucket.source())) == Verdict.DENIED)) {
             return IDENTITY_DENY;
         }
         boolean owner = rights.hasDefaultRights() && bucket.owner().equals(question.user());

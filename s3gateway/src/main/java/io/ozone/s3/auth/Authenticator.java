@@ -10,7 +10,9 @@ import io.ozone.s3.http.ActionRequest;
 import io.ozone.s3.http.Parameter;
 import io.ozone.s3.http.QueryHeaders;
 import io.ozone.s3.http.RequestTarget;
+import io.ozone.s3.iam.Kind;
 import io.ozone.s3.iam.Rights;
+import io.ozone.s3.iam.Rows;
 import io.ozone.s3.store.ObjectStore;
 import io.ozone.wire.om.IamProvider;
 import io.ozone.wire.om.IdentityRow;
@@ -170,7 +172,28 @@ public final class Authenticator {
         credentials.forget();
     }
 
-    /** The same for a change of one access key. */
+    public void forgetRole(String name) {
+        credentials.forgetRole(name);
+    }
+
+    /**
+     * As {@link #requireValid}, but without the cache. The transaction is stored only while the caller's key and
+     * policies stay as they are, so a caller whose access was revoked a moment ago can't give itself new access.
+     */
+    public void requireCurrent(Identity caller, Rows rows) {
+        Session session = caller.session();
+        String accessId = session == null ? caller.secret().accessId() : session.parentId();
+        if (!accessId.isEmpty()) {
+            rows.dependOnKey(session == null ? caller.user() : session.user(), accessId);
+            credentials.forget(accessId);
+        }
+        rows.dependOnPrincipal(
+                caller.role().map(role -> Kind.ROLE.row(role.name())).orElse(Kind.USER.row(caller.user())));
+        caller.role().ifPresent(role -> credentials.forgetRole(role.name()));
+        requireValid(caller);
+    }
+
+    /** The same as {@link #forget()} for a change of one access key. */
     public void forget(String accessId) {
         credentials.forget(accessId);
     }

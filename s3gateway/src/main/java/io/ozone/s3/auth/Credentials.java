@@ -63,6 +63,10 @@ final class Credentials {
         providers.forgetAll();
     }
 
+    void forgetRole(String name) {
+        roles.forget(name);
+    }
+
     void forget(String accessId) {
         keys.forget(accessId);
     }
@@ -144,8 +148,7 @@ final class Credentials {
         try {
             rows = store.identities().principal(Kind.ROLE.row(name));
         } catch (OzoneException e) {
-            // An OM of an earlier release or cluster version has no roles.
-            if (e.code() == ErrorCode.NOT_FINALIZED || e.code() == ErrorCode.NOT_IMPLEMENTED) {
+            if (Iam.isUnavailable(e)) {
                 return Optional.empty();
             }
             throw e;

@@ -13,7 +13,7 @@ import java.util.Set;
 
 /** A request to STS or IAM. Its parameters are a form in the body, and the signature covers every byte of it. */
 public final class ActionRequest {
-    private static final int MAX_BYTES = 128 << 10;
+    private static final int MAX_BYTES = 64 << 10;
     private static final String TYPE = "application/x-www-form-urlencoded";
     private static final String SIGNED_FOR_S3 = "/" + Api.S3.service() + "/aws4_request";
 

@@ -1,16 +1,27 @@
 package io.ozone.s3.iam;
 
+import io.ozone.common.identity.IdentityNames;
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.policy.TrustPolicy;
 import io.ozone.wire.om.IamRole;
 import io.ozone.wire.om.IdentityRow;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Creates, changes and deletes roles. */
 public final class Roles {
     private static final int SHORTEST_LIMIT_SECONDS = 3600;
     private static final int LONGEST_LIMIT_SECONDS = 43_200;
 
+    private static final Pattern ARN = Pattern.compile("arn:aws:iam::[^:]*:role/([\\w+=,.@-]{1,64})");
+
     private Roles() {}
+
+    /** The role that a request to STS names. Some tools demand an account number there, so any is accepted. */
+    public static Optional<String> nameIn(String arn) {
+        return Optional.of(ARN.matcher(arn)).filter(Matcher::matches).map(match -> match.group(1));
+    }
 
     public static IdentityRow create(Rows rows, String name, String trustPolicy) {
         IamRole.Builder role =
@@ -35,6 +46,14 @@ public final class Roles {
     public static void delete(Rows rows, String name) {
         Grants.requireNone(Kind.ROLE, rows.get(Kind.ROLE, name));
         rows.remove(Kind.ROLE.row(name));
+        rows.put(
+                IdentityNames.deletedRole(name),
+                IdentityRow.newBuilder().setName(name).build());
+    }
+
+    public static boolean isOrWas(Rows rows, String name) {
+        return rows.find(Kind.ROLE, name).isPresent()
+                || rows.find(IdentityNames.deletedRole(name)).isPresent();
     }
 
     private static String checked(String trustPolicy) {

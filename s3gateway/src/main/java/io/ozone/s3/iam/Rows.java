@@ -2,12 +2,14 @@ package io.ozone.s3.iam;
 
 import io.ozone.client.Identities;
 import io.ozone.client.Page;
+import io.ozone.common.identity.IdentityNames;
 import io.ozone.s3.error.S3Error;
 import io.ozone.wire.om.ChangeIdentitiesCommand;
 import io.ozone.wire.om.IdentityList;
 import io.ozone.wire.om.IdentityRevision;
 import io.ozone.wire.om.IdentityRow;
 import io.ozone.wire.om.NamedIdentity;
+import io.ozone.wire.om.PrincipalRows;
 import io.ozone.wire.om.ReadIdentitiesQuery;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +59,23 @@ public final class Rows {
         IdentityRow.Builder row = get(kind, name).toBuilder();
         change.accept(row);
         return put(kind.row(name), row.build());
+    }
+
+    /** The transaction is stored only while this access key stays as it is now. */
+    public void dependOnKey(String user, String accessId) {
+        find(IdentityNames.key(user, accessId));
+    }
+
+    /** The same for a user or role with its groups and policies. @param row of the user or role */
+    public void dependOnPrincipal(String row) {
+        PrincipalRows rows = stored.principal(row);
+        dependOn(row, rows.getPrincipal().getRevision());
+        rows.getGroupsList().forEach(group -> dependOn(Kind.GROUP.row(group.getName()), group.getRevision()));
+        rows.getPoliciesList().forEach(policy -> dependOn(Kind.POLICY.row(policy.getName()), policy.getRevision()));
+    }
+
+    private void dependOn(String row, long revision) {
+        command.addRead(IdentityRevision.newBuilder().setName(row).setRevision(revision));
     }
 
     /** @throws io.ozone.s3.error.S3Exception EntityAlreadyExists, ValidationError */
@@ -150,9 +169,8 @@ public final class Rows {
         if (written.isEmpty()) {
             return;
         }
-        read.forEach((name, row) -> command.addRead(IdentityRevision.newBuilder()
-                .setName(name)
-                .setRevision(row.map(IdentityRow::getRevision).orElse(0L))));
+        read.forEach(
+                (name, row) -> dependOn(name, row.map(IdentityRow::getRevision).orElse(0L)));
         written.forEach((name, row) -> row.ifPresentOrElse(
                 value -> command.addIdentities(
                         NamedIdentity.newBuilder().setName(name).setRow(value)),

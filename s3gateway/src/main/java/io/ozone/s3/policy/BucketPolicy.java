@@ -20,7 +20,6 @@ public final class BucketPolicy {
         OPEN
     }
 
-    /** The same question, with the name by which the policy calls its bucket. */
     private record Renamed(Question question, String resource) implements Question {
         @Override
         public String user() {
@@ -63,18 +62,19 @@ public final class BucketPolicy {
 
     /** A Deny statement overrides every Allow. The result is the same for each name that links give the bucket. */
     public Verdict decide(Question question) {
-        return rules.decide(renamed(question));
+        return rules.decide(inBucket(question, bucket));
     }
 
     /** Names the first Allow, or the first Deny, that applies. */
     public Optional<String> statement(Question question, boolean allows) {
-        return rules.applying(renamed(question), allows);
+        return rules.applying(inBucket(question, bucket), allows);
     }
 
-    private Question renamed(Question question) {
+    /** The same question, with another name for its bucket. */
+    public static Question inBucket(Question question, String name) {
         String resource = question.resource();
         int slash = resource.indexOf('/');
-        return new Renamed(question, slash < 0 ? bucket : bucket + resource.substring(slash));
+        return new Renamed(question, slash < 0 ? name : name + resource.substring(slash));
     }
 
     /**

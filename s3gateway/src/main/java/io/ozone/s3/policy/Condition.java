@@ -82,6 +82,11 @@ final class Condition {
                     "A request can have several values of %s: the condition must say %s or %s", writtenKey, ALL, ANY);
         }
         List<String> values = Fields.scalars(written, writtenKey);
+        if (key == ConditionKey.PRINCIPAL_ARN
+                || key == ConditionKey.POLICY_ARN
+                || key == ConditionKey.FEDERATED_PROVIDER) {
+            values.forEach(Arns::requireNoAccount);
+        }
         return new Condition(
                 operator,
                 quantifier,

@@ -25,8 +25,6 @@ final class Statement {
             "Condition");
 
     private static final String ARN = "arn:aws:s3:::";
-    private static final String IAM_ARN = "arn:aws:iam:";
-    private static final Pattern WITHOUT_ACCOUNT = Pattern.compile("arn:aws:iam:\\*?:(\\*|aws)?:.+");
     private static final Pattern OTHER_ARN = Pattern.compile("arn:aws:(?!s3:)[a-z0-9-]+:[^:]*:[^:]*:.+");
 
     private final String id;
@@ -64,7 +62,7 @@ final class Statement {
         this.writtenResources = Fields.texts(either(fields, "Resource"), "Resource");
         this.resources = writtenResources.stream().flatMap(resource).toList();
         this.identities = writtenResources.stream()
-                .filter(written -> written.equals("*") || written.startsWith(IAM_ARN))
+                .filter(written -> written.equals("*") || written.startsWith(Arns.OF_IAM))
                 .map(written -> Glob.pattern(written, variables, false))
                 .toList();
         this.conditions =
@@ -135,13 +133,7 @@ final class Statement {
 
     /** @throws io.ozone.s3.error.S3Exception MalformedPolicy */
     void requireNoAccount() {
-        for (String written : writtenResources) {
-            if (written.startsWith(IAM_ARN) && !WITHOUT_ACCOUNT.matcher(written).matches()) {
-                throw S3Error.MALFORMED_POLICY.failure(
-                        "The resource '%s' names an account. Leave that part empty, as in %s",
-                        written, Arns.user("bob"));
-            }
-        }
+        writtenResources.forEach(Arns::requireNoAccount);
     }
 
     /** Reads a field or its negation, such as NotAction; exactly one must be present. */

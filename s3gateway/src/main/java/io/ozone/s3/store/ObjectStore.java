@@ -113,7 +113,7 @@ public interface ObjectStore extends AutoCloseable {
 
     BucketConfiguration configuration(String bucket, BucketConfigurationKind kind);
 
-    /** A consistent snapshot of everything that decides access to a bucket. */
+    /** A consistent snapshot of everything that decides access. Only a link to a bucket of this store has a source. */
     BucketAccess access(String bucket);
 
     /** Does nothing when there is none. The caller has checked the permission. */

@@ -261,7 +261,10 @@ public final class OzoneObjectStore implements ObjectStore {
 
     @Override
     public BucketAccess access(String bucket) {
-        return clientOf(bucket).bucketAccess(volume, bucket);
+        BucketAccess access = clientOf(bucket).bucketAccess(volume, bucket);
+        boolean hasOtherName = access.getSource().getVolume().equals(volume)
+                && !access.getSource().getBucket().equals(bucket);
+        return hasOtherName ? access : access.toBuilder().clearSource().build();
     }
 
     @Override

@@ -30,6 +30,9 @@ class BucketPolicyTest {
             implements Question {
         @Override
         public List<String> values(ConditionKey key, String name) {
+            if (key == ConditionKey.USERNAME && user != null) {
+                return List.of(user);
+            }
             return facts.getOrDefault(key.text() + name, List.of());
         }
     }
@@ -301,9 +304,9 @@ class BucketPolicyTest {
                 "'Resource':'arn:aws:s3:::pail/*'|'Resource':'pail/*'",
                 "'Resource':'arn:aws:s3:::pail/*'|'Resource':'*'",
                 "'Resource':'arn:aws:s3:::pail/*'|'Resource':'arn:aws:s3:::pail'",
-                "'Resource':'arn:aws:s3:::pail/*'|'Resource':'arn:aws:s3:::pail/${s3:prefix}'",
+                "'Resource':'arn:aws:s3:::pail/*'|'Resource':'arn:aws:s3:::pail/${s3:RequestObjectTagKeys}'",
                 "'Resource':'arn:aws:s3:::pail/*'|'Resource':'arn:aws:s3:::pail/${aws:username'",
-                "'Resource':'arn:aws:s3:::pail/*'|'NotResource':'arn:aws:s3:::pail/${aws:username}'"
+                "'Resource':'arn:aws:s3:::pail/*'|'NotResource':'arn:aws:s3:::pail/${aws:nobody}'"
             })
     void aStatementWithAnotherPartIsMalformed(String fine, String other) {
         String json = "{'Version':'2012-10-17','Statement':{'Effect':'Deny','Principal':'*','Action':'s3:GetObject',"
@@ -329,7 +332,7 @@ class BucketPolicyTest {
                 "'StringEquals':{'s3:prefix':[]}",
                 "'StringEquals':{'s3:prefix':null}",
                 "'StringEquals':{'s3:prefix':{'a':'b'}}",
-                "'StringEquals':{'s3:prefix':'${aws:PrincipalTag/x}'}",
+                "'StringEquals':{'s3:prefix':'${aws:ResourceTag/x}'}",
                 "'StringEquals':{}",
                 "'StringEquals':'a'",
                 "'StringEquals':{'aws:SourceIp':'1.2.3.4'}",

@@ -64,6 +64,9 @@ class PolicyFuzzTest {
     private record Asks(String user, String action, String resource) implements Question {
         @Override
         public List<String> values(ConditionKey key, String name) {
+            if (key == ConditionKey.USERNAME && user != null) {
+                return List.of(user);
+            }
             return List.of(
                     switch (key.type()) {
                         case TEXT -> "bob/key";

@@ -1,19 +1,24 @@
 package io.ozone.om.command.identity;
 
+import io.ozone.common.error.ErrorCode;
 import io.ozone.common.identity.IdentityNames;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Tx;
 import io.ozone.om.state.OmTables;
+import io.ozone.om.state.Refusal;
 import io.ozone.raft.Stamp;
 import io.ozone.wire.om.IamAccessKey;
 import io.ozone.wire.om.IamUser;
 import io.ozone.wire.om.IdentityRow;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.S3Secret;
+import io.ozone.wire.om.SetS3SecretCommand;
 import io.ozone.wire.raft.SetVersionCommand;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Gives each secret the rows of an access key and a user, from the cluster version with identities on. */
 public final class SecretUsers {
@@ -33,33 +38,70 @@ public final class SecretUsers {
         return OmReply.getDefaultInstance();
     }
 
-    /** Call it before the secret is stored. A key that gets a new secret keeps its status and expiry. */
-    public static void set(Tx tx, Stamp stamp, S3Secret secret) {
-        if (areKept(stamp)) {
-            tx.get(OmTables.S3_SECRETS, secret.getAccessId())
-                    .filter(old -> !old.getUser().equals(secret.getUser()))
-                    .ifPresent(old -> removeRows(tx, old));
-            addRows(tx, stamp, secret);
+    /**
+     * The user of a secret that is being set. Without a named user, that is the access id. But a key whose user or
+     * status IAM has changed stays with its user, because it would otherwise lose its restrictions.
+     */
+    public static String userOf(Tx tx, SetS3SecretCommand command) {
+        String wanted = command.getUser().isEmpty() ? command.getAccessId() : command.getUser();
+        Optional<IdentityRow> restricted = tx.get(OmTables.S3_SECRETS, command.getAccessId())
+                .flatMap(old -> tx.get(OmTables.IDENTITIES, IdentityNames.key(old.getUser(), old.getAccessId())))
+                .filter(key -> !key.getId().isEmpty()
+                        || key.getKey().getInactive()
+                        || key.getKey().getExpiresMillis() != 0
+                        || (command.getUser().isEmpty()
+                                && !isUntouched(tx, key.getKey().getUser())));
+        String user = restricted.map(key -> key.getKey().getUser()).orElse(wanted);
+        if (!command.getUser().isEmpty() && !user.equals(wanted)) {
+            throw new Refusal(
+                    ErrorCode.INVALID_ARGUMENT,
+                    "The access key " + command.getAccessId() + " belongs to " + user
+                            + " in IAM; create another key for " + wanted);
         }
+        return user;
     }
 
-    /**
-     * Operators revoke the secret with a user's name to lock that user out. So the keys that IAM has created for the
-     * user go with it; the user may have created them.
-     */
-    public static void revoked(Tx tx, Stamp stamp, S3Secret secret) {
+    /** Call it before the secret is stored. A key that gets a new secret keeps its status and expiry. */
+    public static void set(Tx tx, Stamp stamp, S3Secret secret) {
         if (!areKept(stamp)) {
             return;
         }
-        if (secret.getAccessId().equals(secret.getUser())) {
-            for (IdentityRow key : keys(tx, secret.getUser())) {
-                if (!key.getId().isEmpty()) {
-                    tx.delete(OmTables.S3_SECRETS, key.getName());
-                    tx.delete(OmTables.IDENTITIES, IdentityNames.key(secret.getUser(), key.getName()));
-                }
+        S3Secret old = tx.get(OmTables.S3_SECRETS, secret.getAccessId()).orElse(null);
+        if (old != null && !old.equals(secret)) {
+            removeKeys(tx, old.getUser(), key -> key.getKey().getOrigin().equals(old.getAccessId()));
+            String name = IdentityNames.key(old.getUser(), old.getAccessId());
+            if (old.getUser().equals(secret.getUser())) {
+                // Transactions that the old secret has signed depend on this row.
+                tx.get(OmTables.IDENTITIES, name)
+                        .ifPresent(key -> tx.put(
+                                OmTables.IDENTITIES,
+                                name,
+                                key.toBuilder().setRevision(stamp.index()).build()));
+            } else {
+                tx.delete(OmTables.IDENTITIES, name);
+                removeIfUnused(tx, old.getUser());
             }
         }
-        removeRows(tx, secret);
+        addRows(tx, stamp, secret);
+    }
+
+    /**
+     * Operators revoke the secret with a user's name to lock that user out. So all keys that IAM has created for the
+     * user go too, even when that secret is gone. Call it before the secret is deleted.
+     *
+     * @return whether any key was deleted
+     */
+    public static boolean revoke(Tx tx, String accessId) {
+        String user =
+                tx.get(OmTables.S3_SECRETS, accessId).map(S3Secret::getUser).orElse(accessId);
+        boolean removed = removeKeys(
+                tx,
+                user,
+                key -> key.getName().equals(accessId)
+                        || key.getKey().getOrigin().equals(accessId)
+                        || (user.equals(accessId) && !key.getId().isEmpty()));
+        removeIfUnused(tx, user);
+        return removed;
     }
 
     private static boolean areKept(Stamp stamp) {
@@ -93,15 +135,25 @@ public final class SecretUsers {
         }
     }
 
-    private static void removeRows(Tx tx, S3Secret secret) {
-        String user = IdentityNames.user(secret.getUser());
-        tx.delete(OmTables.IDENTITIES, IdentityNames.key(secret.getUser(), secret.getAccessId()));
-        if (keys(tx, secret.getUser()).isEmpty()
-                && tx.get(OmTables.IDENTITIES, user)
-                        .filter(IdentityNames::isUntouched)
-                        .isPresent()) {
-            tx.delete(OmTables.IDENTITIES, user);
+    private static boolean removeKeys(Tx tx, String user, Predicate<IdentityRow> which) {
+        List<IdentityRow> keys = keys(tx, user).stream().filter(which).toList();
+        for (IdentityRow key : keys) {
+            tx.delete(OmTables.S3_SECRETS, key.getName());
+            tx.delete(OmTables.IDENTITIES, IdentityNames.key(user, key.getName()));
         }
+        return !keys.isEmpty();
+    }
+
+    private static void removeIfUnused(Tx tx, String user) {
+        if (isUntouched(tx, user) && keys(tx, user).isEmpty()) {
+            tx.delete(OmTables.IDENTITIES, IdentityNames.user(user));
+        }
+    }
+
+    private static boolean isUntouched(Tx tx, String user) {
+        return tx.get(OmTables.IDENTITIES, IdentityNames.user(user))
+                .filter(IdentityNames::isUntouched)
+                .isPresent();
     }
 
     private static List<IdentityRow> keys(Tx tx, String user) {

@@ -8,17 +8,17 @@ import io.ozone.om.state.Refusal;
 import io.ozone.raft.Stamp;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.RevokeS3SecretCommand;
-import io.ozone.wire.om.S3Secret;
 
 /** Deletes the secret of an access id. */
 public final class RevokeS3Secret {
     private RevokeS3Secret() {}
 
     public static OmReply apply(Tx tx, Stamp stamp, RevokeS3SecretCommand command) {
-        S3Secret secret = tx.get(OmTables.S3_SECRETS, command.getAccessId())
-                .orElseThrow(() -> new Refusal(
-                        ErrorCode.ACCESS_ID_NOT_FOUND, "There is no secret for access id " + command.getAccessId()));
-        SecretUsers.revoked(tx, stamp, secret);
+        if (!SecretUsers.revoke(tx, command.getAccessId())
+                && !tx.contains(OmTables.S3_SECRETS, command.getAccessId())) {
+            throw new Refusal(
+                    ErrorCode.ACCESS_ID_NOT_FOUND, "There is no secret for access id " + command.getAccessId());
+        }
         tx.delete(OmTables.S3_SECRETS, command.getAccessId());
         return OmReply.getDefaultInstance();
     }

@@ -19,7 +19,7 @@ public final class SetS3Secret {
                 .setAccessId(accessId)
                 .setSecret(command.getSecret())
                 .setSealed(command.getSealed())
-                .setUser(command.getUser().isEmpty() ? accessId : command.getUser());
+                .setUser(SecretUsers.userOf(tx, command));
         if (command.getKeepFormerMillis() > 0) {
             tx.get(OmTables.S3_SECRETS, accessId)
                     .ifPresent(old -> row.setFormer(FormerSecret.newBuilder()

@@ -18,6 +18,7 @@ import io.ozone.s3.policy.Question;
 /** Authorizes and runs one action of the IAM API. */
 public final class IamOperation implements Operation {
     private static final String VERSION = "Version";
+    private static final String CREATE = "Create";
 
     private final Action action;
     private final Match match;
@@ -39,34 +40,49 @@ public final class IamOperation implements Operation {
 
     @Override
     public void serve(Exchange exchange, Identity caller) {
-        Call call = authorize(exchange, new Call(exchange.target(), caller, false));
+        authorize(exchange, caller);
         Result done = new Iam(caller.store().identities(), clock).run(rows -> {
+            if (action.changes()) {
+                authenticator.requireCurrent(caller, rows);
+            }
             Result result = new Result(action.name());
-            action.work().run(call, rows, result);
+            action.work().run(authorize(exchange, caller), rows, result);
             return result;
         });
-        // Every user can serve itself, and must not be able to keep the caches of all others empty.
-        if (action.changes() && call.granted()) {
-            authenticator.forget();
+        // Every user can change its own keys, and must not be able to keep the caches of all others empty.
+        if (action.changes() && action.selfService()) {
+            authenticator.forget(exchange.target().parameter(KeyActions.ACCESS_ID, ""));
         } else if (action.changes()) {
-            call.find(KeyActions.ACCESS_ID).ifPresent(authenticator::forget);
+            authenticator.forget();
         }
         exchange.answer("text/xml", done.finish(exchange.context().requestId()));
     }
 
-    private Call authorize(Exchange exchange, Call call) {
+    private Call authorize(Exchange exchange, Identity caller) {
+        Call call = new Call(exchange.target(), caller, false);
         if (!call.text(VERSION).equals(ActionRequest.IAM_VERSION)) {
             throw S3Error.NOT_IMPLEMENTED.failure(
                     "The version '%s' of this API is not implemented; %s is",
                     call.text(VERSION), ActionRequest.IAM_VERSION);
         }
-        Identity caller = call.caller();
         if (caller.isSession() && caller.role().isEmpty() && !caller.isInConsole()) {
             throw S3Error.ACCESS_DENIED.failure(
                     "Access Denied: only the temporary credentials of a role can call IAM; use an access key");
         }
         String resource = action.resource().apply(call);
-        Question question = new ActionContext(exchange, caller, "iam:" + action.name(), resource, clock.millis());
+        // Policies can grant access by tags.
+        if (action.name().startsWith(CREATE) && !call.tags().isEmpty()) {
+            require(exchange, caller, "Tag" + action.name().substring(CREATE.length()), resource);
+        }
+        return new Call(call.target(), caller, require(exchange, caller, action.name(), resource));
+    }
+
+    /**
+     * @return false = no policy allows it, but the caller serves itself
+     * @throws io.ozone.s3.error.S3Exception AccessDenied
+     */
+    private boolean require(Exchange exchange, Identity caller, String name, String resource) {
+        Question question = new ActionContext(exchange, caller, "iam:" + name, resource, clock.millis());
         Verdict verdict = caller.isWithinSession(question) ? caller.rights().decide(question) : Verdict.DENIED;
         boolean own = action.selfService() && caller.role().isEmpty() && resource.equals(Kind.USER.arn(caller.user()));
         if (verdict == Verdict.DENIED || (verdict == Verdict.OPEN && !own)) {
@@ -76,6 +92,6 @@ public final class IamOperation implements Operation {
                     question.action(),
                     action.name().equals(KeyActions.LAST_USED) ? "this key" : resource);
         }
-        return new Call(call.target(), caller, verdict == Verdict.ALLOWED);
+        return verdict == Verdict.ALLOWED;
     }
 }

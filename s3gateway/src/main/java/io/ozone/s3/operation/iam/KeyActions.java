@@ -53,6 +53,13 @@ final class KeyActions {
             expires = latest;
         }
         AccessKeys.Created created = AccessKeys.create(rows, call.userOrCaller(), expires);
+        if (!call.granted()) {
+            IdentityRow signer = call.caller().key();
+            String origin = signer.getId().isEmpty()
+                    ? signer.getName()
+                    : signer.getKey().getOrigin();
+            AccessKeys.update(rows, call.userOrCaller(), created.key().getName(), key -> key.setOrigin(origin));
+        }
         result.group("AccessKey", () -> write(result, created.key()).field("SecretAccessKey", created.secret()));
     }
 

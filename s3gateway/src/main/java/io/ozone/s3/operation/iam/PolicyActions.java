@@ -105,7 +105,8 @@ final class PolicyActions {
 
     private static void listHolders(Call call, Rows rows, Result result) {
         Policies.get(rows, arn(call));
-        String wanted = call.choice(ENTITIES, "", "User", "Group", "Role").toLowerCase(Locale.ROOT);
+        String wanted = call.choice(ENTITIES, "", "User", "Group", "Role", "LocalManagedPolicy", "AWSManagedPolicy")
+                .toLowerCase(Locale.ROOT);
         List<IdentityRow> links = Grants.holders(rows, arn(call)).stream()
                 .filter(link -> isForPermissions(call) && link.getLink().startsWith(wanted))
                 .toList();

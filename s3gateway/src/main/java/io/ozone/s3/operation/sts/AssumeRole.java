@@ -1,5 +1,6 @@
 package io.ozone.s3.operation.sts;
 
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.access.ActionContext;
 import io.ozone.s3.auth.AssumedRole;
@@ -10,10 +11,10 @@ import io.ozone.s3.auth.SessionTokens.Issued;
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.http.Exchange;
 import io.ozone.s3.http.RequestTarget;
-import io.ozone.s3.iam.Kind;
+import io.ozone.s3.iam.Iam;
+import io.ozone.s3.iam.Roles;
 import io.ozone.s3.operation.Match;
 import io.ozone.s3.operation.Operation;
-import io.ozone.s3.policy.Arns;
 import io.ozone.s3.policy.BucketPolicy.Verdict;
 import io.ozone.s3.policy.Question;
 import io.ozone.s3.policy.TrustPolicy;
@@ -25,17 +26,15 @@ import java.util.Optional;
 
 /**
  * Issues temporary credentials with the permissions of a role, restricted by the session policy. A user with default
- * rights who names no existing role gets its own permissions.
+ * rights who names a role that never existed gets its own permissions.
  */
 public final class AssumeRole implements Operation {
-    private static final int LONGEST_ROLE_ARN = Arns.role("").length() + 64;
     private static final String EXTERNAL_ID = "ExternalId";
 
     private static final String NAME = "AssumeRole";
     private static final Match MATCH = RoleRequest.match(NAME).withParameters(EXTERNAL_ID);
 
     private final SessionTokens tokens;
-
     private final Authenticator authenticator;
     private final Clock clock;
 
@@ -71,12 +70,16 @@ public final class AssumeRole implements Operation {
     private Optional<AssumedRole> admit(Exchange exchange, Identity caller, RoleRequest request) {
         RequestTarget target = exchange.target();
         String arn = request.arn();
-        Optional<IdentityRow> found = arn.startsWith(Arns.role("")) && arn.length() <= LONGEST_ROLE_ARN
-                ? authenticator.role(Kind.ROLE.nameIn(arn))
-                : Optional.empty();
+        Optional<String> name = Roles.nameIn(arn);
+        // A role that was created a moment ago must not pass for a missing one.
+        name.ifPresent(authenticator::forgetRole);
+        Optional<IdentityRow> found = name.flatMap(authenticator::role);
         Question question = new ActionContext(exchange, caller, "sts:AssumeRole", arn, clock.millis());
         Verdict own = caller.rights().decide(question);
-        if (found.isEmpty() && caller.rights().hasDefaultRights() && own != Verdict.DENIED) {
+        if (found.isEmpty()
+                && caller.rights().hasDefaultRights()
+                && own != Verdict.DENIED
+                && name.filter(role -> isOrWasRole(caller, role)).isEmpty()) {
             if (target.has(EXTERNAL_ID)) {
                 throw S3Error.NOT_IMPLEMENTED.failure(
                         "The parameter '%s' is not implemented without a role, and %s is none", EXTERNAL_ID, arn);
@@ -89,5 +92,17 @@ public final class AssumeRole implements Operation {
                         "Access Denied: %s is not allowed sts:AssumeRole on %s", caller.user(), arn));
         request.requireWithin(Duration.ofSeconds(role.getRole().getMaxSessionSeconds()));
         return Optional.of(new AssumedRole(role.getName(), role.getId(), clock.millis(), "", Map.of()));
+    }
+
+    /** Deleting a role must not give its sessions the wider permissions of the user who requests them. */
+    private boolean isOrWasRole(Identity caller, String name) {
+        try {
+            return new Iam(caller.store().identities(), clock).run(rows -> Roles.isOrWas(rows, name));
+        } catch (OzoneException e) {
+            if (Iam.isUnavailable(e)) {
+                return false;
+            }
+            throw e;
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.ozone.s3.operation.sts;
 
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.http.RequestTarget;
+import io.ozone.s3.iam.Roles;
 import io.ozone.s3.operation.Match;
 import io.ozone.s3.policy.Arns;
 import io.ozone.s3.xml.XmlWriter;
@@ -42,7 +43,8 @@ record RoleRequest(String arn, String session, Duration time, String policy) {
         }
         Duration time = TokenService.duration(target, USUAL, LONGEST);
         String policy = target.parameter(POLICY);
-        return new RoleRequest(arn, session, time, policy == null ? "" : checked(policy));
+        return new RoleRequest(
+                Roles.nameIn(arn).map(Arns::role).orElse(arn), session, time, policy == null ? "" : checked(policy));
     }
 
     /** @param longest the role's MaxSessionDuration */
