@@ -68,7 +68,8 @@ final class IamFiguresIT {
             {"Effect": "Allow", "Action": ["s3:ListBucket", "s3:GetBucketLocation"], "Resource": "arn:aws:s3:::NAME"},
             {"Effect": "Allow", "Action": ["s3:GetObject", "s3:PutObject", "s3:DeleteObject"],
                 "Resource": "arn:aws:s3:::NAME/*"},
-            {"Effect": "Deny", "Action": ["s3:PutObject", "s3:DeleteObject"], "Resource": "arn:aws:s3:::NAME/kept/*"}""";
+            {"Effect": "Deny", "Action": ["s3:PutObject", "s3:DeleteObject"],
+                "Resource": "arn:aws:s3:::NAME/kept/*"}""";
 
     private final MemoryObjectStore store = new MemoryObjectStore(Clock.SYSTEM);
     private final Iam iam = new Iam(store.identities(), Clock.SYSTEM);
