@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A call for which S3 has no operation: {@code /console/api?/bucket?Action=NAME&…}, answered with JSON. It passes through
+ * A call for which S3 has no operation: {@code /console/api?/bucket?Action=NAME}, answered with JSON. It passes through
  * the gateway's handler like every other operation, and so is audited, measured and limited.
  *
  * @param check decides whether a signed-in caller may make the call

@@ -91,6 +91,8 @@ class AccessTest {
             Set.of("om"),
             "SCM",
             Set.of("scm"),
+            "S3 gateways",
+            Set.of("s3g"),
             "Recon",
             Set.of("recon"));
 

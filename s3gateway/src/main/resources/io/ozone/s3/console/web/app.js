@@ -32,6 +32,7 @@ const MENU = [
 const app = document.getElementById('app');
 const main = h('main');
 const nav = h('nav', { 'aria-label': 'Pages' });
+let firstUser;
 let leaving = new AbortController();
 
 async function start(remark) {
@@ -46,6 +47,12 @@ async function start(remark) {
       return;
     }
     session.user = await call('GET', '/', 'GetConsoleUser');
+    firstUser ??= session.user.user;
+    if (firstUser !== session.user.user) {
+      // The page still has the uploads of the user whose session has ended.
+      location.reload();
+      return;
+    }
     main.replaceChildren();
     app.replaceChildren(frame(session.user), uploadPanel);
     await show(true);

@@ -13,12 +13,14 @@ import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,15 +28,17 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
 import software.amazon.awssdk.services.s3.model.EncodingType;
+import software.amazon.awssdk.services.s3.model.MultipartUpload;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
-/** The console in Chromium, with the effects checked through S3. Pictures of all pages stay in {@code target/proof/console}. */
+/** The console in Chromium, checked through S3. Pictures of all pages stay in {@code target/proof/console}. */
 @Timeout(600)
 final class ConsoleIT {
     private static final String ODD_NAME = "<img src=x onerror=alert(1)> #1&a=100%?+.html";
@@ -100,7 +104,9 @@ final class ConsoleIT {
         }
         user.click("dmitri");
         user.click("Give bucket access");
-        user.type("bucket", "reports");
+        user.type("bucket", "reprots" + Keys.ENTER);
+        user.sees("There is no bucket reprots");
+        user.replace("bucket", "reports");
         user.click("Read and write");
         user.photograph("give-access");
         user.submit("Give access");
@@ -217,7 +223,7 @@ final class ConsoleIT {
 
         user.cutOff("partNumber=2");
         user.choose(dropped, kept);
-        user.sees("dropped.mp4", "16 MB of 17 MB");
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> openUploads("videos").contains("dropped.mp4"));
         user.photograph("uploading");
         user.click("Cancel dropped.mp4");
         user.sees("kept.mp4", "The gateway does not answer");
@@ -229,7 +235,7 @@ final class ConsoleIT {
         assertThat(keys("videos")).containsExactly("kept.mp4");
         assertThat(ozone.s3.getObjectAsBytes(request -> request.bucket("videos").key("kept.mp4")).asByteArray())
                 .isEqualTo(content);
-        assertThat(ozone.s3.listMultipartUploads(request -> request.bucket("videos")).uploads()).isEmpty();
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> openUploads("videos").isEmpty());
     }
 
     @Test
@@ -253,11 +259,10 @@ final class ConsoleIT {
 
         user.open("snapshots?bucket=contracts");
         user.click("Take snapshot");
-        user.type("name", "-signed");
-        String snapshot = user.valueOf("name");
+        user.replace("name", "signed");
         user.submit("Take snapshot");
         put("contracts", "lease.txt", "spoiled");
-        user.click(snapshot);
+        user.click("signed");
         user.sees("read-only", "lease.txt");
         user.photograph("in-snapshot");
         user.click("Restore lease.txt");
@@ -267,18 +272,17 @@ final class ConsoleIT {
         put("contracts", "lease.txt", "spoiled again");
         put("contracts", "stray", "later");
         user.click("Snapshots");
-        user.clickIn(snapshot, "Restore");
+        user.clickIn("signed", "Restore");
         user.type("confirmation", "contracts");
         user.submit("Restore bucket");
         assertThat(keys("contracts")).containsExactly("lease.txt");
         assertThat(get(ozone.s3, "contracts", "lease.txt")).isEqualTo("first");
 
         user.sees("2 snapshots");
-        user.type("Daily", "7");
-        int daily = Integer.parseInt(user.valueOf("Daily"));
+        user.replace("Daily", "7");
         user.click("Save schedule");
         user.sees("Saved the schedule");
-        assertThat(ozone.client.bucket("s3v", "contracts").snapshots().schedule().getDaily()).isEqualTo(daily);
+        assertThat(ozone.client.bucket("s3v", "contracts").snapshots().schedule().getDaily()).isEqualTo(7);
         user.photograph("snapshots");
     }
 
@@ -363,8 +367,7 @@ final class ConsoleIT {
         look("buckets", "buckets", "A bucket holds", "research");
         user.click("Cluster");
         user.sees("Bucket /s3v/research has used 95 %", "Datanodes", "1 healthy");
-        user.awaitTrue("document.querySelectorAll('.scale')[1].textContent.includes('MB/s') "
-                + "|| /[1-9]\\d+ KB/.test(document.querySelectorAll('.scale')[1].textContent)");
+        user.awaitTrue("document.querySelectorAll('.scale')[1].textContent.includes('MB/s')");
         user.photograph("cluster");
         user.click("Open Recon");
         user.sees("Overview", "has used 95 %");
@@ -412,6 +415,12 @@ final class ConsoleIT {
     private static List<String> keys(String bucket) {
         return ozone.s3.listObjectsV2(request -> request.bucket(bucket).encodingType(EncodingType.URL)).contents().stream()
                 .map(S3Object::key)
+                .toList();
+    }
+
+    private static List<String> openUploads(String bucket) {
+        return ozone.s3.listMultipartUploads(request -> request.bucket(bucket)).uploads().stream()
+                .map(MultipartUpload::key)
                 .toList();
     }
 

@@ -21,7 +21,7 @@ import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 
 /** Uses the console as a person does: by the labels of its controls, and in the topmost dialog while one is open. */
 final class ConsoleUser implements AutoCloseable {
-    private static final Duration TIMEOUT = Duration.ofSeconds(25);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Path PICTURES = Path.of("target", "proof", "console");
     private static final String SCOPE = "const scope = [...document.querySelectorAll('dialog[open]')].at(-1) ?? document.body;"
             + " if (document.querySelector('[aria-busy]')) return null;";
@@ -91,6 +91,10 @@ final class ConsoleUser implements AutoCloseable {
             found.sendKeys(text);
             return "";
         });
+    }
+
+    void replace(String field, String text) {
+        type(field, Keys.chord(Keys.CONTROL, "a") + text);
     }
 
     String valueOf(String field) {

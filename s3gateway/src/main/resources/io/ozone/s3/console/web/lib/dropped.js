@@ -1,18 +1,16 @@
 // Finds the files of a drop or a file dialog, each as { path, file }. An empty folder has a path with a slash at its end.
 
-const promised = start => new Promise(start);
-
 async function collect(entry, found) {
   const path = entry.fullPath.slice(1);
   if (entry.isFile) {
-    found.push({ path, file: await promised((resolve, reject) => entry.file(resolve, reject)) });
+    found.push({ path, file: await new Promise((resolve, reject) => entry.file(resolve, reject)) });
     return;
   }
   const before = found.length;
   const reader = entry.createReader();
   // Each call returns only some of the entries.
   for (;;) {
-    const batch = await promised((resolve, reject) => reader.readEntries(resolve, reject));
+    const batch = await new Promise((resolve, reject) => reader.readEntries(resolve, reject));
     if (batch.length === 0) {
       break;
     }

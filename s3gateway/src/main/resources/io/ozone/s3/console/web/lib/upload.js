@@ -6,7 +6,7 @@ import { element, escaped, objectUrl, onObject } from './s3.js';
 const PART_BYTES = 16 * 1024 * 1024;
 const MAX_PARTS = 10_000;
 const PARALLEL_PARTS = 3;
-const RETRY_MILLIS = [500, 2000, 8000];
+const RETRY_MILLIS = [500, 1500, 4000];
 
 /** fetch() reports no progress of a request's body. */
 function put(url, headers, body, signal, onProgress) {

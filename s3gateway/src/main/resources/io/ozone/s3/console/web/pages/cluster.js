@@ -103,6 +103,6 @@ function charts(seconds) {
         { label: 'Median', tone: 'info', value: point => point.medianMillis },
         { label: '99th percentile', tone: 'risk', value: point => point.p99Millis }],
     },
-    { title: 'Errors', format: perSecond, series: [rate('Server (5xx)', 'bad', 'serverErrors'), rate('Client (4xx)', 'warn', 'clientErrors')] },
+    { title: 'Errors', format: perSecond, series: [rate('Server (5xx)', 'bad', 'serverErrors'), rate('Client (4xx)', 'info', 'clientErrors')] },
   ].map(chart);
 }

@@ -47,8 +47,8 @@ class Folder {
   async load(next) {
     const list = this.withDeleted ? listVersions : listObjects;
     const page = await list(this.bucket, this.prefix + this.filter, { delimiter: '/', limit: PAGE_ROWS, next });
-    // The object that stands for this folder itself is no entry of it.
-    return { ...page, entries: page.entries.filter(entry => entry.key !== this.prefix && entry.latest !== false) };
+    const isThisFolder = entry => entry.key === this.prefix && entry.key.endsWith('/') && !entry.size;
+    return { ...page, entries: page.entries.filter(entry => !isThisFolder(entry) && entry.latest !== false) };
   }
 
   render() {
@@ -151,7 +151,7 @@ class Folder {
   }
 
   renderName(entry) {
-    const name = shownName(entry.key.slice(this.prefix.length));
+    const name = shownName(entry.key.slice(this.prefix.length)) || entry.key;
     if (entry.folder) {
       return link(labelled('folder', name), 'objects', { bucket: this.bucket, prefix: entry.key });
     }

@@ -21,7 +21,7 @@ export async function policies() {
       actions: button('Create policy', askToCreate, { picture: 'plus', style: 'primary' }),
     }),
     filteredTable(await listPolicies(), [
-      ['Name', ({ name, arn }) => link(labelled('shield', name), 'policy', { arn }), 'title'],
+      ['Name', ({ name, arn }) => link(labelled('shield', name), 'policy', { arn }), 'title.long'],
       ['Description', ({ description }) => description],
       ['Kind', ({ builtIn }) => builtIn ? badge('Built in') : badge('Custom', 'info')]], 'Filter policies')];
 }
@@ -31,7 +31,7 @@ function askToCreate() {
     PolicyName: data.get('name'), Description: data.get('description'), PolicyDocument: data.get('document'),
   }).then(() => `Created ${data.get('name')}`);
   ask({ title: 'Create a policy', submit: 'Create policy', style: 'wide', action },
-    h('div.columns', field('Name', input('name', POLICY_NAME)), field('Description (optional)', input('description'))),
+    h('div.columns.roomy', field('Name', input('name', POLICY_NAME)), field('Description (optional)', input('description'))),
     policyEditor('', identityTemplates()));
 }
 

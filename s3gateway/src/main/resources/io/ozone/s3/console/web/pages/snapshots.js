@@ -54,7 +54,8 @@ function askToCreate(bucket) {
   const value = `manual-${new Date().toISOString().slice(0, 19).replace(/[T:]/g, '-')}`;
   const action = data => change(bucket, 'CreateSnapshot', { Snapshot: data.get('name') }).then(() => 'Took the snapshot');
   ask({ title: `Take a snapshot of ${bucket}`, submit: 'Take snapshot', action },
-    field('Name', input('name', { value, required: true, maxlength: 255, pattern: '[^\\/]+', title: 'A name without a slash' })));
+    field('Name', input('name', { value, required: true, maxlength: 255, pattern: '[^\\/]+', title: 'A name without a slash' })))
+    .querySelector('input').select();
 }
 
 function askToRestore(bucket, Snapshot) {

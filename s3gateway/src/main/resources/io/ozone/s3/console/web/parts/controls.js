@@ -6,6 +6,7 @@ import { address } from '../lib/routes.js';
 import { icon } from '../shared/icons.js';
 
 const TOAST_MILLIS = 5000;
+const PICTURES = { good: 'check', info: 'info', warn: 'warning', bad: 'warning' };
 
 export const link = (content, page, parameters) => h('a', { href: address(page, parameters) }, content);
 export const badge = (label, tone = '') => h(`span.badge.${tone}`, label);
@@ -14,7 +15,7 @@ export const row = (...content) => h('div.row', content);
 export const labelled = (picture, content) => h('span.labelled', icon(picture), h('span.name', content));
 
 export function toast(message, tone = 'good') {
-  const shown = h(`div.toast.${tone}`, icon(tone === 'good' ? 'check' : 'warning'), h('span', message));
+  const shown = h(`div.toast.${tone}`, icon(PICTURES[tone]), h('span', message));
   // A modal dialog covers everything outside itself.
   ([...document.querySelectorAll('dialog[open] .toasts')].at(-1) ?? document.getElementById('toasts')).replaceChildren(shown);
   setTimeout(() => shown.remove(), tone === 'good' ? TOAST_MILLIS : 3 * TOAST_MILLIS);
@@ -56,7 +57,7 @@ export const empty = (picture, title, hint, actions) =>
   h('div.empty', h('span.halo', icon(picture)), h('h2', title), h('p.faint', hint), actions && row(actions));
 
 export const note = (tone, ...content) =>
-  h(`div.note.${tone}`, { role: tone === 'bad' && 'alert' }, icon(tone === 'good' ? 'check' : 'warning'), h('div', content));
+  h(`div.note.${tone}`, { role: tone === 'bad' && 'alert' }, icon(PICTURES[tone]), h('div', content));
 
 export function failure(error, retry) {
   if (isDenied(error)) {

@@ -90,7 +90,7 @@ export const keysSection = user => guardedSection('Access keys', async () => {
     keys.length === 0 ? empty('key', 'No access keys', `${user} needs a key to use the cluster.`) : table(keys, [
       ['Access key', key => [h('span.mono', key.id), isSignedInWith(key) && h('div', h('small.faint', 'You signed in with it'))], 'title'],
       ['Status', status],
-      ['Created', key => day(key.created), 'tight'],
+      ['Created', key => day(key.created), 'tight.created'],
       ['Last used', key => day(key.lastUsed) || faint('Never'), 'tight'],
       ['Expires', key => day(key.expires) || faint('Never'), 'tight'],
       ['', actionsOf, 'actions']], 'keys'));

@@ -3,6 +3,7 @@
 import { h } from '../lib/dom.js';
 import { call } from '../lib/http.js';
 import { ADMINISTRATOR, attach, listGrants, listPolicies, putInline, removeGrant } from '../lib/iam.js';
+import { onBucket } from '../lib/s3.js';
 import { bucketGrant, identityTemplates, LEVELS, recognise } from '../lib/templates.js';
 import { badge, button, empty, faint, field, guardedSection, iconButton, input, link, row, section, select, tick } from './controls.js';
 import { ask, confirm } from './dialogs.js';
@@ -32,6 +33,15 @@ export async function giveAccess(holder, bucket, data) {
     throw new Error('Full control applies to the whole bucket. Leave the folder empty, or choose another access.');
   }
   const { name, document } = bucketGrant(level, bucket, folder);
+  const [grants, missing] = await Promise.all([
+    listGrants(holder), onBucket('HEAD', bucket).then(() => false, error => error.status === 404)]);
+  if (missing) {
+    throw new Error(`There is no bucket ${bucket}. Check the name, or create the bucket first.`);
+  }
+  // A policy that somebody has edited may have a Deny.
+  if (grants.some(grant => !grant.arn && grant.name === name && !recognise(grant.document))) {
+    throw new Error(`${holder.name} has its own inline policy ${name}. Edit or remove that policy instead.`);
+  }
   await putInline(holder, name, document);
   return `${holder.name} now has access to ${bucket}: ${LEVELS[level].label.toLowerCase()}`;
 }

@@ -24,7 +24,7 @@ export function pretty(document) {
 export function policyEditor(document, templates, bucket) {
   const status = h('div', { role: 'status' });
   const area = h('textarea.code', {
-    name: 'document', rows: 16, required: true, spellcheck: 'false', autocapitalize: 'none', wrap: 'off',
+    name: 'document', rows: 13, required: true, spellcheck: 'false', autocapitalize: 'none', wrap: 'off',
     'aria-label': 'Policy in JSON', placeholder: 'Choose a template, or paste a policy in JSON',
     oninput: debounced(CHECK_MILLIS, check),
   }, pretty(document));
