@@ -15,13 +15,22 @@ final class FailedSignInPage {
             <html lang="en">
             <meta charset="utf-8">
             <meta name="viewport" content="width=device-width, initial-scale=1">
-            <meta name="color-scheme" content="light dark">
-            <title>Sign-in failed - Ozone</title>
-            <main>
-            <h1>Sign-in failed</h1>
-            <p role="alert">%s</p>
-            <p><a href="../">Back to the sign-in page</a></p>
-            </main>
+            <title>Sign-in failed &middot; Ozone</title>
+            <link rel="icon" href="../shared/icon.svg">
+            <link rel="stylesheet" href="../shared/base.css">
+            <link rel="stylesheet" href="../console.css">
+            <div class="welcome">
+              <div class="banner">
+                <div class="brand">
+                  <img src="../shared/icon.svg" alt="" width="30" height="30">Ozone<span>Console</span>
+                </div>
+              </div>
+              <main class="stack">
+                <h1>Sign-in failed</h1>
+                <div class="note bad" role="alert">%s</div>
+                <a class="button" href="../">Back to the sign-in page</a>
+              </main>
+            </div>
             </html>
             """;
 
