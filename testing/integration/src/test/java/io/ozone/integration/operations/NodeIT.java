@@ -198,6 +198,7 @@ final class NodeIT {
         peers = "a";
         start(a);
         awaitReady(a);
+        assertThat(command(a, "iam user info admin")).containsPattern("administrator +: true");
         command(a, "s3 revokesecret --user admin -y");
         a.stop();
         start(a);
