@@ -1,6 +1,5 @@
 package io.ozone.recon;
 
-
 import io.ozone.common.error.ErrorCode;
 import io.ozone.recon.api.Api;
 import io.ozone.server.ConsoleResponse;

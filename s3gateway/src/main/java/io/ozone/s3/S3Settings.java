@@ -211,8 +211,8 @@ public final class S3Settings {
             "Users can sign in to the web console through the OpenID Connect provider with this URL. An administrator"
                     + " must also create the provider in IAM. If empty, users sign in only with key pairs.");
 
-    public static final Setting<String> CONSOLE_OIDC_CLIENT_ID = Setting.text(
-            "ozone.s3g.console.oidc.client.id", "", "The web console has this client id at the provider.");
+    public static final Setting<String> CONSOLE_OIDC_CLIENT_ID =
+            Setting.text("ozone.s3g.console.oidc.client.id", "", "The web console has this client id at the provider.");
 
     public static final Setting<String> CONSOLE_OIDC_SECRET_FILE = Setting.text(
             "ozone.s3g.console.oidc.client.secret.file",

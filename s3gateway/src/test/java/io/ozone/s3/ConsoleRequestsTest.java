@@ -60,14 +60,17 @@ final class ConsoleRequestsTest extends GatewayTest {
                 assertThat(link.getRawPath().split("/")).doesNotContain(".", "..");
                 assertThat(fetch(link).body()).isEqualTo("of " + key);
             }
-            assertThat(owner.send("DELETE", "s3?" + object(bucket, key), "").statusCode()).isEqualTo(204);
+            assertThat(owner.send("DELETE", "s3?" + object(bucket, key), "").statusCode())
+                    .isEqualTo(204);
         }
-        assertThat(s3.listObjectsV2(request -> request.bucket(bucket)).contents()).isEmpty();
+        assertThat(s3.listObjectsV2(request -> request.bucket(bucket)).contents())
+                .isEmpty();
     }
 
     @Test
     void storedContentIsAnAttachmentInASandboxUnlessItIsARasterImage() {
-        for (String type : List.of("text/html", "image/svg+xml", "application/pdf", "image/png, text/html", "image/png")) {
+        for (String type :
+                List.of("text/html", "image/svg+xml", "application/pdf", "image/png, text/html", "image/png")) {
             s3.putObject(
                     request -> request.bucket(bucket)
                             .key("dir/a\"b")
@@ -75,13 +78,19 @@ final class ConsoleRequestsTest extends GatewayTest {
                             .contentDisposition("inline")
                             .cacheControl("public, max-age=999"),
                     RequestBody.fromString("<script>alert(1)</script>"));
-            for (String override : List.of("", "?response-content-type=text/html&response-content-disposition=inline")) {
-                HttpHeaders headers = owner.get("s3?" + object(bucket, "dir/a\"b") + override).headers();
+            for (String override :
+                    List.of("", "?response-content-type=text/html&response-content-disposition=inline")) {
+                HttpHeaders headers =
+                        owner.get("s3?" + object(bucket, "dir/a\"b") + override).headers();
                 boolean image = type.equals("image/png") && override.isEmpty();
-                assertThat(headers.allValues("Content-Type")).containsExactly(image ? type : "application/octet-stream");
+                assertThat(headers.allValues("Content-Type"))
+                        .containsExactly(image ? type : "application/octet-stream");
                 assertThat(headers.allValues("Content-Disposition"))
                         .containsExactly((image ? "inline" : "attachment") + "; filename*=UTF-8''a%22b");
-                assertThat(headers.allValues("Content-Security-Policy")).singleElement().asString().startsWith("sandbox;");
+                assertThat(headers.allValues("Content-Security-Policy"))
+                        .singleElement()
+                        .asString()
+                        .startsWith("sandbox;");
                 assertThat(headers.allValues("X-Content-Type-Options")).containsExactly("nosniff");
                 assertThat(headers.allValues("Cache-Control")).containsExactly("no-store");
             }
@@ -93,13 +102,17 @@ final class ConsoleRequestsTest extends GatewayTest {
     @Test
     void theCorsRulesOfABucketDoNotOpenTheConsole() {
         s3.putBucketCors(request -> request.bucket(bucket)
-                .corsConfiguration(cors -> cors.corsRules(
-                        rule -> rule.allowedOrigins("http://*").allowedMethods("GET", "PUT").allowedHeaders("*"))));
+                .corsConfiguration(cors -> cors.corsRules(rule -> rule.allowedOrigins("http://*")
+                        .allowedMethods("GET", "PUT")
+                        .allowedHeaders("*"))));
         put("key", "private");
         owner.headers.put("Origin", "http://other.example");
         owner.headers.put("Access-Control-Request-Method", "PUT");
         for (String method : List.of("GET", "OPTIONS")) {
-            assertThat(owner.send(method, "s3?" + object(bucket, "key"), "").headers().map().keySet())
+            assertThat(owner.send(method, "s3?" + object(bucket, "key"), "")
+                            .headers()
+                            .map()
+                            .keySet())
                     .noneMatch(name -> name.startsWith("access-control"));
         }
     }
@@ -109,10 +122,13 @@ final class ConsoleRequestsTest extends GatewayTest {
         put("key", "private");
         ConsoleClient ofS3 = userWith(allow("s3:List*", "*"));
         for (String read : List.of("GetBucketInfo", "ListSnapshots")) {
-            assertThat(ofS3.get("api?/" + bucket + "?Action=" + read).statusCode()).isEqualTo(403);
+            assertThat(ofS3.get("api?/" + bucket + "?Action=" + read).statusCode())
+                    .isEqualTo(403);
         }
-        assertThat(ofS3.json("GET", LIST_BUCKETS + "&Prefix=" + bucket).findValues("info")).isEmpty();
-        assertThat(ofS3.send("POST", "api?/" + bucket + "/key?Action=CreateShareLink&Seconds=1", "").statusCode())
+        assertThat(ofS3.json("GET", LIST_BUCKETS + "&Prefix=" + bucket).findValues("info"))
+                .isEmpty();
+        assertThat(ofS3.send("POST", "api?/" + bucket + "/key?Action=CreateShareLink&Seconds=1", "")
+                        .statusCode())
                 .isEqualTo(403);
 
         gateway.store.addSecret("AKIDDEFAULT", "secret", "with-default-rights");
@@ -127,7 +143,8 @@ final class ConsoleRequestsTest extends GatewayTest {
                     .containsExactly(action);
         }
         assertThat(allowedChanges(owner)).hasSameSizeAs(CHANGES.keySet());
-        assertThat(owner.get("api?/" + bucket + "?Action=DeleteSnapshot&Snapshot=s").body())
+        assertThat(owner.get("api?/" + bucket + "?Action=DeleteSnapshot&Snapshot=s")
+                        .body())
                 .as("a change by GET")
                 .contains("DeleteSnapshot&apos; is not implemented");
     }
@@ -157,13 +174,17 @@ final class ConsoleRequestsTest extends GatewayTest {
                 """.formatted(name)));
         s3.createBucket(request -> request.bucket("unrelated"));
 
-        assertThat(client.json("GET", LIST_BUCKETS).findValuesAsString("name")).containsExactly(bucket, "shared-by-policy");
+        assertThat(client.json("GET", LIST_BUCKETS).findValuesAsString("name"))
+                .containsExactly(bucket, "shared-by-policy");
         assertThat(client.get("api?/" + bucket + "?Action=ListUsableFolders").body())
                 .isEqualTo("{\"folders\":[\"home/" + name + "/\"]}");
-        assertThat(client.get("api?/shared-by-policy?Action=ListUsableFolders").body()).isEqualTo("{\"folders\":[]}");
+        assertThat(client.get("api?/shared-by-policy?Action=ListUsableFolders").body())
+                .isEqualTo("{\"folders\":[]}");
         assertThat(client.get("s3?/").statusCode()).isEqualTo(403);
         assertThat(client.get("s3?/" + bucket).statusCode()).isEqualTo(403);
-        assertThat(userWith(allow("s3:ListAllMyBuckets", "*")).json("GET", LIST_BUCKETS).findValuesAsString("name"))
+        assertThat(userWith(allow("s3:ListAllMyBuckets", "*"))
+                        .json("GET", LIST_BUCKETS)
+                        .findValuesAsString("name"))
                 .contains("unrelated");
     }
 
@@ -191,7 +212,8 @@ final class ConsoleRequestsTest extends GatewayTest {
         String id = iam.run(rows -> Roles.create(rows, "readers", trust)).getId();
         iam.change(rows -> Grants.putInline(rows, Kind.ROLE, "readers", "policy", policy(allow("s3:GetObject", "*"))));
         SessionTokens.Issued session = new SessionTokens(new KeyRing(gateway.store, gateway.clock), gateway.clock)
-                .issueForWebIdentity(new AssumedRole("readers", id, 0, "", Map.of()), Duration.ofHours(1), "dana", "", true);
+                .issueForWebIdentity(
+                        new AssumedRole("readers", id, 0, "", Map.of()), Duration.ofHours(1), "dana", "", true);
         ConsoleClient client = new ConsoleClient(gateway.gateway);
         client.useToken(session.token());
 
@@ -236,7 +258,8 @@ final class ConsoleRequestsTest extends GatewayTest {
         iam.change(rows -> Grants.putInline(rows, Kind.USER, name, "policy", policy(statement)));
         AccessKeys.Created key = iam.run(rows -> AccessKeys.create(rows, name, keyExpiresMillis));
         ConsoleClient client = new ConsoleClient(gateway.gateway);
-        assertThat(client.signIn(key.key().getName(), key.secret()).statusCode()).isEqualTo(200);
+        assertThat(client.signIn(key.key().getName(), key.secret()).statusCode())
+                .isEqualTo(200);
         return client;
     }
 

@@ -44,7 +44,10 @@ final class ConsoleSessionsTest {
         assertThat(browser.get("s3?/").body()).contains("InvalidToken");
         assertThat(browser.json("GET", "session").get("signedIn").asBoolean()).isFalse();
 
-        assertThat(browser.signIn(ACCESS_ID, SECRET).headers().firstValue("Set-Cookie").orElseThrow())
+        assertThat(browser.signIn(ACCESS_ID, SECRET)
+                        .headers()
+                        .firstValue("Set-Cookie")
+                        .orElseThrow())
                 .startsWith("ozone-console-" + URI.create(browser.origin).getPort() + "=")
                 .contains("; Path=/console;", "; HttpOnly", "; SameSite=Strict")
                 .doesNotContain("; Secure");
@@ -63,7 +66,10 @@ final class ConsoleSessionsTest {
     void theCookieIsSecureBehindAProxyWithTls() {
         browser.headers.put("X-Forwarded-Proto", "https");
         browser.headers.put("Origin", browser.origin.replace("http:", "https:"));
-        assertThat(browser.signIn(ACCESS_ID, SECRET).headers().firstValue("Set-Cookie").orElseThrow())
+        assertThat(browser.signIn(ACCESS_ID, SECRET)
+                        .headers()
+                        .firstValue("Set-Cookie")
+                        .orElseThrow())
                 .startsWith("__Secure-")
                 .endsWith("; Secure");
         assertThat(browser.get("s3?/").statusCode()).isEqualTo(200);
@@ -72,7 +78,10 @@ final class ConsoleSessionsTest {
     @Test
     void signingOutEndsTheSessionAlsoForACopyOfTheCookie() {
         browser.signIn(ACCESS_ID, SECRET);
-        assertThat(browser.send("DELETE", "session", "").headers().firstValue("Set-Cookie").orElseThrow())
+        assertThat(browser.send("DELETE", "session", "")
+                        .headers()
+                        .firstValue("Set-Cookie")
+                        .orElseThrow())
                 .contains("Max-Age=0");
         assertThat(browser.get("s3?/").body()).contains("InvalidToken");
     }
@@ -85,17 +94,20 @@ final class ConsoleSessionsTest {
         browser.signIn(key.key().getName(), key.secret());
         browser.headers.put("Content-Type", "application/x-www-form-urlencoded");
 
-        String form = "Version=2010-05-08&Action=UpdateAccessKey&Status=Inactive&AccessKeyId=" + key.key().getName();
+        String form = "Version=2010-05-08&Action=UpdateAccessKey&Status=Inactive&AccessKeyId="
+                + key.key().getName();
         assertThat(browser.send("POST", "s3?/", form).statusCode()).isEqualTo(200);
 
         assertThat(browser.get("api?/?Action=GetConsoleUser").body()).contains("InvalidClientTokenId");
-        assertThat(browser.signIn(key.key().getName(), key.secret()).statusCode()).isEqualTo(403);
+        assertThat(browser.signIn(key.key().getName(), key.secret()).statusCode())
+                .isEqualTo(403);
     }
 
     @Test
     void onlyConsoleTokensWorkAsCookiesAndOnlyOnTheConsolePort() {
         browser.signIn(ACCESS_ID, SECRET);
-        assertThat(ConsoleClient.send("GET", gateway.endpoint().resolve("/"), browser.headers, "").statusCode())
+        assertThat(ConsoleClient.send("GET", gateway.endpoint().resolve("/"), browser.headers, "")
+                        .statusCode())
                 .isEqualTo(403);
 
         browser.headers.merge("Cookie", browser.headers.get("Cookie"), (one, planted) -> one + "; " + planted);
@@ -124,7 +136,9 @@ final class ConsoleSessionsTest {
             assertThat(browser.send("DELETE", "session", "").statusCode()).isEqualTo(403);
             assertThat(browser.signIn(ACCESS_ID, SECRET).statusCode()).isEqualTo(403);
         }
-        assertThat(browser.get("s3?/").statusCode()).as("a read from the same site").isEqualTo(403);
+        assertThat(browser.get("s3?/").statusCode())
+                .as("a read from the same site")
+                .isEqualTo(403);
         assertThat(gateway.s3.listBuckets().buckets()).isEmpty();
     }
 
@@ -167,12 +181,13 @@ final class ConsoleSessionsTest {
             browser.send("PUT", "s3?/audited", "");
             browser.send("POST", "api?/audited?Action=CreateSnapshot&Snapshot=monday", "");
 
-            Awaitility.await().untilAsserted(() -> assertThat(lines)
-                    .anyMatch(line -> line.matches(".*CONSOLE_SIGN_IN.*AKIDTEST.*FAILURE.*"))
-                    .anyMatch(line -> line.matches(".*alice.*CONSOLE_SIGN_IN.*SUCCESS.*"))
-                    .anyMatch(line -> line.matches(".*alice.*CREATE_BUCKET.*audited.*SUCCESS.*"))
-                    .anyMatch(line -> line.matches(".*alice.*CREATE_SNAPSHOT.*audited.*monday.*"))
-                    .noneMatch(line -> line.contains(SECRET) || line.contains(browser.token())));
+            Awaitility.await()
+                    .untilAsserted(() -> assertThat(lines)
+                            .anyMatch(line -> line.matches(".*CONSOLE_SIGN_IN.*AKIDTEST.*FAILURE.*"))
+                            .anyMatch(line -> line.matches(".*alice.*CONSOLE_SIGN_IN.*SUCCESS.*"))
+                            .anyMatch(line -> line.matches(".*alice.*CREATE_BUCKET.*audited.*SUCCESS.*"))
+                            .anyMatch(line -> line.matches(".*alice.*CREATE_SNAPSHOT.*audited.*monday.*"))
+                            .noneMatch(line -> line.contains(SECRET) || line.contains(browser.token())));
         } finally {
             logger.detachAppender(appender);
             logger.setLevel(before);
@@ -184,7 +199,8 @@ final class ConsoleSessionsTest {
     void stalledRequestsDoNotStarveTheHealthChecks() throws IOException {
         browser.signIn(ACCESS_ID, SECRET);
         URI console = URI.create(browser.origin);
-        StringBuilder head = new StringBuilder("POST /console/s3?/ HTTP/1.1\r\nHost: " + console.getAuthority() + "\r\n");
+        StringBuilder head =
+                new StringBuilder("POST /console/s3?/ HTTP/1.1\r\nHost: " + console.getAuthority() + "\r\n");
         browser.headers.forEach((name, value) -> head.append(name + ": " + value + "\r\n"));
         head.append("Content-Type: application/x-www-form-urlencoded\r\nContent-Length: 9\r\n");
         head.append("Expect: 100-continue\r\n\r\n");

@@ -41,7 +41,8 @@ public final class OtherConsoles {
             return "http://" + console + "/";
         }
         int colon = console.lastIndexOf(':');
-        return "https://" + console.substring(0, colon + 1) + (Integer.parseInt(console.substring(colon + 1)) + 1) + "/";
+        return "https://" + console.substring(0, colon + 1) + (Integer.parseInt(console.substring(colon + 1)) + 1)
+                + "/";
     }
 
     /** host:port of each console, by the daemon's name. */
@@ -66,11 +67,7 @@ public final class OtherConsoles {
         settings.text("ozone.s3g.webadmin.http-address").ifPresent(own -> put(found, S3_GATEWAY, own, "", S3_PORT));
         settings.text("ozone.recon.address")
                 .ifPresent(service -> put(
-                        found,
-                        RECON,
-                        settings.text("ozone.recon.http-address").orElse(""),
-                        service,
-                        RECON_PORT));
+                        found, RECON, settings.text("ozone.recon.http-address").orElse(""), service, RECON_PORT));
         return found;
     }
 

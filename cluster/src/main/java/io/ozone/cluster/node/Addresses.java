@@ -13,4 +13,10 @@ import java.util.Optional;
  * @param configuration the directory for {@code ozone --config}
  * @param root the certificate that HTTPS clients must trust; empty without security
  */
-public record Addresses(String host, List<String> s3, Optional<String> console, Settings settings, Path configuration, Optional<Path> root) {}
+public record Addresses(
+        String host,
+        List<String> s3,
+        Optional<String> console,
+        Settings settings,
+        Path configuration,
+        Optional<Path> root) {}

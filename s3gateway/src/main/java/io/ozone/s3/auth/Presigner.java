@@ -83,7 +83,15 @@ public final class Presigner {
         query.add(new Parameter("X-Amz-Expires", Long.toString(seconds)));
         query.add(new Parameter("X-Amz-SignedHeaders", "host"));
         Claim claim = new Claim(
-                accessId, scope, List.of("host"), "", timestamp, now.toEpochMilli(), Claim.UNSIGNED_PAYLOAD, true, seconds);
+                accessId,
+                scope,
+                List.of("host"),
+                "",
+                timestamp,
+                now.toEpochMilli(),
+                Claim.UNSIGNED_PAYLOAD,
+                true,
+                seconds);
         String host = endpoint.substring(endpoint.indexOf("://") + "://".length());
         query.add(new Parameter(
                 QueryClaim.SIGNATURE, signature(new RequestTarget(rawPath, "", "", query), host, claim, secret)));
@@ -93,7 +101,8 @@ public final class Presigner {
     private String signature(RequestTarget target, String host, Claim claim, String secret) {
         String request = CanonicalRequest.hash(
                 "GET", target.rawPath(), target, HttpFields.build().add("host", host), claim, StandardCharsets.UTF_8);
-        String toSign = String.join("\n", Claim.ALGORITHM, claim.timestamp(), claim.scope().text(), request);
+        String toSign = String.join(
+                "\n", Claim.ALGORITHM, claim.timestamp(), claim.scope().text(), request);
         return Crypto.hex(Crypto.hmac(keys.of(secret, claim.scope()), toSign));
     }
 

@@ -99,7 +99,9 @@ public final class ConsoleActions {
                                 "policies", allows(exchange, caller, "iam:ListPolicies", Kind.POLICY.arn("")),
                                 "createBucket",
                                         authorizer.allowsWithoutBucket(
-                                                exchange, caller, AccessRequest.aside("s3:CreateBucket", "*", "", ""))));
+                                                exchange,
+                                                caller,
+                                                AccessRequest.aside("s3:CreateBucket", "*", "", ""))));
     }
 
     private void requireClusterState(Exchange exchange, Identity caller) {

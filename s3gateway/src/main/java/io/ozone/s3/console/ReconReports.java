@@ -46,7 +46,9 @@ final class ReconReports {
             report.put("problems", get("/problems"));
             report.put("state", get("/clusterState"));
         } catch (StatusRuntimeException e) {
-            report.put("failure", String.valueOf(Rpc.fromStatus(e, "Recon " + address).getMessage()));
+            report.put(
+                    "failure",
+                    String.valueOf(Rpc.fromStatus(e, "Recon " + address).getMessage()));
         }
         return report;
     }

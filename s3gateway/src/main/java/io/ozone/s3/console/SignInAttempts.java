@@ -37,7 +37,10 @@ final class SignInAttempts {
     }
 
     private static Caffeine<Object, Object> cache(Clock clock) {
-        return Caffeine.newBuilder().maximumSize(MAX_KEPT).expireAfterWrite(MEMORY).ticker(clock::nanos);
+        return Caffeine.newBuilder()
+                .maximumSize(MAX_KEPT)
+                .expireAfterWrite(MEMORY)
+                .ticker(clock::nanos);
     }
 
     /** How long each attempt from this address is held back. */

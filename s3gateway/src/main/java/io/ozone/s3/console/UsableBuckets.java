@@ -107,7 +107,9 @@ record UsableBuckets(BucketAuthorizer authorizer, Clock clock) {
     private List<String> folders(Exchange exchange, Identity caller, String bucket) {
         Question question = new ActionContext(exchange, caller, S3Actions.LIST_BUCKET, bucket, clock.millis());
         List<String> suggested = new ArrayList<>(authorizer.prefixesOfPolicy(bucket, question));
-        caller.rights().grants().forEach(grant -> suggested.addAll(grant.policy().prefixes(question)));
+        caller.rights()
+                .grants()
+                .forEach(grant -> suggested.addAll(grant.policy().prefixes(question)));
         return suggested.stream()
                 .filter(prefix -> !prefix.isEmpty())
                 .distinct()

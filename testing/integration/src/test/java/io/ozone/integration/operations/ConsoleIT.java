@@ -116,7 +116,8 @@ final class ConsoleIT {
             try (S3Client s3 = ozone.s3(key)) {
                 assertThat(get(s3, "reports", "q1.csv")).isEqualTo("figures");
                 assertRefused("AccessDenied", () -> s3.listObjectsV2(request -> request.bucket("payroll")));
-                Runnable write = () -> s3.putObject(request -> request.bucket("reports").key(name), RequestBody.empty());
+                Runnable write =
+                        () -> s3.putObject(request -> request.bucket("reports").key(name), RequestBody.empty());
                 if (name.equals("dmitri")) {
                     write.run();
                 } else {
@@ -168,7 +169,8 @@ final class ConsoleIT {
         user.sees("This bucket is empty");
         user.photograph("empty-bucket");
 
-        Path folder = Files.createDirectories(directory.resolve("trip 2030/day 1")).getParent();
+        Path folder =
+                Files.createDirectories(directory.resolve("trip 2030/day 1")).getParent();
         Files.createDirectory(folder.resolve("empty"));
         Files.writeString(folder.resolve("day 1/a+b.txt"), "nested");
         Path page = Files.writeString(directory.resolve(ODD_NAME), PAGE);
@@ -223,7 +225,9 @@ final class ConsoleIT {
 
         user.cutOff("partNumber=2");
         user.choose(dropped, kept);
-        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> openUploads("videos").contains("dropped.mp4"));
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> openUploads("videos").contains("dropped.mp4"));
         user.photograph("uploading");
         user.click("Cancel dropped.mp4");
         user.sees("kept.mp4", "The gateway does not answer");
@@ -233,9 +237,13 @@ final class ConsoleIT {
         user.cutOff("");
 
         assertThat(keys("videos")).containsExactly("kept.mp4");
-        assertThat(ozone.s3.getObjectAsBytes(request -> request.bucket("videos").key("kept.mp4")).asByteArray())
+        assertThat(ozone.s3
+                        .getObjectAsBytes(request -> request.bucket("videos").key("kept.mp4"))
+                        .asByteArray())
                 .isEqualTo(content);
-        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> openUploads("videos").isEmpty());
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> openUploads("videos").isEmpty());
     }
 
     @Test
@@ -282,7 +290,12 @@ final class ConsoleIT {
         user.replace("Daily", "7");
         user.click("Save schedule");
         user.sees("Saved the schedule");
-        assertThat(ozone.client.bucket("s3v", "contracts").snapshots().schedule().getDaily()).isEqualTo(7);
+        assertThat(ozone.client
+                        .bucket("s3v", "contracts")
+                        .snapshots()
+                        .schedule()
+                        .getDaily())
+                .isEqualTo(7);
         user.photograph("snapshots");
     }
 
@@ -309,7 +322,9 @@ final class ConsoleIT {
         BucketInfo bucket = ozone.client.bucketInfo("s3v", "website");
         assertThat(bucket.spaceQuota()).isEqualTo(2L << 30);
         assertThat(bucket.replication().getCode().getData()).isEqualTo(6);
-        assertThat(ozone.s3.getBucketLifecycleConfiguration(request -> request.bucket("website")).rules())
+        assertThat(ozone.s3
+                        .getBucketLifecycleConfiguration(request -> request.bucket("website"))
+                        .rules())
                 .extracting(rule -> rule.filter().prefix())
                 .containsExactly("logs & <tmp>/", "drafts/");
 
@@ -321,7 +336,11 @@ final class ConsoleIT {
         user.click("Save policy");
         user.sees("Remove policy");
         user.photograph("access");
-        try (InputStream open = ozone.cluster.s3Endpoint().resolve("/website/index.html").toURL().openStream()) {
+        try (InputStream open = ozone.cluster
+                .s3Endpoint()
+                .resolve("/website/index.html")
+                .toURL()
+                .openStream()) {
             assertThat(open).hasContent("welcome");
         }
 
@@ -345,11 +364,14 @@ final class ConsoleIT {
         createBucket("research");
         ozone.s3.putBucketVersioning(request -> request.bucket("research")
                 .versioningConfiguration(versioning -> versioning.status(BucketVersioningStatus.ENABLED)));
-        IntStream.range(0, 105).parallel().forEach(i -> put("research", "climate/stations/%03d.csv".formatted(i), "" + i));
+        IntStream.range(0, 105)
+                .parallel()
+                .forEach(i -> put("research", "climate/stations/%03d.csv".formatted(i), "" + i));
         List.of("models/v1.bin", "notebooks/a.ipynb").forEach(key -> put("research", "climate/" + key, "x"));
         Map.of("README.md", 2_900, "forecast-2030.parquet", 5_400_000, "report.pdf", 840_000, "summary.csv", 61_000)
                 .forEach((name, bytes) -> put("research", "climate/" + name, "x".repeat(bytes)));
-        ozone.s3.putObject(request -> request.bucket("research").key("climate/heat-map.png"), RequestBody.fromBytes(image()));
+        ozone.s3.putObject(
+                request -> request.bucket("research").key("climate/heat-map.png"), RequestBody.fromBytes(image()));
 
         user.open("objects?bucket=research&prefix=climate/stations/");
         user.sees("099.csv", "Page 1");
@@ -413,7 +435,11 @@ final class ConsoleIT {
     }
 
     private static List<String> keys(String bucket) {
-        return ozone.s3.listObjectsV2(request -> request.bucket(bucket).encodingType(EncodingType.URL)).contents().stream()
+        return ozone
+                .s3
+                .listObjectsV2(request -> request.bucket(bucket).encodingType(EncodingType.URL))
+                .contents()
+                .stream()
                 .map(S3Object::key)
                 .toList();
     }
@@ -427,6 +453,7 @@ final class ConsoleIT {
     private static void assertRefused(String code, Runnable request) {
         assertThatThrownBy(request::run)
                 .isInstanceOfSatisfying(
-                        S3Exception.class, e -> assertThat(e.awsErrorDetails().errorCode()).isEqualTo(code));
+                        S3Exception.class,
+                        e -> assertThat(e.awsErrorDetails().errorCode()).isEqualTo(code));
     }
 }

@@ -46,7 +46,8 @@ final class ConsoleUploadSoakIT {
             user.seesWithin(Duration.ofMinutes(15), "Uploaded 1 file", "Done · 1 GB");
 
             CRC32C read = new CRC32C();
-            try (InputStream in = ozone.s3.getObject(request -> request.bucket("large").key("large.bin"))) {
+            try (InputStream in =
+                    ozone.s3.getObject(request -> request.bucket("large").key("large.bin"))) {
                 assertThat(new CheckedInputStream(in, read).transferTo(OutputStream.nullOutputStream()))
                         .isEqualTo((long) MEGABYTES << 20);
             }

@@ -23,8 +23,9 @@ import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 final class ConsoleUser implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Path PICTURES = Path.of("target", "proof", "console");
-    private static final String SCOPE = "const scope = [...document.querySelectorAll('dialog[open]')].at(-1) ?? document.body;"
-            + " if (document.querySelector('[aria-busy]')) return null;";
+    private static final String SCOPE =
+            "const scope = [...document.querySelectorAll('dialog[open]')].at(-1) ?? document.body;"
+                    + " if (document.querySelector('[aria-busy]')) return null;";
 
     private final Browser browser = new Browser();
     private final ChromeDriver driver = browser.driver();
@@ -65,15 +66,19 @@ final class ConsoleUser implements AutoCloseable {
 
     /** @param row a text in the row or list item that has the control; empty = anywhere */
     void clickIn(String row, String label) {
-        act("""
+        act(
+                """
                 const rows = arguments[0] ? [...scope.querySelectorAll('tr, li')] : [scope];
                 return rows.filter(one => one.textContent.includes(arguments[0]))
                     .flatMap(one => [...one.querySelectorAll('a, button, input, .tick > span > span')])
                     .find(one => one.checkVisibility() && (one.ariaLabel ?? one.textContent) === arguments[1]);
-                """, clicked -> {
-            clicked.click();
-            return "";
-        }, row, label);
+                """,
+                clicked -> {
+                    clicked.click();
+                    return "";
+                },
+                row,
+                label);
     }
 
     /** Submits the dialog's form, and waits until the dialog has closed. */
@@ -81,9 +86,10 @@ final class ConsoleUser implements AutoCloseable {
         WebElement dialog = (WebElement) driver.executeScript("return [...document.querySelectorAll('dialog')].at(-1)");
         String id = dialog.getDomAttribute("aria-labelledby");
         click(label);
-        await(TIMEOUT).untilAsserted(() -> assertThat(
-                        driver.executeScript("return document.getElementById(arguments[0])?.closest('dialog').innerText", id))
-                .isNull());
+        await(TIMEOUT)
+                .untilAsserted(() -> assertThat(driver.executeScript(
+                                "return document.getElementById(arguments[0])?.closest('dialog').innerText", id))
+                        .isNull());
     }
 
     void type(String field, String text) {
@@ -102,7 +108,8 @@ final class ConsoleUser implements AutoCloseable {
     }
 
     private String atField(String name, Function<WebElement, String> action) {
-        return act("return [...scope.querySelectorAll('[name]')].find(one => one.name === arguments[0]);", action, name);
+        return act(
+                "return [...scope.querySelectorAll('[name]')].find(one => one.name === arguments[0]);", action, name);
     }
 
     private String act(String script, Function<WebElement, String> action, Object... arguments) {
@@ -210,7 +217,8 @@ final class ConsoleUser implements AutoCloseable {
     /** Errors of scripts, and what the page's policy has blocked. Refused requests are part of normal use. */
     List<String> errors() {
         return browser.errors().stream()
-                .filter(message -> !message.matches("(?s).*/console/(s3\\?|api\\?|session).* Failed to load resource.*"))
+                .filter(message ->
+                        !message.matches("(?s).*/console/(s3\\?|api\\?|session).* Failed to load resource.*"))
                 .toList();
     }
 
