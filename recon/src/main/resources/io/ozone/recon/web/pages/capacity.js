@@ -36,7 +36,7 @@ function whenFull(forecast) {
 
 /** The forecast reaches at most as far ahead as the samples reach back. */
 function chart(points, forecast) {
-  const width = contentWidth() - 34;
+  const width = contentWidth() - 40;
   const last = points.at(-1);
   const end = Math.min(forecast?.fullAtMillis ?? last.time, 2 * last.time - points[0].time);
   const ahead = { ...last, time: end, used: last.used + (forecast?.bytesPerDay ?? 0) * (end - last.time) / DAY_MILLIS };
@@ -54,7 +54,8 @@ function chart(points, forecast) {
   draw('line', line('used')(points));
   draw('line forecast', line('used')([last, ahead]));
   for (const field of ['capacity', 'used']) {
-    svg.append('text').attr('x', MARGIN.left + 8).attr('y', y(points[0][field]) + (field === 'used' ? 16 : -6)).text(field);
+    const below = field === 'used' && y(points[0].used) + 20 < y(0);
+    svg.append('text').attr('x', MARGIN.left + 8).attr('y', y(points[0][field]) + (below ? 16 : -6)).text(field);
   }
   const timeFormat = d3.utcFormat(end - points[0].time > 7 * DAY_MILLIS ? '%b %d' : '%a %H:%M');
   svg.append('g').attr('transform', `translate(0,${y(0)})`).call(d3.axisBottom(x).ticks(width / 160).tickFormat(timeFormat));
