@@ -316,6 +316,7 @@ public final class DatanodeServer implements AutoCloseable {
                 settings.get(DatanodeSettings.DELETING_INTERVAL),
                 new DuplicateCleanup(
                         containers,
+                        detachment::detach,
                         new DiskPace(settings.get(DatanodeSettings.REPLICATION_BANDWIDTH), clientDelay, clock)));
 
         if (settings.get(DatanodeSettings.DISK_BALANCER)) {

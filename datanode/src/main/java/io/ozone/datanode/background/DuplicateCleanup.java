@@ -1,5 +1,6 @@
 package io.ozone.datanode.background;
 
+import java.util.function.Predicate;
 import io.ozone.common.error.OzoneException;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
@@ -24,11 +25,14 @@ public final class DuplicateCleanup implements PeriodicTasks.Task {
     private static final Logger LOG = LoggerFactory.getLogger(DuplicateCleanup.class);
 
     private final Containers containers;
+    private final Predicate<Container> detach;
     private final DiskPace pace;
     /** The report of the replica in use when it could not replace the duplicate. A merge may complete it later. */
     private final Map<Container, ContainerReport> compared = new HashMap<>();
 
-    public DuplicateCleanup(Containers containers, DiskPace pace) {
+    /** @param detach returns false while a pipeline's log needs the replica */
+    public DuplicateCleanup(Containers containers, Predicate<Container> detach, DiskPace pace) {
+        this.detach = detach;
         this.containers = containers;
         this.pace = pace;
     }
@@ -42,6 +46,13 @@ public final class DuplicateCleanup implements PeriodicTasks.Task {
                 continue;
             }
             try {
+                if (Duplicates.hasLaterDeletions(duplicate, used.get())) {
+                    if (!detach.test(used.get())) {
+                        continue;
+                    }
+                    Duplicates.passOnDeletions(duplicate, used.get());
+                    containers.changed(duplicate.id());
+                }
                 if (!Duplicates.isRedundant(duplicate, used.get())) {
                     compared.put(duplicate, before);
                 } else if (isIntact(used.get())) {

@@ -21,6 +21,7 @@ import org.slf4j.LoggerFactory;
 public final class Duplicates {
     private static final Logger LOG = LoggerFactory.getLogger(Duplicates.class);
     private static final int MOST_NAMED = 10;
+    private static final int DELETIONS_IN_BATCH = 1_000;
 
     private final List<Container> replicas = new ArrayList<>();
 
@@ -28,12 +29,13 @@ public final class Duplicates {
 
     /**
      * Whether both replicas are closed and of the same index, and each block of the duplicate is in the replica in use
-     * or was deleted there. Reads no data.
+     * or was deleted there. The replica in use must also have the duplicate's deletions. Reads no data.
      */
     public static boolean isRedundant(Container duplicate, Container used) {
         if (duplicate.state() != ContainerState.CONTAINER_CLOSED
                 || used.state() != ContainerState.CONTAINER_CLOSED
-                || duplicate.replicaIndex() != used.replicaIndex()) {
+                || duplicate.replicaIndex() != used.replicaIndex()
+                || hasLaterDeletions(duplicate, used)) {
             return false;
         }
         long blocks = 0;
@@ -44,6 +46,24 @@ public final class Duplicates {
         }
         // Rows that are lost prove nothing.
         return blocks >= duplicate.stats().getBlockCount() && used.knowsLostBlocksOf(duplicate);
+    }
+
+    /** SCM may have forgotten these deletions, and the duplicate may be the only replica that has them. */
+    public static boolean hasLaterDeletions(Container duplicate, Container used) {
+        return duplicate.state() == ContainerState.CONTAINER_CLOSED
+                && used.state() == ContainerState.CONTAINER_CLOSED
+                && duplicate.stats().getDeletedTransaction() > used.stats().getDeletedTransaction();
+    }
+
+    /** As a merge does with the deletions of a peer. No pipeline's log may need the replica in use any more. */
+    public static void passOnDeletions(Container duplicate, Container used) {
+        List<Long> deleted = DeletedBlocks.list(duplicate, 0, DELETIONS_IN_BATCH);
+        while (!deleted.isEmpty()) {
+            BlockChanges.deleteAsPeer(used, deleted);
+            long last = deleted.get(deleted.size() - 1);
+            deleted = last == Long.MAX_VALUE ? List.of() : DeletedBlocks.list(duplicate, last + 1, DELETIONS_IN_BATCH);
+        }
+        BlockChanges.caughtUp(used, duplicate.stats().getDeletedTransaction(), 0);
     }
 
     private static boolean isKept(CommittedBlocks.Row row, Container used) {

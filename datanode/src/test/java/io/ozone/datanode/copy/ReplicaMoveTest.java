@@ -344,7 +344,7 @@ class ReplicaMoveTest {
     }
 
     private void cleanUp() {
-        new DuplicateCleanup(containers, new DiskPace(0, new ClientDelay(Clock.SYSTEM), Clock.SYSTEM)).run();
+        new DuplicateCleanup(containers, replica -> true, new DiskPace(0, new ClientDelay(Clock.SYSTEM), Clock.SYSTEM)).run();
     }
 
     private List<String> remarks() {
@@ -383,7 +383,7 @@ class ReplicaMoveTest {
     void aDuplicateIsComparedWhenTheOtherIsRepaired() throws IOException {
         duplicate();
         DuplicateCleanup cleanup =
-                new DuplicateCleanup(containers, new DiskPace(0, new ClientDelay(Clock.SYSTEM), Clock.SYSTEM));
+                new DuplicateCleanup(containers, replica -> true, new DiskPace(0, new ClientDelay(Clock.SYSTEM), Clock.SYSTEM));
         containers.get(1).damage("a read has failed");
         cleanup.run();
         assertThat(dataFiles()).hasSize(2);
@@ -398,7 +398,7 @@ class ReplicaMoveTest {
     void aDuplicateIsComparedAgainWhenTheOtherHasGotItsBlock() throws IOException {
         duplicate();
         DuplicateCleanup cleanup =
-                new DuplicateCleanup(containers, new DiskPace(0, new ClientDelay(Clock.SYSTEM), Clock.SYSTEM));
+                new DuplicateCleanup(containers, replica -> true, new DiskPace(0, new ClientDelay(Clock.SYSTEM), Clock.SYSTEM));
         Container used = containers.get(1);
         var row =
                 used.block(BlockId.newBuilder().setContainerId(1).setLocalId(2).build(), 0);
@@ -430,6 +430,22 @@ class ReplicaMoveTest {
 
         cleanUp();
 
+        assertThat(remarks()).isEmpty();
+        assertAfterAKill(used.volume(), 1L, 3L);
+    }
+
+    /** While its disk was away, the datanode got a copy of a replica that had missed the deletion. */
+    @Test
+    void aDuplicatePassesOnItsDeletionsBeforeItIsDeleted() throws IOException {
+        duplicate();
+        Container used = containers.get(1);
+        BlockChanges.delete(containers.duplicates().get(0), new BlockDeletion(List.of(2L), 7, 0), PIPELINE, 0, null);
+        new DuplicateCleanup(containers, replica -> false, new DiskPace(0, new ClientDelay(Clock.SYSTEM), Clock.SYSTEM)).run();
+        assertThat(dataFiles()).hasSize(2);
+
+        cleanUp();
+
+        assertThat(used.stats().getDeletedTransaction()).isEqualTo(7);
         assertThat(remarks()).isEmpty();
         assertAfterAKill(used.volume(), 1L, 3L);
     }
