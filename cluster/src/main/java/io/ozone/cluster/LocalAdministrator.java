@@ -1,5 +1,9 @@
 package io.ozone.cluster;
 
+import io.ozone.cli.S3Secrets;
+import io.ozone.common.time.Clock;
+import io.ozone.s3.iam.Users;
+import io.ozone.s3.iam.Iam;
 import io.ozone.client.OzoneClient;
 import io.ozone.cluster.node.FirstAdministrator;
 import io.ozone.common.error.ErrorCode;
@@ -53,7 +57,11 @@ final class LocalAdministrator {
 
     /** OM activates a new cluster version some time after SCM, so the attempts continue in the background. */
     void appoint(BooleanSupplier stopping) {
-        if (exposed || attempt()) {
+        if (exposed) {
+            withdraw();
+            return;
+        }
+        if (attempt()) {
             return;
         }
         Thread later = new Thread(
@@ -67,6 +75,22 @@ final class LocalAdministrator {
         later.start();
     }
 
+    /** An earlier start, on loopback or with another secret, may have appointed the user. */
+    private void withdraw() {
+        if (isAdministrator(cluster, user)) {
+            try (OzoneClient client = cluster.client()) {
+                new Iam(client.identities(), Clock.SYSTEM).change(rows -> Users.withdrawFirstAdministrator(rows, user));
+            }
+        }
+    }
+
+    /** Whether an operator has deleted this administrator's key. A restart must not bring it back. */
+    static boolean isRevoked(EmbeddedCluster cluster, String accessKey) {
+        try (OzoneClient client = cluster.client()) {
+            return !S3Secrets.exists(client, accessKey) && isAdministrator(cluster, accessKey);
+        }
+    }
+
     private boolean attempt() {
         try (OzoneClient client = cluster.client()) {
             return FirstAdministrator.appoint(client, user);
@@ -76,18 +100,18 @@ final class LocalAdministrator {
         }
     }
 
-    /** What the operator must know about a public secret. An earlier start on loopback may have appointed its user. */
+    /** What the operator must know about a public secret. A group may make its user an administrator. */
     Optional<String> warning() {
         if (!exposed) {
             return Optional.empty();
         }
         return Optional.of(
-                isAdministrator()
+                isAdministrator(cluster, user)
                         ? "WARNING: this secret is public, and its user is an administrator. Start with --s3-secret-key."
                         : "This secret is public, so its user is no administrator. Start with --s3-secret-key to get one.");
     }
 
-    private boolean isAdministrator() {
+    private static boolean isAdministrator(EmbeddedCluster cluster, String user) {
         try (OzoneClient client = cluster.client()) {
             return Rights.of(client.identities().principal(Kind.USER.row(user))).isAdministrator();
         } catch (OzoneException e) {

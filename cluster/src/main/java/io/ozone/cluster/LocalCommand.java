@@ -1,5 +1,7 @@
 package io.ozone.cluster;
 
+import io.ozone.s3.S3Settings;
+import io.ozone.client.BucketChange;
 import io.ozone.client.OzoneClient;
 import io.ozone.cluster.node.FirstAdministrator;
 import io.ozone.common.error.ErrorCode;
@@ -166,6 +168,9 @@ final class LocalCommand implements Callable<Integer> {
                     + ".")
     private String secretKey;
 
+    /** Whether an operator has deleted the access key. */
+    private volatile boolean revoked;
+
     @Option(
             names = "--s3-region",
             paramLabel = "REGION",
@@ -257,7 +262,10 @@ final class LocalCommand implements Callable<Integer> {
     /** Clients that wait for the gateway's port or for its /ready expect their first request to succeed. */
     private void prepareS3(EmbeddedCluster cluster) {
         try (OzoneClient client = cluster.client()) {
-            if (isSecure(cluster)) {
+            if (LocalAdministrator.isRevoked(cluster, accessKey)) {
+                revoked = true;
+                secretKey = "(deleted)";
+            } else if (isSecure(cluster)) {
                 secretKey = LocalKeyPair.install(cluster.directory(), client, accessKey, secretKey);
             } else {
                 secretKey = secretKey == null ? LocalKeyPair.PUBLIC_SECRET : secretKey;
@@ -274,7 +282,15 @@ final class LocalCommand implements Callable<Integer> {
     private void createBucket(EmbeddedCluster cluster, String bucket) {
         try (ObjectStore store =
                 OzoneObjectStore.connect(cluster.gatewaySettings(), ClientCredentials.of(cluster.clientSettings()))) {
-            store.as(accessKey).createBucket(bucket, List.of());
+            if (isSecure(cluster)) {
+                // This client is an administrator but no gateway, so it would have only the rights of that user.
+                store.createBucket(bucket, List.of());
+                try (OzoneClient client = cluster.client()) {
+                    client.setBucket(cluster.gatewaySettings().get(S3Settings.VOLUME_NAME), bucket, BucketChange.NONE.withOwner(accessKey));
+                }
+            } else {
+                store.as(accessKey).createBucket(bucket, List.of());
+            }
         } catch (OzoneException e) {
             if (e.code() != ErrorCode.BUCKET_ALREADY_EXISTS) {
                 throw e;
@@ -435,7 +451,9 @@ final class LocalCommand implements Callable<Integer> {
         if (s3) {
             out.printf("  S3          %s%n", cluster.s3Endpoint());
             out.printf("              access key %s, secret key %s, region %s%n", accessKey, shownSecret(), region);
-            if (isSecure(cluster)) {
+            if (revoked) {
+                out.printf("              This key was deleted. 'ozone iam key create %s' creates another.%n", accessKey);
+            } else if (isSecure(cluster)) {
                 out.printf(
                         "              %s%n",
                         secretKey.equals(LocalKeyPair.PUBLIC_SECRET)

@@ -100,6 +100,18 @@ class AccessKeysTest extends IamGatewayTest {
     }
 
     @Test
+    void aFormerSecretGetsNothingThatOutlastsIt() {
+        gateway.store.identities().replaceSecret(key.accessKeyId(), "new", key.secretAccessKey());
+        AwsCredentials session = credentials(sts(key).getSessionToken().credentials());
+        assertThat(reads(session, "file")).isTrue();
+        assertFails("AccessDenied", () -> iam(key).createAccessKey());
+
+        gateway.store.identities().replaceSecret(key.accessKeyId(), "new", "");
+        gateway.clock.move(Duration.ofSeconds(5));
+        assertFails("InvalidToken", () -> s3(session).listBuckets());
+    }
+
+    @Test
     void anExpiringKeyCannotBeTurnedIntoALastingOne() {
         AwsCredentials expiring = keyThatExpiresIn(Duration.ofMinutes(2));
         AwsCredentials child = credentials(iam(expiring).createAccessKey().accessKey());

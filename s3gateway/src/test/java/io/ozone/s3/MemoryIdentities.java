@@ -48,6 +48,11 @@ public final class MemoryIdentities implements Identities {
                         .build());
     }
 
+    /** As {@code ozone s3 setsecret --keep-former}. @param former empty = its time is over */
+    synchronized void replaceSecret(String accessId, String secret, String former) {
+        secrets.computeIfPresent(accessId, (id, old) -> new S3Secret(id, secret, old.user(), former));
+    }
+
     synchronized void removeSecret(String accessId) {
         S3Secret removed = secrets.remove(accessId);
         if (removed != null) {

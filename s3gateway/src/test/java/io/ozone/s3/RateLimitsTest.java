@@ -394,6 +394,22 @@ class RateLimitsTest {
     }
 
     @Test
+    void aPausedCopyKeepsItsConnectionAlive() throws IOException {
+        limitAlice(0, KB);
+        double pausesBefore = pauses();
+        try (RawClient client = client(ALICE)) {
+            client.head("PUT", "/bucket/kept-alive", UNSIGNED, Map.of("x-amz-copy-source", "/bucket/large", "content-length", "0"));
+            Awaitility.await().until(() -> pauses() == pausesBefore + 1);
+            gateway.clock.move(Duration.ofSeconds(11));
+            assertThat(client.line()).isEqualTo("HTTP/1.1 200 OK");
+        }
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> {
+            gateway.clock.move(Duration.ofSeconds(11));
+            return gateway.store.openWriters() == 0;
+        });
+    }
+
+    @Test
     void aChangedLimitAppliesWithinFiveSeconds() throws IOException {
         limitAlice(0, 256 * KB);
         probes(ALICE);

@@ -218,7 +218,7 @@ final class RawClient implements AutoCloseable {
         return in.read() < 0;
     }
 
-    private String line() throws IOException {
+    String line() throws IOException {
         StringBuilder line = new StringBuilder();
         for (int c = in.read(); c != '\n'; c = in.read()) {
             if (c < 0) {

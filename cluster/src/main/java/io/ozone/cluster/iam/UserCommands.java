@@ -214,6 +214,13 @@ final class UserCommands {
 
         @Override
         void run(OzoneClient client, Iam iam) {
+            if (force) {
+                // From now on the user can't change its keys, which would make the deletion fail.
+                iam.change(rows -> {
+                    PolicyNames.removeAll(rows, Kind.USER, name);
+                    Grants.putInline(rows, Kind.USER, name, "being-deleted", Rights.DENIES_ALL);
+                });
+            }
             iam.change(rows -> {
                 if (force) {
                     AccessKeys.of(rows, name).forEach(key -> AccessKeys.delete(rows, name, key.getName()));

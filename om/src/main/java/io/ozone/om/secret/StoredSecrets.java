@@ -1,5 +1,8 @@
 package io.ozone.om.secret;
 
+import io.ozone.common.error.OzoneException;
+import io.ozone.om.state.OmTables;
+import io.ozone.kv.Reader;
 import com.google.protobuf.ByteString;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.time.Clock;
@@ -33,6 +36,32 @@ public final class StoredSecrets {
     /** For a cluster without security. */
     public static StoredSecrets plain(Clock clock) {
         return new StoredSecrets(null, clock);
+    }
+
+    /**
+     * As {@link #seal(OmCommand)}. Each encryption gives other bytes, so a secret that is set again keeps its stored
+     * ones. Otherwise it would pass for a replaced secret, which ends the keys that were created with it.
+     */
+    public OmCommand seal(OmCommand command, Reader rows) {
+        OmCommand sealed = seal(command);
+        if (keys == null || !command.hasSetS3Secret()) {
+            return sealed;
+        }
+        SetS3SecretCommand set = command.getSetS3Secret();
+        return rows.get(OmTables.S3_SECRETS, set.getAccessId())
+                .map(S3Secret::getSealed)
+                .filter(stored -> isSecret(set, stored))
+                .map(stored -> sealed.toBuilder().setSetS3Secret(sealed.getSetS3Secret().toBuilder().setSealed(stored)).build())
+                .orElse(sealed);
+    }
+
+    private boolean isSecret(SetS3SecretCommand set, ByteString stored) {
+        try {
+            return !stored.isEmpty() && openSecret(set.getAccessId(), stored).equals(set.getSecret());
+        } catch (OzoneException unreadable) {
+            // Setting a new secret is how operators replace one that can't be decrypted.
+            return false;
+        }
     }
 
     /** The command as it is stored. */

@@ -248,7 +248,7 @@ public final class OmService extends OzoneManagerImplBase {
     }
 
     private CompletableFuture<OmReply> replicate(Prepared prepared, Runnable checkRights) {
-        OmCommand command = secrets.seal(prepared.command());
+        OmCommand command = secrets.seal(prepared.command(), node.store().reader());
         if (command.getBucketId() != 0 && node.version() < ClusterVersion.BACKUPS) {
             // Apply does not check it yet. This check can miss only a bucket that is replaced at this very moment.
             try {

@@ -135,6 +135,17 @@ class StoredSecretsTest {
     }
 
     @Test
+    void aSecretThatIsSetAgainKeepsItsEncryptedForm() {
+        om.must(secrets.seal(set("first", 0), om.reader()));
+        S3Secret first = stored();
+        om.must(secrets.seal(set("first", 0), om.reader()));
+        assertThat(stored()).isEqualTo(first);
+
+        om.must(secrets.seal(set("second", 0), om.reader()));
+        assertThat(secretFor(GATEWAY).getSecret()).isEqualTo("second");
+    }
+
+    @Test
     void gatewaysAloneReadWhatIsStoredEncrypted() {
         om.must(secrets.seal(set("s3cr3t-of-alice", 0)));
         om.must(secrets.seal(createKey()));

@@ -39,9 +39,7 @@ public enum Ground {
     /** @param strict whether {@code ozone.acl.enabled} is on */
     static Ground of(Rights rights, BucketAccessRules bucket, Question question, boolean strict) {
         Verdict own = rights.decide(question);
-        if (own == Verdict.DENIED
-                || (!bucket.source().isEmpty()
-                        && rights.decide(BucketPolicy.inBucket(question, bucket.source())) == Verdict.DENIED)) {
+        if (own == Verdict.DENIED || isDeniedForSource(rights, bucket, question)) {
             return IDENTITY_DENY;
         }
         boolean owner = rights.hasDefaultRights() && bucket.owner().equals(question.user());
@@ -66,6 +64,11 @@ public enum Ground {
                 && (!S3Actions.isConfiguring(question.action())
                         || bucket.volumeOwner().equals(question.user()));
         return open ? ACLS_OFF : NO_GRANT;
+    }
+
+    /** Whether an identity policy denies it for the bucket that a link stands for. */
+    static boolean isDeniedForSource(Rights rights, BucketAccessRules bucket, Question question) {
+        return !bucket.source().isEmpty() && rights.decide(BucketPolicy.inBucket(question, bucket.source())) == Verdict.DENIED;
     }
 
     /** For creating a bucket, and for listing buckets. */

@@ -191,6 +191,14 @@ public final class Authenticator {
                 caller.role().map(role -> Kind.ROLE.row(role.name())).orElse(Kind.USER.row(caller.user())));
         caller.role().ifPresent(role -> credentials.forgetRole(role.name()));
         requireValid(caller);
+        if (!accessId.isEmpty() && usesFormerSecret(caller, accessId)) {
+            throw S3Error.ACCESS_DENIED.failure("Access Denied: the secret of '%s' was replaced; use the new one to change identities", accessId);
+        }
+    }
+
+    private boolean usesFormerSecret(Identity caller, String accessId) {
+        S3Secret used = caller.isSession() ? parent(caller.session()).secret() : caller.secret();
+        return !credentials.find(accessId, Credential::secret).secret().equals(used.secret());
     }
 
     /** The same as {@link #forget()} for a change of one access key. */
@@ -288,10 +296,11 @@ public final class Authenticator {
         return credentials.find(claim.accessId(), credential -> {
             S3Secret secret = credential.secret();
             SecretKey key = check.apply(secret.secret());
-            if (key == null && !secret.former().isEmpty()) {
-                key = check.apply(secret.former());
+            if (key != null) {
+                return new Identity(credential, key, claim, null);
             }
-            return key == null ? null : new Identity(credential, key, claim, null);
+            key = secret.former().isEmpty() ? null : check.apply(secret.former());
+            return key == null ? null : new Identity(credential.asFormer(), key, claim, null);
         });
     }
 
@@ -336,7 +345,8 @@ public final class Authenticator {
             Credential parent = credentials.find(
                     session.parentId(), credential -> session.isOf(credential.secret()) ? credential : null);
             if (parent != null) {
-                return parent;
+                boolean ofFormer = !parent.secret().former().isEmpty() && session.isOf(parent.asFormer().secret());
+                return ofFormer ? parent.asFormer() : parent;
             }
         } catch (S3Exception e) {
             if (!e.code().equals(S3Error.INVALID_ACCESS_KEY_ID.code())) {

@@ -38,7 +38,13 @@ final class Credentials {
      * @param store with the permissions of that user
      */
     record Credential(
-            String user, S3Secret secret, IdentityRow key, Rights rights, ObjectStore store, long loadedNanos) {}
+            String user, S3Secret secret, IdentityRow key, Rights rights, ObjectStore store, long loadedNanos) {
+
+        /** For a caller who knows only the former secret. What it signs or requests must end with that secret. */
+        Credential asFormer() {
+            return new Credential(user, new S3Secret(secret.accessId(), secret.former(), user), key, rights, store, loadedNanos);
+        }
+    }
 
     private final ObjectStore store;
     private final Clock clock;

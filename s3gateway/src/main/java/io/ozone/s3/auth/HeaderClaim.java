@@ -18,7 +18,8 @@ final class HeaderClaim {
     }
 
     /**
-     * Claim of a request to STS or IAM. The gateway hashes the body itself: clients send no hash, and a sent one is not trusted.
+     * Claim of a request to STS or IAM. The gateway hashes the body itself: clients send no hash, and a sent one is not
+     * trusted.
      */
     static Claim ofCall(HttpFields headers, ActionRequest call) {
         return read(headers, call.api(), Crypto.hex(Crypto.sha256(call.body())));

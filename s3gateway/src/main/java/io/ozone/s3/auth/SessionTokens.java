@@ -85,7 +85,7 @@ public final class SessionTokens {
         return seal(begin(time, name, policy).with(role, false).of(parent.secret()));
     }
 
-    /** For a web identity that may assume the role. @param console whether the token is for {@link Authenticator#resume} */
+    /** For a web identity that may assume the role. @param console see {@link Authenticator#resume} */
     public Issued issueForWebIdentity(AssumedRole role, Duration time, String name, String policy, boolean console) {
         return seal(begin(time, name, policy).with(role, console));
     }

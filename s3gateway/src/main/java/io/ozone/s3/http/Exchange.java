@@ -63,6 +63,8 @@ public final class Exchange {
     private Runnable beforeAnswer = () -> {};
     private boolean waited;
     private boolean paused;
+    /** Whether the last step ran before its pause was over. */
+    private boolean pauseContinues;
     private Consumer<Step> stepRunner;
 
     /**
@@ -181,25 +183,31 @@ public final class Exchange {
      * afterwards. This way slow senders hold no thread.
      */
     public void resumeWhenReadable(Step next) {
-        resume(body.arrival(), next);
+        resume(body.arrival(), Long.MAX_VALUE, next);
     }
 
-    private void resume(CompletableFuture<Void> event, Step next) {
-        if (throttle.beginPause() && !paused) {
+    /** The same for a step that must keep its connection alive, and so runs each second of a long pause. */
+    public void resumeEachSecond(Step next) {
+        resume(body.arrival(), Duration.ofSeconds(1).toNanos(), next);
+    }
+
+    private void resume(CompletableFuture<Void> event, long longestNanos, Step next) {
+        if (!pauseContinues && throttle.beginPause() && !paused) {
             paused = true;
             // The gateway is the one that waits. Reads and writes still time out.
             request.addIdleTimeoutListener(timeout -> false);
         }
         Components components = request.getComponents();
-        event.whenComplete((done, failure) -> resumeAfterPause(components, next));
+        event.whenComplete((done, failure) -> resumeAfterPause(components, longestNanos, next));
     }
 
-    private void resumeAfterPause(Components components, Step next) {
-        long nanos = Math.min(throttle.pauseNanos(), PAUSE_STEP_NANOS);
+    private void resumeAfterPause(Components components, long longestNanos, Step next) {
+        long nanos = Math.min(throttle.pauseNanos(), Math.min(longestNanos, PAUSE_STEP_NANOS));
         try {
             if (nanos > 0) {
-                components.getScheduler().schedule(() -> resumeAfterPause(components, next), Duration.ofNanos(nanos));
+                components.getScheduler().schedule(() -> resumeAfterPause(components, longestNanos - nanos, next), Duration.ofNanos(nanos));
             } else {
+                pauseContinues = longestNanos <= 0;
                 components.getExecutor().execute(() -> stepRunner.accept(next));
             }
         } catch (RejectedExecutionException stopping) {
@@ -400,7 +408,7 @@ public final class Exchange {
      * exchange afterwards. This way slow receivers hold no thread.
      */
     public void resumeWhenWritable(Step next) {
-        resume(writer.underWay(), () -> {
+        resume(writer.underWay(), Long.MAX_VALUE, () -> {
             writer.requireSent();
             next.run();
         });

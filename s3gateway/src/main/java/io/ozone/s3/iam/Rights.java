@@ -19,7 +19,8 @@ import org.slf4j.LoggerFactory;
 public final class Rights {
     private static final Logger LOG = LoggerFactory.getLogger(Rights.class);
     private static final long MAX_CACHED_CHARACTERS = 4 << 20;
-    private static final String DENIES_ALL =
+
+    public static final String DENIES_ALL =
             "{\"Statement\": {\"Effect\": \"Deny\", \"Action\": \"*\", \"Resource\": \"*\"}}";
 
     /** Rights are read again every few seconds, and many users share their policies. */

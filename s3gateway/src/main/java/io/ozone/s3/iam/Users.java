@@ -28,6 +28,14 @@ public final class Users {
         }
     }
 
+    /** Undoes {@link #makeFirstAdministrator}, so that it can take effect again. */
+    public static void withdrawFirstAdministrator(Rows rows, String name) {
+        if (rows.get(Kind.USER, name).getAttachedPoliciesList().contains(BuiltInPolicy.ADMINISTRATOR.arn())) {
+            Grants.detach(rows, Kind.USER, name, BuiltInPolicy.ADMINISTRATOR.arn());
+            rows.remove(IdentityNames.firstAdministrator(name));
+        }
+    }
+
     /** @throws io.ozone.s3.error.S3Exception DeleteConflict while the user has keys, groups or policies */
     public static void delete(Rows rows, String name) {
         IdentityRow user = rows.get(Kind.USER, name);

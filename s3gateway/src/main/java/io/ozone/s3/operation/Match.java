@@ -12,7 +12,8 @@ import java.util.Set;
  * @param name of the operation in S3
  * @param method HTTP method
  * @param api protocol of the operation
- * @param subresource query parameter that must be there, of STS and IAM with the operation's name as its value; empty = none
+ * @param subresource query parameter that must be there, of STS and IAM with the operation's name as its value;
+ *     empty = none
  * @param parameters further query parameters that it understands
  * @param headers x-amz and conditional headers that it understands, lower case; a name that ends in a star
  *     stands for all that start so
@@ -36,7 +37,7 @@ public record Match(
         return call(Api.STS, name);
     }
 
-    /** An operation of STS or IAM. A list's parameters are declared with N for the number: {@code Tags.member.N.Key}. */
+    /** An operation of STS or IAM. In the parameters of a list, N is the number: {@code Tags.member.N.Key}. */
     public static Match call(Api api, String name) {
         return new Match(name, "POST", api, Level.SERVICE, ACTION, Set.of(), Set.of());
     }

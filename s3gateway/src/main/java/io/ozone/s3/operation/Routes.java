@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 /**
  * The closed table from requests to operations.
  *
- * <p>API, method, level and sub-resource select an operation; for STS and IAM, the parameter Action does. A parameter that the
- * operation does not declare gets NotImplemented, unless S3 ignores it.
+ * <p>API, method, level and sub-resource select an operation; for STS and IAM, the parameter Action does. A parameter
+ * that the operation does not declare gets NotImplemented, unless S3 ignores it.
  */
 public final class Routes {
     private static final Set<String> METHODS = Set.of("GET", "HEAD", "PUT", "POST", "DELETE", "OPTIONS");

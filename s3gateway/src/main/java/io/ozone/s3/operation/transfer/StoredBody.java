@@ -82,6 +82,7 @@ public final class StoredBody extends ObjectBody {
     public boolean transferTo(ByteSink sink, Duration timeout) throws IOException {
         while (copied < range.length()) {
             if (exchange.throttle().mustPause()) {
+                answer.keepUp();
                 return false;
             }
             long left = range.length() - copied;
@@ -98,7 +99,7 @@ public final class StoredBody extends ObjectBody {
 
     @Override
     public void resumeWhenReadable(Exchange.Step next) {
-        exchange.resumeWhenReadable(() -> {
+        exchange.resumeEachSecond(() -> {
             try {
                 next.run();
             } catch (OzoneException e) {

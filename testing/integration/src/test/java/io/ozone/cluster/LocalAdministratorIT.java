@@ -1,0 +1,34 @@
+package io.ozone.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ozone.client.OzoneClient;
+import io.ozone.s3.iam.Kind;
+import io.ozone.s3.iam.Rights;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the starts of {@code ozone local --secure} do to the user of the key pair. */
+class LocalAdministratorIT {
+    @Test
+    void neitherThePublicSecretNorADeletedKeyHasAnAdministratorsRights(@TempDir Path directory) {
+        try (EmbeddedCluster cluster = EmbeddedCluster.at(directory).ephemeralPorts().datanodes(1).set("ozone.security.enabled", "true").start();
+                OzoneClient client = cluster.client()) {
+            assertThat(LocalAdministrator.isRevoked(cluster, "ozone")).isFalse();
+            assertThat(administersAfterStart(cluster, client, "private")).isTrue();
+            assertThat(administersAfterStart(cluster, client, LocalKeyPair.PUBLIC_SECRET)).isFalse();
+            assertThat(administersAfterStart(cluster, client, "private")).isTrue();
+            assertThat(LocalAdministrator.isRevoked(cluster, "ozone")).isFalse();
+
+            client.revokeS3Secret("ozone");
+            assertThat(LocalAdministrator.isRevoked(cluster, "ozone")).isTrue();
+        }
+    }
+
+    private static boolean administersAfterStart(EmbeddedCluster cluster, OzoneClient client, String secret) {
+        client.setS3Secret("ozone", secret, "");
+        new LocalAdministrator(cluster, "ozone", secret).appoint(() -> false);
+        return Rights.of(client.identities().principal(Kind.USER.row("ozone"))).isAdministrator();
+    }
+}
