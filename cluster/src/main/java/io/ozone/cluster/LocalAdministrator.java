@@ -1,18 +1,18 @@
 package io.ozone.cluster;
 
 import io.ozone.cli.S3Secrets;
-import io.ozone.common.time.Clock;
-import io.ozone.s3.iam.Users;
-import io.ozone.s3.iam.Iam;
 import io.ozone.client.OzoneClient;
 import io.ozone.cluster.node.FirstAdministrator;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.Settings;
+import io.ozone.common.time.Clock;
 import io.ozone.s3.S3Settings;
+import io.ozone.s3.iam.Iam;
 import io.ozone.s3.iam.Kind;
 import io.ozone.s3.iam.Rights;
+import io.ozone.s3.iam.Users;
 import io.ozone.server.ServerSettings;
 import java.net.InetSocketAddress;
 import java.time.Duration;

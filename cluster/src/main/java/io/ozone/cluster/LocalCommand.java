@@ -1,6 +1,5 @@
 package io.ozone.cluster;
 
-import io.ozone.s3.S3Settings;
 import io.ozone.client.BucketChange;
 import io.ozone.client.OzoneClient;
 import io.ozone.cluster.node.FirstAdministrator;
@@ -12,6 +11,7 @@ import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.Units;
 import io.ozone.common.tls.ClientCredentials;
+import io.ozone.s3.S3Settings;
 import io.ozone.s3.store.ObjectStore;
 import io.ozone.s3.store.OzoneObjectStore;
 import io.ozone.server.ServerSettings;
@@ -286,7 +286,10 @@ final class LocalCommand implements Callable<Integer> {
                 // This client is an administrator but no gateway, so it would have only the rights of that user.
                 store.createBucket(bucket, List.of());
                 try (OzoneClient client = cluster.client()) {
-                    client.setBucket(cluster.gatewaySettings().get(S3Settings.VOLUME_NAME), bucket, BucketChange.NONE.withOwner(accessKey));
+                    client.setBucket(
+                            cluster.gatewaySettings().get(S3Settings.VOLUME_NAME),
+                            bucket,
+                            BucketChange.NONE.withOwner(accessKey));
                 }
             } else {
                 store.as(accessKey).createBucket(bucket, List.of());
@@ -452,7 +455,8 @@ final class LocalCommand implements Callable<Integer> {
             out.printf("  S3          %s%n", cluster.s3Endpoint());
             out.printf("              access key %s, secret key %s, region %s%n", accessKey, shownSecret(), region);
             if (revoked) {
-                out.printf("              This key was deleted. 'ozone iam key create %s' creates another.%n", accessKey);
+                out.printf(
+                        "              This key was deleted. 'ozone iam key create %s' creates another.%n", accessKey);
             } else if (isSecure(cluster)) {
                 out.printf(
                         "              %s%n",

@@ -398,7 +398,11 @@ class RateLimitsTest {
         limitAlice(0, KB);
         double pausesBefore = pauses();
         try (RawClient client = client(ALICE)) {
-            client.head("PUT", "/bucket/kept-alive", UNSIGNED, Map.of("x-amz-copy-source", "/bucket/large", "content-length", "0"));
+            client.head(
+                    "PUT",
+                    "/bucket/kept-alive",
+                    UNSIGNED,
+                    Map.of("x-amz-copy-source", "/bucket/large", "content-length", "0"));
             Awaitility.await().until(() -> pauses() == pausesBefore + 1);
             gateway.clock.move(Duration.ofSeconds(11));
             assertThat(client.line()).isEqualTo("HTTP/1.1 200 OK");

@@ -1,6 +1,5 @@
 package io.ozone.datanode.background;
 
-import java.util.function.Predicate;
 import io.ozone.common.error.OzoneException;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
@@ -14,6 +13,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

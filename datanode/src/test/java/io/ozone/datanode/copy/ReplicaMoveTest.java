@@ -344,7 +344,8 @@ class ReplicaMoveTest {
     }
 
     private void cleanUp() {
-        new DuplicateCleanup(containers, replica -> true, new DiskPace(0, new ClientDelay(Clock.SYSTEM), Clock.SYSTEM)).run();
+        new DuplicateCleanup(containers, replica -> true, new DiskPace(0, new ClientDelay(Clock.SYSTEM), Clock.SYSTEM))
+                .run();
     }
 
     private List<String> remarks() {
@@ -382,8 +383,8 @@ class ReplicaMoveTest {
     @Test
     void aDuplicateIsComparedWhenTheOtherIsRepaired() throws IOException {
         duplicate();
-        DuplicateCleanup cleanup =
-                new DuplicateCleanup(containers, replica -> true, new DiskPace(0, new ClientDelay(Clock.SYSTEM), Clock.SYSTEM));
+        DuplicateCleanup cleanup = new DuplicateCleanup(
+                containers, replica -> true, new DiskPace(0, new ClientDelay(Clock.SYSTEM), Clock.SYSTEM));
         containers.get(1).damage("a read has failed");
         cleanup.run();
         assertThat(dataFiles()).hasSize(2);
@@ -397,8 +398,8 @@ class ReplicaMoveTest {
     @Test
     void aDuplicateIsComparedAgainWhenTheOtherHasGotItsBlock() throws IOException {
         duplicate();
-        DuplicateCleanup cleanup =
-                new DuplicateCleanup(containers, replica -> true, new DiskPace(0, new ClientDelay(Clock.SYSTEM), Clock.SYSTEM));
+        DuplicateCleanup cleanup = new DuplicateCleanup(
+                containers, replica -> true, new DiskPace(0, new ClientDelay(Clock.SYSTEM), Clock.SYSTEM));
         Container used = containers.get(1);
         var row =
                 used.block(BlockId.newBuilder().setContainerId(1).setLocalId(2).build(), 0);
@@ -440,7 +441,8 @@ class ReplicaMoveTest {
         duplicate();
         Container used = containers.get(1);
         BlockChanges.delete(containers.duplicates().get(0), new BlockDeletion(List.of(2L), 7, 0), PIPELINE, 0, null);
-        new DuplicateCleanup(containers, replica -> false, new DiskPace(0, new ClientDelay(Clock.SYSTEM), Clock.SYSTEM)).run();
+        new DuplicateCleanup(containers, replica -> false, new DiskPace(0, new ClientDelay(Clock.SYSTEM), Clock.SYSTEM))
+                .run();
         assertThat(dataFiles()).hasSize(2);
 
         cleanUp();

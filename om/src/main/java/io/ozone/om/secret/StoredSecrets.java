@@ -1,12 +1,12 @@
 package io.ozone.om.secret;
 
-import io.ozone.common.error.OzoneException;
-import io.ozone.om.state.OmTables;
-import io.ozone.kv.Reader;
 import com.google.protobuf.ByteString;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
 import io.ozone.common.token.SealingKeys;
+import io.ozone.kv.Reader;
+import io.ozone.om.state.OmTables;
 import io.ozone.wire.Caller;
 import io.ozone.wire.om.ChangeIdentitiesCommand;
 import io.ozone.wire.om.CreateEncryptionKeyCommand;
@@ -51,7 +51,9 @@ public final class StoredSecrets {
         return rows.get(OmTables.S3_SECRETS, set.getAccessId())
                 .map(S3Secret::getSealed)
                 .filter(stored -> isSecret(set, stored))
-                .map(stored -> sealed.toBuilder().setSetS3Secret(sealed.getSetS3Secret().toBuilder().setSealed(stored)).build())
+                .map(stored -> sealed.toBuilder()
+                        .setSetS3Secret(sealed.getSetS3Secret().toBuilder().setSealed(stored))
+                        .build())
                 .orElse(sealed);
     }
 

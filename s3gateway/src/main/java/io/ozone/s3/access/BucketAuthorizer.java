@@ -266,7 +266,7 @@ public final class BucketAuthorizer {
         }
         Predicate<PolicyContext> allowed = asked -> allowsAs(exchange, caller, request, asked, original.in(asked))
                 && !caller.isDenied(asked)
- && !Ground.isDeniedForSource(caller.rights(), deciding(exchange, request.bucket()), asked)
+                && !Ground.isDeniedForSource(caller.rights(), deciding(exchange, request.bucket()), asked)
                 && deciding(exchange, request.bucket()).verdict(asked) != Verdict.DENIED;
         return allowed.test(context)
                 && (original.role() != OriginalName.Role.KEY

@@ -68,7 +68,8 @@ public enum Ground {
 
     /** Whether an identity policy denies it for the bucket that a link stands for. */
     static boolean isDeniedForSource(Rights rights, BucketAccessRules bucket, Question question) {
-        return !bucket.source().isEmpty() && rights.decide(BucketPolicy.inBucket(question, bucket.source())) == Verdict.DENIED;
+        return !bucket.source().isEmpty()
+                && rights.decide(BucketPolicy.inBucket(question, bucket.source())) == Verdict.DENIED;
     }
 
     /** For creating a bucket, and for listing buckets. */

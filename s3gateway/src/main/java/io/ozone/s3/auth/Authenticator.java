@@ -192,7 +192,8 @@ public final class Authenticator {
         caller.role().ifPresent(role -> credentials.forgetRole(role.name()));
         requireValid(caller);
         if (!accessId.isEmpty() && usesFormerSecret(caller, accessId)) {
-            throw S3Error.ACCESS_DENIED.failure("Access Denied: the secret of '%s' was replaced; use the new one to change identities", accessId);
+            throw S3Error.ACCESS_DENIED.failure(
+                    "Access Denied: the secret of '%s' was replaced; use the new one to change identities", accessId);
         }
     }
 
@@ -345,7 +346,8 @@ public final class Authenticator {
             Credential parent = credentials.find(
                     session.parentId(), credential -> session.isOf(credential.secret()) ? credential : null);
             if (parent != null) {
-                boolean ofFormer = !parent.secret().former().isEmpty() && session.isOf(parent.asFormer().secret());
+                boolean ofFormer = !parent.secret().former().isEmpty()
+                        && session.isOf(parent.asFormer().secret());
                 return ofFormer ? parent.asFormer() : parent;
             }
         } catch (S3Exception e) {

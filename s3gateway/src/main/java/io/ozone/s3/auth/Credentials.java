@@ -42,7 +42,8 @@ final class Credentials {
 
         /** For a caller who knows only the former secret. What it signs or requests must end with that secret. */
         Credential asFormer() {
-            return new Credential(user, new S3Secret(secret.accessId(), secret.former(), user), key, rights, store, loadedNanos);
+            return new Credential(
+                    user, new S3Secret(secret.accessId(), secret.former(), user), key, rights, store, loadedNanos);
         }
     }
 

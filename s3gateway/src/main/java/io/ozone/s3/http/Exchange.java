@@ -65,6 +65,7 @@ public final class Exchange {
     private boolean paused;
     /** Whether the last step ran before its pause was over. */
     private boolean pauseContinues;
+
     private Consumer<Step> stepRunner;
 
     /**
@@ -205,7 +206,11 @@ public final class Exchange {
         long nanos = Math.min(throttle.pauseNanos(), Math.min(longestNanos, PAUSE_STEP_NANOS));
         try {
             if (nanos > 0) {
-                components.getScheduler().schedule(() -> resumeAfterPause(components, longestNanos - nanos, next), Duration.ofNanos(nanos));
+                components
+                        .getScheduler()
+                        .schedule(
+                                () -> resumeAfterPause(components, longestNanos - nanos, next),
+                                Duration.ofNanos(nanos));
             } else {
                 pauseContinues = longestNanos <= 0;
                 components.getExecutor().execute(() -> stepRunner.accept(next));

@@ -13,11 +13,16 @@ import org.junit.jupiter.api.io.TempDir;
 class LocalAdministratorIT {
     @Test
     void neitherThePublicSecretNorADeletedKeyHasAnAdministratorsRights(@TempDir Path directory) {
-        try (EmbeddedCluster cluster = EmbeddedCluster.at(directory).ephemeralPorts().datanodes(1).set("ozone.security.enabled", "true").start();
+        try (EmbeddedCluster cluster = EmbeddedCluster.at(directory)
+                        .ephemeralPorts()
+                        .datanodes(1)
+                        .set("ozone.security.enabled", "true")
+                        .start();
                 OzoneClient client = cluster.client()) {
             assertThat(LocalAdministrator.isRevoked(cluster, "ozone")).isFalse();
             assertThat(administersAfterStart(cluster, client, "private")).isTrue();
-            assertThat(administersAfterStart(cluster, client, LocalKeyPair.PUBLIC_SECRET)).isFalse();
+            assertThat(administersAfterStart(cluster, client, LocalKeyPair.PUBLIC_SECRET))
+                    .isFalse();
             assertThat(administersAfterStart(cluster, client, "private")).isTrue();
             assertThat(LocalAdministrator.isRevoked(cluster, "ozone")).isFalse();
 

@@ -67,7 +67,11 @@ public final class SecretUsers {
             return;
         }
         S3Secret old = tx.get(OmTables.S3_SECRETS, secret.getAccessId()).orElse(null);
-        if (old != null && !old.toBuilder().clearFormer().build().equals(secret.toBuilder().clearFormer().build())) {
+        if (old != null
+                && !old.toBuilder()
+                        .clearFormer()
+                        .build()
+                        .equals(secret.toBuilder().clearFormer().build())) {
             removeKeys(tx, old.getUser(), key -> key.getKey().getOrigin().equals(old.getAccessId()));
             String name = IdentityNames.key(old.getUser(), old.getAccessId());
             if (old.getUser().equals(secret.getUser())) {

@@ -105,9 +105,14 @@ final class IamIT extends Conformance {
                         .hasMessageContaining("Access Denied");
 
                 client.bucket("s3v", bucket).snapshots().create("first");
-                iam.putUserPolicy(request -> request.userName(link).policyName("deny").policyDocument(allowing("s3:*").replace("Allow", "Deny").replace("/*", "/.snapshot/*")));
+                iam.putUserPolicy(request -> request.userName(link)
+                        .policyName("deny")
+                        .policyDocument(
+                                allowing("s3:*").replace("Allow", "Deny").replace("/*", "/.snapshot/*")));
                 user.getObjectAsBytes(request -> request.bucket(link).key("k"));
-                assertThatThrownBy(() -> user.getObjectAsBytes(request -> request.bucket(link).key(".snapshot/first/k"))).hasMessageContaining("Access Denied");
+                assertThatThrownBy(() -> user.getObjectAsBytes(
+                                request -> request.bucket(link).key(".snapshot/first/k")))
+                        .hasMessageContaining("Access Denied");
             }
         }
     }
