@@ -162,6 +162,38 @@ final class ConsoleIT {
     }
 
     @Test
+    void aUserWithOneFolderFindsItAndIsLaterDeletedWithItsKey() {
+        createBucket("archive");
+        List.of("2030/q*/mine.txt", "2030/q1/other.txt").forEach(key -> put("archive", key, "text"));
+        user.click("Users");
+        user.click("Create user");
+        user.type("name", "guest");
+        user.submit("Create user");
+        AwsBasicCredentials key = user.newKey();
+        user.open("access?bucket=archive");
+        user.click("Give access");
+        user.type("holder", "guest");
+        user.type("folder", "2030/q*");
+        user.submit("Give access");
+
+        user.signIn(key);
+        user.click("archive");
+        user.click("2030/q*/");
+        user.sees("mine.txt");
+        try (S3Client guest = ozone.s3(key)) {
+            assertRefused("AccessDenied", () -> get(guest, "archive", "2030/q1/other.txt"));
+
+            user.signIn(ozone.administrator);
+            user.open("user?name=guest");
+            user.sees("Read: archive/2030/q*/");
+            user.click("Delete user");
+            user.type("confirmation", "guest");
+            user.submit("Delete user");
+            assertRefused("InvalidAccessKeyId", () -> get(guest, "archive", "2030/q*/mine.txt"));
+        }
+    }
+
+    @Test
     void filesAndFoldersWithOddNamesAreUploadedDownloadedSharedAndDeleted() throws IOException {
         user.click("Create bucket");
         user.type("name", "inbox");
