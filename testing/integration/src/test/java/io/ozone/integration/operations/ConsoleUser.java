@@ -201,9 +201,9 @@ final class ConsoleUser implements AutoCloseable {
             browser.photograph(PICTURES.resolve(name + "-" + width + ".png"));
             assertThat(browser.scrollsSideways()).as("%s at %d", name, width).isFalse();
             assertThat(run("return [...document.querySelectorAll('.card, table, dialog .content')]"
-                            + ".some(one => one.scrollWidth > one.clientWidth + 1)"))
+                            + ".find(one => one.scrollWidth > one.clientWidth + 1)?.innerText"))
                     .as("%s is cut off at %d", name, width)
-                    .isEqualTo(false);
+                    .isNull();
         }
     }
 

@@ -104,7 +104,7 @@ export const permissionsSection = (holder, remark) => guardedSection('Permission
     : table(grants, [
       ['Policy', grant => grant.arn ? link(grant.name, 'policy', { arn: grant.arn }) : grant.name, 'title'],
       ['Kind', grant => grant.arn ? 'Attached' : 'Inline'],
-      ['Allows', grant => (grant.arn === ADMINISTRATOR || recognise(grant.document ?? '')) && grantBadge(grant)],
+      ['Allows', grant => (grant.arn === ADMINISTRATOR || recognise(grant.document ?? '')) && h('span.badges', grantBadge(grant))],
       ['', grant => row(
         !grant.arn && button('Edit', () => editInline(holder, grants, grant), { style: 'small' }),
         iconButton('trash', `Remove ${grant.name}`, () => askToRemove(holder, grant))), 'actions']]));
