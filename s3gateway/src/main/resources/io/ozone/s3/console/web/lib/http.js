@@ -28,6 +28,9 @@ export const text = (element, name) => children(element, name)[0]?.textContent ?
 
 /** Null for text that is no XML. */
 function parse(source) {
+  if (!source.startsWith('<')) {
+    return null;
+  }
   const parsed = new DOMParser().parseFromString(source, 'application/xml');
   return parsed.querySelector('parsererror') ? null : parsed.documentElement;
 }
