@@ -182,6 +182,43 @@ class BlockDeletionTest {
         assertGone(block);
     }
 
+    /** The later deletion would make the outdated replica pass for one that has all deletions. */
+    @Test
+    void aReplicaThatMissedADeletionSkipsItOnlyWhenNoneThatHasItIsAway() {
+        start(6);
+        List<BlockId> blocks = write(3, 30);
+        long container = blocks.get(0).getContainerId();
+        List<BlockId> together = blocks.stream()
+                .filter(block -> block.getContainerId() == container)
+                .toList();
+        SimulatedDatanode outdated = holders(container).get(0);
+        scm.cluster.die(outdated);
+        scm.live(LONG);
+        scm.delete(List.of(together.get(0)));
+        scm.live(LONG);
+        assertThat(scm.deletions()).isEmpty();
+
+        List<SimulatedDatanode> current =
+                holders(container).stream().filter(node -> node.alive).toList();
+        current.forEach(scm.cluster::die);
+        scm.live(LONG);
+        scm.restart();
+        scm.cluster.comeBack(outdated);
+        scm.delete(List.of(together.get(1)));
+        scm.live(LONG.multipliedBy(2));
+
+        current.forEach(scm.cluster::comeBack);
+        scm.live(LONG.multipliedBy(2));
+        assertGone(together.get(0));
+        assertGone(together.get(1));
+    }
+
+    private List<SimulatedDatanode> holders(long container) {
+        return scm.cluster.datanodes.stream()
+                .filter(node -> node.replicas.containsKey(container))
+                .toList();
+    }
+
     /** A leader creates its replica before it proposes the first chunk, which may then fail for lack of space. */
     @Test
     void followersThatCreateTheirReplicasAfterADeletionStillApplyLaterOnes() {

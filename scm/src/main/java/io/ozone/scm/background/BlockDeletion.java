@@ -20,6 +20,7 @@ import io.ozone.wire.scm.DeleteBlocksCommand;
 import io.ozone.wire.scm.DeletedBlocksTx;
 import io.ozone.wire.scm.DeletionStage;
 import io.ozone.wire.scm.NodeHealth;
+import io.ozone.wire.scm.OperationalState;
 import io.ozone.wire.scm.PipelineRow;
 import io.ozone.wire.scm.ScmCommand;
 import io.ozone.wire.scm.ScmReply;
@@ -79,6 +80,9 @@ public final class BlockDeletion {
     private static final int MAX_BLOCKS_ON_THE_WAY = 1_000_000;
     /** Resend intervals after which forgotten deletions are read again. */
     private static final int START_OVER_AFTER = 10;
+
+    /** For an absent replica that alone has a complete transaction. */
+    private static final Duration LONGEST_WAIT = Duration.ofDays(30);
 
     private record Acknowledgement(String uuid, long transactionId) {}
 
@@ -314,23 +318,39 @@ public final class BlockDeletion {
             queue.remove(one);
             return false;
         }
-        // When no replica is left that has applied the last complete one, waiting for it would stop all deletions.
-        long complete = Math.min(
-                space.container(one.containerId)
-                        .map(ContainerRow::getDeletedTransaction)
-                        .orElse(0L),
-                nodes.replicas(one.containerId).values().stream()
-                        .mapToLong(ContainerReport::getDeletedTransaction)
-                        .max()
-                        .orElse(Long.MAX_VALUE));
         DeletedBlocksTx command = row.get().toBuilder()
-                .setPrevious(Math.max(one.previous, complete))
+                .setPrevious(Math.max(one.previous, lastComplete(one)))
                 .build();
         for (String uuid : due) {
             one.sentNanos.put(uuid, now);
             toSend.computeIfAbsent(uuid, key -> new ArrayList<>()).add(command);
         }
         return true;
+    }
+
+    /**
+     * The complete transaction that a replica must have before this one. When no replica is left that has it, waiting
+     * would stop all deletions. But a replica that skips it keeps its blocks for good, so SCM first waits for what is
+     * away.
+     */
+    private long lastComplete(Deletion one) {
+        long complete = space.container(one.containerId)
+                .map(ContainerRow::getDeletedTransaction)
+                .orElse(0L);
+        long reported = nodes.replicas(one.containerId).values().stream()
+                .mapToLong(ContainerReport::getDeletedTransaction)
+                .max()
+                .orElse(complete);
+        return reported < complete && !mayReturn(one) ? reported : complete;
+    }
+
+    private boolean mayReturn(Deletion one) {
+        return clock.millis() - one.createdMillis < LONGEST_WAIT.toMillis()
+                && space.datanodes().keySet().stream()
+                        .filter(uuid -> nodes.operationalState(uuid) != OperationalState.DECOMMISSIONED)
+                        .anyMatch(uuid -> !nodes.healthy(uuid)
+                                || nodes.hasFailedDisk(uuid)
+                                || nodes.keepsUnusedReplica(uuid, one.containerId));
     }
 
     /** A datanode that confirmed the deletion before its upgrade has not recorded it, and must do it again. */
