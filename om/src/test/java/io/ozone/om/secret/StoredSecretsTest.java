@@ -1,5 +1,6 @@
 package io.ozone.om.secret;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -129,8 +130,8 @@ class StoredSecretsTest {
                 .build());
         om.must(sealed);
 
-        assertThat(sealed.toByteString().toStringUtf8()).doesNotContain("s3cr3t");
-        assertThat(stored().toByteString().toStringUtf8()).doesNotContain("s3cr3t");
+        assertThat(sealed.toByteString().toString(ISO_8859_1)).doesNotContain("s3cr3t");
+        assertThat(stored().toByteString().toString(ISO_8859_1)).doesNotContain("s3cr3t");
         assertThat(secretFor(GATEWAY).getSecret()).isEqualTo("s3cr3t");
     }
 
