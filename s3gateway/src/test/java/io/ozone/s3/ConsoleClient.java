@@ -24,14 +24,23 @@ final class ConsoleClient {
     ConsoleClient(S3Gateway gateway) {
         origin = "http://" + gateway.adminAddress();
         headers.put("Origin", origin);
-        headers.put("X-Ozone-Console", "1");
+        headers.put("X-Ozone-Console", "none");
     }
 
     HttpResponse<String> signIn(String accessId, String secret) {
         HttpResponse<String> response =
                 send("POST", "session", Json.write(Map.of("accessKey", accessId, "secretKey", secret)));
         response.headers().firstValue("Set-Cookie").ifPresent(cookie -> headers.put("Cookie", cookie.split(";", 2)[0]));
+        if (response.statusCode() == 200) {
+            loadPage();
+        }
         return response;
+    }
+
+    /** Learns the id of the cookie's session, as a page does when it is loaded. */
+    void loadPage() {
+        String id = json("GET", "session").get("id").asString();
+        headers.put("X-Ozone-Console", id.isEmpty() ? "none" : id);
     }
 
     String token() {
@@ -40,6 +49,7 @@ final class ConsoleClient {
 
     void useToken(String token) {
         headers.put("Cookie", "ozone-console-" + URI.create(origin).getPort() + "=" + token);
+        loadPage();
     }
 
     static String object(String bucket, String key) {

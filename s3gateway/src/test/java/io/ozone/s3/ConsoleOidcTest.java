@@ -196,6 +196,7 @@ class ConsoleOidcTest {
         List<String> cookies = back.headers().allValues("Set-Cookie");
         assertThat(cookies.get(0)).startsWith("ozone-sign-in-").contains("Max-Age=0");
         client.headers.put("Cookie", cookies.get(1).split(";", 2)[0]);
+        client.loadPage();
         return client.json("GET", "api?/?Action=GetConsoleUser");
     }
 

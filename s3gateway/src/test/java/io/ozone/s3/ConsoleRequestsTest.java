@@ -48,6 +48,23 @@ final class ConsoleRequestsTest extends GatewayTest {
     }
 
     @Test
+    void theConsoleSeesTheErasureCodeThatARestoreMustKeep() {
+        owner.send("PUT", "s3?/striped", "");
+        owner.headers.put("x-amz-storage-class", "STANDARD_IA");
+        owner.headers.put("x-amz-meta-storage-config", "rs-6-3");
+        assertThat(owner.send("PUT", "s3?/striped/key", "text").statusCode()).isEqualTo(200);
+        owner.headers.keySet().removeIf(name -> name.startsWith("x-amz-"));
+
+        assertThat(owner.send("HEAD", "s3?/striped/key", "").headers().firstValue("X-Ozone-Erasure-Code"))
+                .hasValue("rs-6-3-1024k");
+        assertThat(gateway.s3
+                        .headObject(request -> request.bucket("striped").key("key"))
+                        .sdkHttpResponse()
+                        .firstMatchingHeader("X-Ozone-Erasure-Code"))
+                .isEmpty();
+    }
+
+    @Test
     void oddKeysReachTheirOwnObjects() {
         List<String> keys = TestGateway.oddKeys();
         keys.forEach(key -> owner.send("PUT", "s3?" + object(bucket, key), "of " + key));
@@ -223,6 +240,7 @@ final class ConsoleRequestsTest extends GatewayTest {
         assertThat(fetch(url).body()).isEqualTo("shared");
         client.useToken(URLDecoder.decode(
                 url.getRawQuery().replaceFirst(".*Security-Token=([^&]+).*", "$1"), StandardCharsets.UTF_8));
+        client.headers.remove("X-Ozone-Console");
         assertThat(client.get("s3?" + object(bucket, "key")).body()).contains("InvalidToken");
     }
 

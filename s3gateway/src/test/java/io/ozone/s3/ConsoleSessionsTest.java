@@ -70,9 +70,53 @@ final class ConsoleSessionsTest {
                         .headers()
                         .firstValue("Set-Cookie")
                         .orElseThrow())
-                .startsWith("__Secure-")
+                .startsWith("__Host-")
+                .contains("; Path=/;")
+                .doesNotContain("Domain=")
                 .endsWith("; Secure");
         assertThat(browser.get("s3?/").statusCode()).isEqualTo(200);
+
+        for (URI elsewhere : List.of(gateway.endpoint().resolve("/"), URI.create(browser.origin + "/s3?/"))) {
+            assertThat(ConsoleClient.send("GET", elsewhere, browser.headers, "").statusCode())
+                    .isIn(403, 404);
+        }
+        browser.headers.put("Cookie", browser.headers.get("Cookie").replace("__Host-", "__Secure-"));
+        assertThat(browser.get("s3?/").body()).contains("InvalidToken");
+    }
+
+    @Test
+    void twoCookiesAreAnErrorAndSigningOutEndsBoth() {
+        gateway.store.addSecret("AKIDOTHER", "other-secret", "olga");
+        ConsoleClient other = new ConsoleClient(gateway.gateway);
+        other.signIn("AKIDOTHER", "other-secret");
+        browser.signIn(ACCESS_ID, SECRET);
+        String own = browser.headers.get("Cookie");
+
+        browser.headers.put("Cookie", other.headers.get("Cookie") + "; " + own);
+        for (String path : List.of("session", "s3?/", "api?/?Action=GetConsoleUser")) {
+            assertThat(browser.get(path).body()).contains("DuplicateSessionCookie");
+        }
+        assertThat(browser.send("DELETE", "session", "").statusCode()).isEqualTo(200);
+
+        browser.headers.put("Cookie", own);
+        assertThat(browser.get("s3?/").body()).contains("InvalidToken");
+        assertThat(other.get("s3?/").body()).contains("InvalidToken");
+    }
+
+    @Test
+    void aPageDoesNotActForAUserWhoSignsInLater() {
+        gateway.store.addSecret("AKIDOTHER", "other-secret", "olga");
+        browser.signIn("AKIDOTHER", "other-secret");
+        String firstPage = browser.headers.get("X-Ozone-Console");
+        browser.signIn(ACCESS_ID, SECRET);
+
+        browser.headers.put("X-Ozone-Console", firstPage);
+        assertThat(browser.send("PUT", "s3?/mistaken", "").body()).contains("SessionChanged");
+        assertThat(browser.get("api?/?Action=GetConsoleUser").body()).contains("SessionChanged");
+        assertThat(gateway.s3.listBuckets().buckets()).isEmpty();
+
+        browser.loadPage();
+        assertThat(browser.send("PUT", "s3?/meant", "").statusCode()).isEqualTo(200);
     }
 
     @Test
@@ -110,12 +154,11 @@ final class ConsoleSessionsTest {
                         .statusCode())
                 .isEqualTo(403);
 
-        browser.headers.merge("Cookie", browser.headers.get("Cookie"), (one, planted) -> one + "; " + planted);
-        assertThat(browser.get("s3?/").body()).contains("InvalidToken");
-
         try (StsClient sts = gateway.sts(AwsBasicCredentials.create(ACCESS_ID, SECRET))) {
             browser.useToken(sts.getSessionToken().credentials().sessionToken());
         }
+        // Without an id, the token reaches the gateway's own check.
+        browser.headers.remove("X-Ozone-Console");
         assertThat(browser.get("s3?/").body()).contains("InvalidToken");
     }
 

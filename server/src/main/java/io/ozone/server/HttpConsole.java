@@ -96,6 +96,10 @@ public final class HttpConsole implements AutoCloseable {
     /** A pass has a chain of certificates, and a Kerberos ticket may list many groups. */
     private static final int HEADER_BYTES = 32 << 10;
 
+    /** The pages share their origin with the applications, so none runs a script unless it sends its own policy. */
+    private static final String PAGE_POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:;"
+            + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+
     private static final String VERSION = version();
 
     private final String title;
@@ -267,6 +271,8 @@ public final class HttpConsole implements AutoCloseable {
         HttpConfiguration http = new HttpConfiguration();
         http.setSendServerVersion(false);
         http.setRequestHeaderSize(HEADER_BYTES);
+        // An application may answer with the metadata and the encryption context of an object.
+        http.setResponseHeaderSize(HEADER_BYTES);
         List<ServerConnector> connectors = listeners.addTo(server, setting, where, 1, http, HttpConnectionFactory::new);
         connectors.forEach(connector -> connector.setIdleTimeout(IDLE_MILLIS));
         server.setHandler(ConsoleLogins.protect(new Dispatch(), settings, setting, this::isOpen));
@@ -346,6 +352,8 @@ public final class HttpConsole implements AutoCloseable {
             response.setStatus(answer.status());
             response.getHeaders().put(HttpHeader.CONTENT_TYPE, answer.contentType());
             response.getHeaders().put(HttpHeader.CACHE_CONTROL, "no-store");
+            response.getHeaders().put("Content-Security-Policy", PAGE_POLICY);
+            response.getHeaders().put("X-Content-Type-Options", "nosniff");
             answer.headers().forEach(response.getHeaders()::put);
             try {
                 OutputStream out = Content.Sink.asOutputStream(response);

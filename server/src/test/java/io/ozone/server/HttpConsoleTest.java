@@ -136,6 +136,19 @@ class HttpConsoleTest {
     }
 
     @Test
+    void noPageRunsScriptsUnlessItHasItsOwnPolicy() throws Exception {
+        for (String path : new String[] {"/", "/conf", "/health", "/prom", "/missing"}) {
+            HttpResponse<String> page = get(path);
+            assertThat(page.headers().allValues("X-Content-Type-Options")).containsExactly("nosniff");
+            assertThat(page.headers().firstValue("Content-Security-Policy").orElseThrow())
+                    .startsWith("default-src 'none';")
+                    .doesNotContain("script-src");
+        }
+        console.route("/own", query -> ConsoleResponse.html("").withHeader("Content-Security-Policy", "sandbox"));
+        assertThat(get("/own").headers().allValues("Content-Security-Policy")).containsExactly("sandbox");
+    }
+
+    @Test
     void aTakenPortIsAConfigurationError() {
         int port = Integer.parseInt(console.address().split(":")[1]);
         HttpConsole second = new HttpConsole("Second", SETTINGS, ServerSettings.ALL, metrics);

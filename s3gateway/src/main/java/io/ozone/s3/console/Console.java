@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
@@ -127,11 +128,11 @@ public final class Console implements Request.Handler {
     }
 
     private boolean describeSession(Request request, Response response, Callback callback) {
-        boolean signedIn = sessions.isSignedIn(request);
-        List<SignInWay> offered = signedIn
+        Optional<String> id = sessions.id(request);
+        List<SignInWay> offered = id.isPresent()
                 ? List.of()
                 : ways.stream().flatMap(more -> more.get().stream()).toList();
-        Replies.json(response, callback, Map.of("signedIn", signedIn, "ways", offered));
+        Replies.json(response, callback, Map.of("signedIn", id.isPresent(), "id", id.orElse(""), "ways", offered));
         return true;
     }
 

@@ -77,31 +77,69 @@ public final class ConsoleSessions {
         audit.failed(() -> line(request, "", SIGN_IN, accessId).failed(reason.code(), "", age(request)));
     }
 
+    /** Ends every session that the browser presents, whichever page asks: the user wants to leave none behind. */
     void end(Request request, Response response) {
-        caller(request).ifPresent(user -> {
-            ended.put(hash(token(request)), true);
-            succeeded(request, user, SIGN_OUT);
-        });
+        for (String token : presented(request)) {
+            caller(token).ifPresent(user -> {
+                ended.put(hash(token), true);
+                succeeded(request, user, SIGN_OUT);
+            });
+        }
         setCookie(request, response, "", 0);
     }
 
-    boolean isSignedIn(Request request) {
-        return caller(request).isPresent();
+    /** What a page sends to name its session; empty = signed out. The token can't be derived from it. */
+    Optional<String> id(Request request) {
+        String token = onlyToken(request);
+        return caller(token).map(user -> idOf(token));
     }
 
-    /** Empty = none. Of two cookies with this name, a page on another port of the host has planted one. */
+    /**
+     * Empty = none. Links and images name no session, and {@link SameOrigin} lets them only read.
+     *
+     * @throws S3Exception SessionChanged when the page belongs to another session than the cookie
+     */
     String token(Request request) {
+        String token = onlyToken(request);
+        if (token.isEmpty() || hasEnded(token)) {
+            return "";
+        }
+        String ofPage = request.getHeaders().get(SameOrigin.HEADER);
+        if (ofPage == null || ofPage.equals(idOf(token))) {
+            return token;
+        }
+        if (caller(token).isPresent()) {
+            throw S3Error.SESSION_CHANGED.failure("Somebody has signed in since this page was loaded. Reload the page");
+        }
+        return "";
+    }
+
+    private static String onlyToken(Request request) {
+        List<String> tokens = presented(request);
+        if (tokens.size() > 1) {
+            throw S3Error.DUPLICATE_SESSION_COOKIE.failure(
+                    "The browser has sent %d cookies named %s, so another page has set one. Sign out, and delete the"
+                            + " cookies of this site",
+                    tokens.size(), cookieName(request));
+        }
+        return tokens.isEmpty() ? "" : tokens.get(0);
+    }
+
+    private static List<String> presented(Request request) {
         String name = cookieName(request);
-        List<String> tokens = Request.getCookies(request).stream()
+        return Request.getCookies(request).stream()
                 .filter(cookie -> cookie.getName().equals(name))
                 .map(HttpCookie::getValue)
                 .toList();
-        return tokens.size() == 1 && ended.getIfPresent(hash(tokens.get(0))) == null ? tokens.get(0) : "";
     }
 
-    private Optional<Identity> caller(Request request) {
+    private boolean hasEnded(String token) {
+        return ended.getIfPresent(hash(token)) != null;
+    }
+
+    private Optional<Identity> caller(String token) {
         try {
-            return Optional.of(authenticator.resume(token(request)));
+            return hasEnded(token) ? Optional.empty() : Optional.of(authenticator.resume(token));
         } catch (S3Exception invalid) {
             return Optional.empty();
         }
@@ -123,17 +161,25 @@ public final class ConsoleSessions {
     }
 
     private static void setCookie(Request request, Response response, String token, long seconds) {
-        String secure = SameOrigin.isSecure(request) ? "; Secure" : "";
+        boolean secure = SameOrigin.isSecure(request);
+        String path = secure ? "/" : Console.PATH;
         response.getHeaders()
                 .add(
                         HttpHeader.SET_COOKIE,
-                        cookieName(request) + "=" + token + "; Path=" + Console.PATH + "; Max-Age=" + seconds
-                                + "; HttpOnly; SameSite=Strict" + secure);
+                        cookieName(request) + "=" + token + "; Path=" + path + "; Max-Age=" + seconds
+                                + "; HttpOnly; SameSite=Strict" + (secure ? "; Secure" : ""));
     }
 
-    /** Cookies ignore ports, so the name has the port by which the browser tells the clusters of one host apart. */
+    /**
+     * Cookies ignore ports, so the name has the port by which the browser tells the clusters of one host apart. The
+     * prefix keeps the other hosts of the domain from setting the cookie. It requires the path {@code /}.
+     */
     private static String cookieName(Request request) {
-        return (SameOrigin.isSecure(request) ? "__Secure-" : "") + "ozone-console-" + Request.getServerPort(request);
+        return (SameOrigin.isSecure(request) ? "__Host-" : "") + "ozone-console-" + Request.getServerPort(request);
+    }
+
+    private static String idOf(String token) {
+        return hash("page " + token);
     }
 
     private static String hash(String token) {

@@ -11,7 +11,10 @@ import org.eclipse.jetty.server.Request;
  * the same site, and it serves the pages that users have stored.
  */
 final class SameOrigin {
-    /** Other origins can send this header only after a preflight request, which the console never approves. */
+    /**
+     * Other origins can send this header only after a preflight request, which the console never approves. Its value is
+     * the id of the page's session.
+     */
     static final String HEADER = "X-Ozone-Console";
 
     /** Browsers send this header only over HTTPS and to the local host. */

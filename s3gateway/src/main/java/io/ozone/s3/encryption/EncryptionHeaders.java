@@ -9,7 +9,7 @@ import org.eclipse.jetty.http.HttpFields;
 public final class EncryptionHeaders {
     static final String METHOD = "x-amz-server-side-encryption";
     static final String KMS_KEY_ID = METHOD + "-aws-kms-key-id";
-    static final String KMS_CONTEXT = METHOD + "-context";
+    public static final String KMS_CONTEXT = METHOD + "-context";
     static final String BUCKET_KEY = METHOD + "-bucket-key-enabled";
     static final String CUSTOMER_ALGORITHM = METHOD + "-customer-algorithm";
     static final String CUSTOMER_KEY_MD5 = METHOD + "-customer-key-md5";

@@ -256,6 +256,11 @@ public final class Exchange {
         return actionRequest;
     }
 
+    /** Whether the request comes from the console. */
+    public boolean isForwarded() {
+        return request instanceof ForwardedRequest;
+    }
+
     /** Protocol of the response. */
     public Api api() {
         return api;

@@ -2,7 +2,9 @@ package io.ozone.s3.operation.object;
 
 import io.ozone.client.KeyInfo;
 import io.ozone.client.KeyPart;
+import io.ozone.common.erasure.Schemes;
 import io.ozone.s3.body.ContentChecksum.Kind;
+import io.ozone.s3.encryption.EncryptionHeaders;
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.http.EncodedWords;
 import io.ozone.s3.http.Exchange;
@@ -180,8 +182,22 @@ public final class ObjectHeaders {
         if (storageClass != StorageClass.STANDARD) {
             exchange.setHeader(StorageClass.HEADER, storageClass.name());
         }
+        if (exchange.isForwarded()) {
+            describeStorage(exchange, key);
+        }
 
         override(exchange);
+    }
+
+    /** What S3 does not show, and the console needs to store a copy in the same way. */
+    private static void describeStorage(Exchange exchange, KeyInfo key) {
+        if (StorageClass.of(key.replication()) == StorageClass.STANDARD_IA) {
+            String name = Schemes.name(key.replication());
+            exchange.setHeader("x-ozone-erasure-code", name.substring(name.indexOf('/') + 1));
+        }
+        if (!key.encryption().getContext().isEmpty()) {
+            exchange.setHeader(EncryptionHeaders.KMS_CONTEXT, key.encryption().getContext());
+        }
     }
 
     /** Sets the header with the date and lifecycle rule that will delete the object. */

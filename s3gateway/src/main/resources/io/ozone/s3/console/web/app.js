@@ -1,7 +1,7 @@
 // Shows the sign-in page, or the frame with the page that the address names.
 
 import { h } from './lib/dom.js';
-import { call, request, session } from './lib/http.js';
+import { ownHeaders, request, session, url } from './lib/http.js';
 import { address, current } from './lib/routes.js';
 import { access } from './pages/access.js';
 import { buckets } from './pages/buckets.js';
@@ -14,7 +14,7 @@ import { settings } from './pages/settings.js';
 import { signIn } from './pages/sign-in.js';
 import { snapshots } from './pages/snapshots.js';
 import { user, users } from './pages/users.js';
-import { failure, heading, iconButton } from './parts/controls.js';
+import { button, failure, heading, iconButton } from './parts/controls.js';
 import { uploadPanel } from './parts/upload-panel.js';
 import { icon } from './shared/icons.js';
 import { themeButton } from './shared/theme.js';
@@ -39,25 +39,30 @@ async function start(remark) {
   leaving.abort();
   session.user = null;
   try {
-    const { signedIn, ways } = await (await request('GET', 'session')).json();
+    const { signedIn, id, ways } = await (await request('GET', 'session')).json();
     if (!signedIn) {
       document.title = 'Sign in · Ozone';
       app.replaceChildren(signIn(ways, remark, start));
       app.querySelector('input').focus();
       return;
     }
-    session.user = await call('GET', '/', 'GetConsoleUser');
-    firstUser ??= session.user.user;
-    if (firstUser !== session.user.user) {
-      // The page still has the uploads of the user whose session has ended.
+    const described = await request('GET', url('api', '/', { Action: 'GetConsoleUser' }), { headers: ownHeaders(id) });
+    const signedInUser = await described.json();
+    const who = JSON.stringify([signedInUser.user, signedInUser.role]);
+    firstUser ??= who;
+    if (firstUser !== who) {
+      // The page still has the uploads of the earlier user, which must never get the new session's id.
+      app.replaceChildren(h('main', h('p', 'Another user has signed in. Reload the page.')));
       location.reload();
       return;
     }
+    Object.assign(session, { user: signedInUser, id });
     main.replaceChildren();
     app.replaceChildren(frame(session.user), uploadPanel);
     await show(true);
   } catch (error) {
-    app.replaceChildren(h('main', failure(error, () => start())));
+    app.replaceChildren(h('main', failure(error, () => start()),
+      error.code === 'DuplicateSessionCookie' && button('Sign out', signOut)));
   }
 }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ozone.client.BucketChange;
 import io.ozone.client.BucketInfo;
+import io.ozone.common.erasure.Schemes;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -264,7 +266,18 @@ final class ConsoleIT {
         user.click("Cancel dropped.mp4");
         user.sees("kept.mp4", "The gateway does not answer");
         user.cutOff("partNumber=1");
+        user.run("""
+                const send = window.fetch;
+                window.fetch = (url, options) => options.method === 'POST' && url.includes('uploadId')
+                    ? new Promise(resolve => window.complete = () => resolve(send(url, options)))
+                    : send(url, options);
+                """);
         user.click("Retry");
+        user.sees("kept.mp4", "Finishing");
+        assertThat(user.run("return document.querySelector('.uploads li button')"))
+                .isNull();
+        user.click("Cancel the unfinished uploads and close");
+        user.run("window.complete()");
         user.sees("Uploaded 1 file");
         user.cutOff("");
 
@@ -292,6 +305,7 @@ final class ConsoleIT {
         user.click("Show deleted");
         user.click("lease.txt");
         user.clickIn("5 B", "Restore");
+        user.sees("becomes the current version");
         user.submit("Restore");
         user.sees("first", "Versions");
         user.photograph("versions");
@@ -306,6 +320,7 @@ final class ConsoleIT {
         user.sees("read-only", "lease.txt");
         user.photograph("in-snapshot");
         user.click("Restore lease.txt");
+        user.sees("gets the content");
         user.submit("Restore");
         assertThat(get(ozone.s3, "contracts", "lease.txt")).isEqualTo("first");
 
@@ -329,6 +344,86 @@ final class ConsoleIT {
                         .getDaily())
                 .isEqualTo(7);
         user.photograph("snapshots");
+    }
+
+    @Test
+    void aRestoreNamesWhatItDeletesAndKeepsEncryptionAndStorageClass() {
+        String context = Base64.getEncoder().encodeToString("{\"team\":\"legal\"}".getBytes(UTF_8));
+        createBucket("deeds");
+        setVersioning("deeds", BucketVersioningStatus.ENABLED);
+        ozone.s3.putObject(
+                request -> request.bucket("deeds")
+                        .key("deed")
+                        .serverSideEncryption("aws:kms")
+                        .ssekmsEncryptionContext(context),
+                RequestBody.fromString("first"));
+        setVersioning("deeds", BucketVersioningStatus.SUSPENDED);
+        put("deeds", "deed", "the second");
+
+        user.open("objects?bucket=deeds");
+        user.click("deed");
+        user.clickIn("5 B", "Restore");
+        user.sees("Versioning is suspended", "(10 B) is deleted for good");
+        put("deeds", "deed", "the third");
+        user.click("Delete and restore");
+        user.sees("Somebody has changed the object");
+        assertThat(get(ozone.s3, "deeds", "deed")).isEqualTo("the third");
+
+        ozone.client.setBucket("s3v", "deeds", BucketChange.NONE.withReplication(Schemes.THREE_COPIES));
+        user.click("Cancel");
+        user.clickIn("5 B", "Restore");
+        user.sees("(9 B) is deleted for good");
+        user.submit("Delete and restore");
+        assertThat(get(ozone.s3, "deeds", "deed")).isEqualTo("first");
+        assertThat(user.run("""
+                        return fetch('s3?/deeds/deed', {method: 'HEAD'}).then(({headers}) =>
+                            ['server-side-encryption', 'server-side-encryption-context', 'storage-class']
+                                .map(name => headers.get('x-amz-' + name)));
+                        """)).isEqualTo(List.of("aws:kms", context, "REDUCED_REDUNDANCY"));
+    }
+
+    @Test
+    void anEditorDoesNotUndoTheChangeOfAnotherAdministrator() {
+        String deny = """
+                {"Version": "2012-10-17", "Statement": [{%s"Effect": "Deny", "Action": "s3:DeleteObject",
+                "Resource": "arn:aws:s3:::ledger/*"}]}""";
+        String ofBucket = deny.formatted("\"Principal\": \"*\", ");
+        createBucket("ledger");
+        user.open("access?bucket=ledger");
+        user.type("template", "Anyone");
+        ozone.s3.putBucketPolicy(request -> request.bucket("ledger").policy(ofBucket));
+        user.click("Save policy");
+        user.sees("Somebody has changed the policy");
+        assertThat(ozone.s3.getBucketPolicy(request -> request.bucket("ledger")).policy())
+                .contains("Deny");
+
+        Map<String, String> inline =
+                Map.of("GroupName", "clerks", "PolicyName", "keep", "PolicyDocument", deny.formatted(""));
+        user.callIam("CreateGroup", Map.of("GroupName", "clerks"));
+        user.open("group?name=clerks");
+        user.click("Inline policy");
+        user.type("name", "keep");
+        user.type("template", "See the state");
+        user.callIam("PutGroupPolicy", inline);
+        user.click("Save");
+        user.sees("has an inline policy with this name");
+
+        user.click("Cancel");
+        user.run("dispatchEvent(new Event('refresh'))");
+        user.click("Edit");
+        user.callIam("DeleteGroupPolicy", Map.of("GroupName", "clerks", "PolicyName", "keep"));
+        user.click("Save");
+        user.sees("Somebody has changed the policy");
+
+        String arn = "arn:aws:iam:::policy/keep";
+        user.callIam("CreatePolicy", Map.of("PolicyName", "keep", "PolicyDocument", deny.formatted("")));
+        user.open("policy?arn=" + arn);
+        user.sees("version v1");
+        user.callIam(
+                "CreatePolicyVersion",
+                Map.of("PolicyArn", arn, "PolicyDocument", deny.formatted(""), "SetAsDefault", "true"));
+        user.click("Save policy");
+        user.sees("Somebody has changed the policy");
     }
 
     @Test
@@ -394,8 +489,7 @@ final class ConsoleIT {
     @Test
     void listingsPageAndTheClusterPageShowsReconsProblemsAndTheTraffic() throws IOException {
         createBucket("research");
-        ozone.s3.putBucketVersioning(request -> request.bucket("research")
-                .versioningConfiguration(versioning -> versioning.status(BucketVersioningStatus.ENABLED)));
+        setVersioning("research", BucketVersioningStatus.ENABLED);
         IntStream.range(0, 105)
                 .parallel()
                 .forEach(i -> put("research", "climate/stations/%03d.csv".formatted(i), "" + i));
@@ -456,6 +550,11 @@ final class ConsoleIT {
 
     private static void createBucket(String name) {
         ozone.s3.createBucket(request -> request.bucket(name));
+    }
+
+    private static void setVersioning(String bucket, BucketVersioningStatus status) {
+        ozone.s3.putBucketVersioning(
+                request -> request.bucket(bucket).versioningConfiguration(versioning -> versioning.status(status)));
     }
 
     private static void put(String bucket, String key, String text) {

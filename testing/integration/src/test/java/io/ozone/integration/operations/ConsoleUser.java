@@ -3,6 +3,7 @@ package io.ozone.integration.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -186,6 +187,15 @@ final class ConsoleUser implements AutoCloseable {
 
     Object run(String script) {
         return driver.executeScript(script);
+    }
+
+    /** Changes something behind the back of the page that is shown. */
+    void callIam(String action, Map<String, String> parameters) {
+        driver.executeScript(
+                "return import(arguments[0]).then(({iam}) => iam(arguments[1], arguments[2])).then(() => true)",
+                URI.create(home).resolve("/console/lib/iam.js").toString(),
+                action,
+                parameters);
     }
 
     void awaitTrue(String expression) {

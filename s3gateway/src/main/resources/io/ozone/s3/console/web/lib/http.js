@@ -1,12 +1,12 @@
 // Requests to the gateway. The session's cookie takes the place of a signature.
 
-const SIGNED_OUT = new Set(['InvalidToken', 'ExpiredToken', 'InvalidClientTokenId']);
+const SIGNED_OUT = new Set(['InvalidToken', 'ExpiredToken', 'InvalidClientTokenId', 'SessionChanged', 'DuplicateSessionCookie']);
 
-/** The gateway accepts a change only with this header, which other sites can't send. */
-export const OWN_HEADERS = { 'X-Ozone-Console': '1' };
+/** The signed-in user, as GetConsoleUser describes it, and the id of the session that this page belongs to. */
+export const session = { user: null, id: 'none' };
 
-/** The signed-in user, as GetConsoleUser describes it. */
-export const session = { user: null };
+/** Other sites can't send this header. The gateway refuses it when the cookie is that of another session. */
+export const ownHeaders = (id = session.id) => ({ 'X-Ozone-Console': id });
 
 export class RequestError extends Error {
   /** @param status 0 = the gateway did not answer */
@@ -50,7 +50,7 @@ export function errorOf(status, body) {
 }
 
 export async function request(method, url, { headers, body, signal } = {}) {
-  const response = await fetch(url, { method, headers: { ...OWN_HEADERS, ...headers }, body, signal }).catch(error => {
+  const response = await fetch(url, { method, headers: { ...ownHeaders(), ...headers }, body, signal }).catch(error => {
     throw signal?.aborted ? error : unreachable();
   });
   if (!response.ok) {

@@ -72,10 +72,12 @@ export async function listGrants(holder) {
     all(`List${holder.kind}Policies`, 'PolicyNames', named(holder))]);
   return [
     ...attached.map(one => ({ name: text(one, 'PolicyName'), arn: text(one, 'PolicyArn') })),
-    ...await Promise.all(inline.map(async ({ textContent: name }) => {
-      const result = await iam(`Get${holder.kind}Policy`, { ...named(holder), PolicyName: name });
-      return { name, document: decodeURIComponent(text(result, 'PolicyDocument')) };
-    }))];
+    ...await Promise.all(inline.map(async ({ textContent: name }) => ({ name, document: await getInline(holder, name) })))];
+}
+
+export async function getInline(holder, PolicyName) {
+  const result = await iam(`Get${holder.kind}Policy`, { ...named(holder), PolicyName });
+  return decodeURIComponent(text(result, 'PolicyDocument'));
 }
 
 export const attach = (holder, PolicyArn) => iam(`Attach${holder.kind}Policy`, { ...named(holder), PolicyArn });

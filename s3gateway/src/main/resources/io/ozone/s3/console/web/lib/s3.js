@@ -78,11 +78,30 @@ export async function listVersions(bucket, prefix, { delimiter, limit, next }) {
   };
 }
 
-/** Copies within a bucket, with the metadata and tags of the source. */
-export function copy(bucket, source, versionId, key) {
-  const version = versionId ? `?versionId=${encodeURIComponent(versionId)}` : '';
-  return xml(onObject('PUT', bucket, key, {}, { headers: { 'x-amz-copy-source': objectPath(bucket, source) + version } }));
+/** The headers in which a copy names the encryption of its source. Without them it gets the bucket's default. */
+const ENCRYPTION = ['', '-aws-kms-key-id', '-context', '-bucket-key-enabled'].map(end => `x-amz-server-side-encryption${end}`);
+
+/**
+ * Copies within a bucket, with the metadata, tags, encryption and storage class of the source.
+ *
+ * @param source { key, versionId, headers }, with the headers of a HEAD request for it
+ * @param condition headers about the object that the copy replaces
+ */
+export function copy(bucket, source, key, condition) {
+  const version = source.versionId ? `?versionId=${encodeURIComponent(source.versionId)}` : '';
+  const headers = Object.entries({
+    'x-amz-copy-source': objectPath(bucket, source.key) + version,
+    'x-amz-copy-source-if-match': source.headers.get('ETag'),
+    'x-amz-storage-class': source.headers.get('x-amz-storage-class') ?? 'STANDARD',
+    'x-amz-meta-storage-config': source.headers.get('X-Ozone-Erasure-Code'),
+    ...Object.fromEntries(ENCRYPTION.map(header => [header, source.headers.get(header)])),
+    ...condition,
+  }).filter(([, value]) => value);
+  return xml(onObject('PUT', bucket, key, {}, { headers: Object.fromEntries(headers) }));
 }
+
+/** Enabled, Suspended, or empty for a bucket that never had versioning. */
+export const getVersioning = async bucket => text(await xml(onBucket('GET', bucket, { versioning: '' })), 'Status');
 
 async function deleteKeys(bucket, keys, progress, signal) {
   for (let start = 0; start < keys.length; start += DELETE_BATCH) {

@@ -1,6 +1,6 @@
 // The upload of one file. A large file is sent in parts, and a retry sends only the parts that are missing.
 
-import { errorOf, OWN_HEADERS, text, unreachable, xml } from './http.js';
+import { errorOf, ownHeaders, text, unreachable, xml } from './http.js';
 import { element, escaped, objectUrl, onObject } from './s3.js';
 
 const PART_BYTES = 16 * 1024 * 1024;
@@ -15,7 +15,7 @@ function put(url, headers, body, signal, onProgress) {
     const xhr = new XMLHttpRequest();
     const abort = () => xhr.abort();
     xhr.open('PUT', url);
-    for (const [name, value] of Object.entries({ ...OWN_HEADERS, ...headers })) {
+    for (const [name, value] of Object.entries({ ...ownHeaders(), ...headers })) {
       xhr.setRequestHeader(name, value);
     }
     xhr.upload.onprogress = event => onProgress(event.loaded);
@@ -27,11 +27,14 @@ function put(url, headers, body, signal, onProgress) {
     xhr.onloadend = () => signal.removeEventListener('abort', abort);
     signal.addEventListener('abort', abort);
     xhr.send(body);
+    // An empty body causes no event.
+    onProgress(0);
   });
 }
 
 async function retried(signal, action) {
   for (const millis of RETRY_MILLIS) {
+    signal.throwIfAborted();
     try {
       return await action();
     } catch (error) {
@@ -47,7 +50,7 @@ async function retried(signal, action) {
 }
 
 export class Upload {
-  /** waiting, running, done, failed, exists or cancelled. */
+  /** waiting, running, finishing, done, failed, exists or cancelled. */
   state = 'waiting';
   message = '';
   replaces = false;
@@ -83,12 +86,17 @@ export class Upload {
       }
       // An empty folder that exists already is what the user wanted.
       const exists = this.key.endsWith('/') ? 'done' : 'exists';
+      const unsure = this.state === 'finishing' && error.status === 0;
       this.state = error.code === 'PreconditionFailed' ? exists : 'failed';
-      this.message = error.message;
+      this.message = unsure ? `${error.message} The object may have been stored.` : error.message;
     }
   }
 
+  /** Does nothing once the gateway has all that it needs to store the object, since that can't be called back. */
   cancel() {
+    if (this.state === 'finishing' || this.state === 'done') {
+      return;
+    }
     const running = this.state === 'running';
     this.state = 'cancelled';
     this.#stop.abort();
@@ -118,7 +126,13 @@ export class Upload {
 
   #put(number, parameters, headers, body, signal) {
     const url = objectUrl(this.bucket, this.key, parameters);
-    return retried(signal, () => put(url, headers, body, signal, bytes => this.#sent.set(number, bytes)));
+    const onProgress = bytes => {
+      this.#sent.set(number, bytes);
+      if (body === this.file && bytes === body.size && this.state === 'running') {
+        this.state = 'finishing';
+      }
+    };
+    return retried(signal, () => put(url, headers, body, signal, onProgress));
   }
 
   #sendWhole(signal) {
@@ -148,6 +162,7 @@ export class Upload {
     signal.throwIfAborted();
     const body = element('CompleteMultipartUpload', numbers.map(number =>
       element('Part', element('PartNumber', number), element('ETag', escaped(this.#etags.get(number))))));
+    this.state = 'finishing';
     await post({ uploadId }, { body, headers: this.#condition });
   }
 

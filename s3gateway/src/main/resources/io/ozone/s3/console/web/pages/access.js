@@ -6,6 +6,7 @@ import { listGroups, listUsers } from '../lib/iam.js';
 import { refresh } from '../lib/routes.js';
 import { onBucket } from '../lib/s3.js';
 import { bucketTemplates } from '../lib/templates.js';
+import { requireUnchanged } from '../lib/unchanged.js';
 import { bucketFrame, bucketInfo, bucketSummary } from '../parts/bucket-frame.js';
 import { button, field, form, guardedSection, row, section, submitButton, toast } from '../parts/controls.js';
 import { ask, confirm } from '../parts/dialogs.js';
@@ -39,15 +40,20 @@ async function askForHolder(bucket) {
 }
 
 const policySection = bucket => guardedSection('Bucket policy', async () => {
-  const document = await onBucket('GET', bucket, POLICY).then(response => response.text(), when('NoSuchBucketPolicy', ''));
+  const load = () => onBucket('GET', bucket, POLICY).then(response => response.text(), when('NoSuchBucketPolicy', ''));
+  const document = await load();
+  const change = async (method, body) => {
+    requireUnchanged('the policy', document, await load());
+    await onBucket(method, bucket, POLICY, { body });
+  };
   const save = async data => {
-    await onBucket('PUT', bucket, POLICY, { body: data.get('document') });
+    await change('PUT', data.get('document'));
     toast('Saved the policy');
     refresh();
   };
   const remove = () => confirm({
     title: 'Remove the bucket policy', submit: 'Remove',
-    action: () => onBucket('DELETE', bucket, POLICY).then(() => 'Removed the policy'),
+    action: () => change('DELETE').then(() => 'Removed the policy'),
   }, 'What the policy allows and denies no longer applies.');
   return section({ title: 'Bucket policy', remark: 'It applies together with the policies of users and groups. A Deny overrides every Allow.' },
     form(save, policyEditor(document, bucketTemplates(bucket), bucket),

@@ -9,7 +9,8 @@ import { bucketPath, deleteEntries, inSnapshot, listObjects, listVersions, onObj
 import { bucketFrame, bucketInfo, bucketSummary } from '../parts/bucket-frame.js';
 import { badge, button, empty, failure, field, iconButton, input, labelled, link, note, row, searchBox, tick, toast } from '../parts/controls.js';
 import { ask } from '../parts/dialogs.js';
-import { downloadLink, pictureOf, restoreFromSnapshot, share, showObject } from '../parts/object-details.js';
+import { downloadLink, pictureOf, share, showObject } from '../parts/object-details.js';
+import { restoreFromSnapshot } from '../parts/restore.js';
 import { pagedList, table } from '../parts/table.js';
 import { uploadAll } from '../parts/upload-panel.js';
 

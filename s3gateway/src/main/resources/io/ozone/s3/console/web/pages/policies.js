@@ -5,6 +5,7 @@ import { text } from '../lib/http.js';
 import { all, iam, listPolicies, members, policyOf } from '../lib/iam.js';
 import { go, refresh } from '../lib/routes.js';
 import { identityTemplates } from '../lib/templates.js';
+import { requireUnchanged } from '../lib/unchanged.js';
 import { badge, button, faint, field, form, heading, input, labelled, link, row, section, submitButton, toast } from '../parts/controls.js';
 import { ask, confirm } from '../parts/dialogs.js';
 import { POLICY_NAME } from '../parts/permissions.js';
@@ -40,8 +41,15 @@ const olderVersions = async PolicyArn => (await all('ListPolicyVersions', 'Versi
   .map(version => text(version, 'VersionId'))
   .sort((one, other) => Number(one.slice(1)) - Number(other.slice(1)));
 
+async function load(PolicyArn) {
+  const described = policyOf((await iam('GetPolicy', { PolicyArn })).firstElementChild);
+  const stored = await iam('GetPolicyVersion', { PolicyArn, VersionId: described.version });
+  return { ...described, document: decodeURIComponent(text(stored.firstElementChild, 'Document')) };
+}
+
 /** The oldest version makes room only after the gateway has accepted the text, and has named the limit. */
-async function save(PolicyArn, PolicyDocument) {
+async function save(PolicyArn, shown, PolicyDocument) {
+  requireUnchanged('the policy', shown, await load(PolicyArn));
   const create = () => iam('CreatePolicyVersion', { PolicyArn, PolicyDocument, SetAsDefault: 'true' });
   await create().catch(async error => {
     const older = error.code === 'LimitExceeded' && error.message.includes('version') ? await olderVersions(PolicyArn) : [];
@@ -56,10 +64,8 @@ async function save(PolicyArn, PolicyDocument) {
 }
 
 export async function policy({ arn: PolicyArn }) {
-  const { name, description, version, builtIn } = policyOf((await iam('GetPolicy', { PolicyArn })).firstElementChild);
-  const [stored, entities] = await Promise.all([
-    iam('GetPolicyVersion', { PolicyArn, VersionId: version }), iam('ListEntitiesForPolicy', { PolicyArn })]);
-  const document = decodeURIComponent(text(stored.firstElementChild, 'Document'));
+  const [shown, entities] = await Promise.all([load(PolicyArn), iam('ListEntitiesForPolicy', { PolicyArn })]);
+  const { name, description, version, builtIn, document } = shown;
   const holders = ['User', 'Group', 'Role'].flatMap(kind => members(entities, `Policy${kind}s`).map(member => {
     const holder = text(member, `${kind}Name`);
     const page = kind.toLowerCase();
@@ -86,5 +92,5 @@ export async function policy({ arn: PolicyArn }) {
     builtIn
       ? section({ title: 'Document', remark: 'Built-in policies can not be changed.' }, h('pre.preview', { tabindex: 0 }, pretty(document)))
       : section({ title: 'Document', remark: `This is version ${version}. Saving adds a version, and the last ${MAX_VERSIONS} are kept.` },
-        form(data => save(PolicyArn, data.get('document')), policyEditor(document, identityTemplates()), row(submitButton('Save policy'))))];
+        form(data => save(PolicyArn, shown, data.get('document')), policyEditor(document, identityTemplates()), row(submitButton('Save policy'))))];
 }

@@ -1,8 +1,9 @@
 import { h } from '../lib/dom.js';
 import { number, size, UNITS } from '../lib/format.js';
-import { call, text, xml } from '../lib/http.js';
+import { call } from '../lib/http.js';
 import { go, refresh } from '../lib/routes.js';
-import { bucketPath, onBucket, setVersioning } from '../lib/s3.js';
+import { bucketPath, getVersioning, onBucket, setVersioning } from '../lib/s3.js';
+import { requireUnchanged } from '../lib/unchanged.js';
 import { bucketFrame, bucketInfo, bucketSummary, REPLICATIONS } from '../parts/bucket-frame.js';
 import { badge, button, field, form, guardedSection, input, note, row, section, select, submitButton, toast } from '../parts/controls.js';
 import { ask, typedName } from '../parts/dialogs.js';
@@ -32,7 +33,7 @@ function saved(message) {
 }
 
 const versioningSection = bucket => guardedSection('Versioning', async () => {
-  const status = text(await xml(onBucket('GET', bucket, { versioning: '' })), 'Status');
+  const status = await getVersioning(bucket);
   const on = status === 'Enabled';
   const toggle = () => setVersioning(bucket, on ? 'Suspended' : 'Enabled').then(() => saved(`Versioning is ${on ? 'suspended' : 'on'}`));
   return section({
@@ -46,6 +47,8 @@ function quotaSection(bucket, { quotaBytes, quotaKeys, usedBytes, usedKeys }) {
   const power = quotaBytes > 0 ? QUOTA_POWERS.findLast(one => quotaBytes % 1024 ** one === 0) ?? QUOTA_POWERS[0] : 3;
   const unit = select('power', QUOTA_POWERS.map(one => [one, UNITS[one]]), power);
   const save = async data => {
+    const current = await call('GET', bucketPath(bucket), 'GetBucketInfo');
+    requireUnchanged('the quota', [quotaBytes, quotaKeys], [current.quotaBytes, current.quotaKeys]);
     const Bytes = Math.ceil(Number(data.get('space')) * 1024 ** Number(data.get('power')));
     await call('POST', bucketPath(bucket), 'PutBucketQuota', { Bytes, Keys: Number(data.get('keys')) });
     saved('Saved the quota');

@@ -3,10 +3,13 @@ import { count, size, time } from '../lib/format.js';
 import { call, when } from '../lib/http.js';
 import { refresh } from '../lib/routes.js';
 import { bucketPath, listObjects, SNAPSHOTS } from '../lib/s3.js';
+import { requireUnchanged } from '../lib/unchanged.js';
 import { bucketFrame, bucketInfo, bucketSummary } from '../parts/bucket-frame.js';
 import { button, empty, failure, field, form, iconButton, input, labelled, link, row, section, submitButton, toast } from '../parts/controls.js';
 import { ask, confirm, typedName } from '../parts/dialogs.js';
 import { pagedList, table } from '../parts/table.js';
+
+const PERIODS = ['Hourly', 'Daily', 'Weekly', 'Monthly'];
 
 const change = (bucket, action, parameters) => call('POST', bucketPath(bucket), action, parameters);
 
@@ -78,13 +81,15 @@ const askToDelete = (bucket, Snapshot) => confirm({
 
 function scheduleSection(bucket, schedule) {
   const save = async data => {
+    const current = (await call('GET', bucketPath(bucket), 'ListSnapshots')).schedule;
+    requireUnchanged('the schedule', PERIODS.map(period => schedule[period]), PERIODS.map(period => current[period]));
     await change(bucket, 'PutSnapshotSchedule', Object.fromEntries(data));
     toast('Saved the schedule');
     refresh();
   };
   return section({ title: 'Schedule', remark: 'How many snapshots of each period to keep. Older ones are deleted. With 0, none is taken.' },
     form(save,
-      h('div.columns', ['Hourly', 'Daily', 'Weekly', 'Monthly'].map(period =>
+      h('div.columns', PERIODS.map(period =>
         field(period, input(period, { type: 'number', min: 0, max: 1000, required: true, value: schedule[period] })))),
       row(submitButton('Save schedule', ''))));
 }

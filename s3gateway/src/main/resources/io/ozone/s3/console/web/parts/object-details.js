@@ -3,10 +3,11 @@
 import { fill, h } from '../lib/dom.js';
 import { size, time } from '../lib/format.js';
 import { call, isDenied, RequestError } from '../lib/http.js';
-import { copy, inSnapshot, listVersions, objectPath, objectUrl, onObject } from '../lib/s3.js';
+import { inSnapshot, listVersions, objectPath, objectUrl, onObject } from '../lib/s3.js';
 import { icon } from '../shared/icons.js';
 import { badge, button, copyField, faint, field, form, iconButton, note, row, select, submitButton } from './controls.js';
 import { confirm, dialog } from './dialogs.js';
+import { restoreFromSnapshot, restoreVersion } from './restore.js';
 import { pagedList } from './table.js';
 
 const PREVIEW_TEXT_BYTES = 128 * 1024;
@@ -40,14 +41,6 @@ export function share(bucket, key) {
     field('Valid for', select('seconds', LIFETIMES, '86400'), 'A link never outlasts your key, or your single sign-on session.'),
     result,
     h('footer', submitButton('Create link'))));
-}
-
-/** Copies an object of a snapshot back to its original name. */
-export function restoreFromSnapshot(bucket, key) {
-  const { snapshot, original } = inSnapshot(key);
-  const action = () => copy(bucket, key, undefined, original).then(() => `Restored ${original}`);
-  confirm({ title: 'Restore this object', submit: 'Restore', danger: false, action, after: () => {} },
-    h('strong', original), ` gets the content that it has in the snapshot ${snapshot}. This replaces its current content.`);
 }
 
 /** @param actions `changed` reloads the list behind the drawer; `remove` asks to delete the object, then calls back */
@@ -133,10 +126,6 @@ function showVersions(place, bucket, key, changed) {
     list.first();
     changed();
   };
-  const restore = version => confirm({
-    title: 'Restore this version', submit: 'Restore', danger: false, after,
-    action: () => copy(bucket, key, version.versionId, key).then(() => 'Restored the version'),
-  }, `A copy of the version of ${time(version.modified)} becomes the current version.`);
   const remove = ({ versionId, modified, deleted }) => confirm({
     title: 'Delete this version for good', submit: 'Delete', after,
     action: () => onObject('DELETE', bucket, key, { versionId }).then(() => 'Deleted the version'),
@@ -144,7 +133,7 @@ function showVersions(place, bucket, key, changed) {
   const item = version => h('li',
     h('div', time(version.modified), ' ', version.latest && badge('current', 'info'), ' ', version.deleted && badge('deleted', 'bad'),
       h('div', h('small.faint', version.deleted ? 'Delete marker' : size(version.size), ` · ${version.versionId}`))),
-    row(!version.latest && !version.deleted && button('Restore', () => restore(version), { style: 'small' }),
+    row(!version.latest && !version.deleted && button('Restore', () => restoreVersion(bucket, version, after), { style: 'small' }),
       !version.deleted && downloadLink(bucket, key, version.versionId),
       iconButton('trash', 'Delete this version', () => remove(version))));
 

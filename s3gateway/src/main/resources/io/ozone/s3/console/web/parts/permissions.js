@@ -1,10 +1,11 @@
 // The policies of a user or group, and the short way to give access to a bucket.
 
 import { h } from '../lib/dom.js';
-import { call } from '../lib/http.js';
-import { ADMINISTRATOR, attach, listGrants, listPolicies, putInline, removeGrant } from '../lib/iam.js';
+import { call, when } from '../lib/http.js';
+import { ADMINISTRATOR, attach, getInline, listGrants, listPolicies, putInline, removeGrant } from '../lib/iam.js';
 import { onBucket } from '../lib/s3.js';
 import { bucketGrant, identityTemplates, LEVELS, recognise } from '../lib/templates.js';
+import { requireUnchanged } from '../lib/unchanged.js';
 import { badge, button, empty, faint, field, guardedSection, iconButton, input, link, row, section, select, tick } from './controls.js';
 import { ask, confirm } from './dialogs.js';
 import { policyEditor } from './policy-editor.js';
@@ -76,11 +77,16 @@ async function askToAttach(holder, grants) {
     field('Policy', choice), description);
 }
 
-function editInline(holder, grants, grant) {
+/** Undefined = the holder has no inline policy with this name. */
+const currentInline = (holder, name) => getInline(holder, name).catch(when('NoSuchEntity'));
+
+function editInline(holder, grant) {
   const action = async data => {
-    if (!grant && grants.some(other => !other.arn && other.name === data.get('name'))) {
+    const current = await currentInline(holder, data.get('name'));
+    if (!grant && current !== undefined) {
       throw new Error(`${holder.name} has an inline policy with this name. Choose another name.`);
     }
+    requireUnchanged('the policy', grant?.document, current);
     await putInline(holder, data.get('name'), data.get('document'));
     return 'Saved the policy';
   };
@@ -89,14 +95,22 @@ function editInline(holder, grants, grant) {
     policyEditor(grant?.document ?? '', identityTemplates()));
 }
 
-const askToRemove = (holder, grant) => confirm(
-  { title: `Remove ${grant.name}`, submit: 'Remove', action: () => removeGrant(holder, grant).then(() => 'Removed the policy') },
-  `The policy no longer applies to ${holder.name}. The change takes effect within seconds.`);
+function askToRemove(holder, grant) {
+  const action = async () => {
+    if (!grant.arn) {
+      requireUnchanged('the policy', grant.document, await currentInline(holder, grant.name));
+    }
+    await removeGrant(holder, grant);
+    return 'Removed the policy';
+  };
+  confirm({ title: `Remove ${grant.name}`, submit: 'Remove', action },
+    `The policy no longer applies to ${holder.name}. The change takes effect within seconds.`);
+}
 
 export const permissionsSection = (holder, remark) => guardedSection('Permissions', async () => {
   const grants = await listGrants(holder);
   const actions = [
-    button('Inline policy', () => editInline(holder, grants), { picture: 'plus' }),
+    button('Inline policy', () => editInline(holder), { picture: 'plus' }),
     button('Attach policy', () => askToAttach(holder, grants), { picture: 'shield' }),
     button('Give bucket access', () => askForBucket(holder), { picture: 'bucket', style: 'primary' })];
   return section({ title: 'Permissions', remark, actions }, grants.length === 0
@@ -106,6 +120,6 @@ export const permissionsSection = (holder, remark) => guardedSection('Permission
       ['Kind', grant => grant.arn ? 'Attached' : 'Inline'],
       ['Allows', grant => (grant.arn === ADMINISTRATOR || recognise(grant.document ?? '')) && h('span.badges', grantBadge(grant))],
       ['', grant => row(
-        !grant.arn && button('Edit', () => editInline(holder, grants, grant), { style: 'small' }),
+        !grant.arn && button('Edit', () => editInline(holder, grant), { style: 'small' }),
         iconButton('trash', `Remove ${grant.name}`, () => askToRemove(holder, grant))), 'actions']]));
 });

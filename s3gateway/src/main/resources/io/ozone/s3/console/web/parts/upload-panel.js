@@ -9,7 +9,7 @@ import { bar, button, faint, iconButton, row } from './controls.js';
 const CONNECTIONS = 4;
 const SHOWN_ROWS = 30;
 const DRAW_MILLIS = 250;
-const ORDER = ['running', 'failed', 'exists', 'waiting', 'done'];
+const ORDER = ['finishing', 'running', 'failed', 'exists', 'waiting', 'done'];
 
 let uploads = [];
 let queue = [];
@@ -29,7 +29,7 @@ const inState = (...states) => uploads.filter(upload => states.includes(upload.s
 /** @param files each { path, file }; the path is relative to the prefix */
 export function uploadAll(bucket, prefix, files) {
   const added = files.map(({ path, file }) => new Upload(bucket, prefix + path, file));
-  const unfinished = inState('running', 'waiting', 'failed', 'exists').length > 0;
+  const unfinished = inState('finishing', 'running', 'waiting', 'failed', 'exists').length > 0;
   uploads = (unfinished ? uploads : []).concat(added);
   enqueue(added);
 }
@@ -65,19 +65,20 @@ function cancel(some) {
   draw();
 }
 
+/** The uploads that are past cancelling stay, so that the user sees their result. */
 function close() {
   cancel(inState('running', 'waiting', 'failed', 'exists'));
-  uploads = [];
+  uploads = inState('finishing');
   draw();
 }
 
 function draw() {
   clearTimeout(drawing);
   uploads = uploads.filter(upload => upload.state !== 'cancelled');
-  const [running, failed, existing, waiting, done] = ORDER.map(state => inState(state));
-  const active = running.length + waiting.length;
+  const [finishing, running, failed, existing, waiting, done] = ORDER.map(state => inState(state));
+  const active = finishing.length + running.length + waiting.length;
   const total = uploads.reduce((sum, upload) => sum + upload.file.size, 0);
-  const sent = [...running, ...done].reduce((sum, upload) => sum + upload.sentBytes, 0);
+  const sent = [...finishing, ...running, ...done].reduce((sum, upload) => sum + upload.sentBytes, 0);
   uploadPanel.hidden = uploads.length === 0;
   setText(title, active > 0
     ? `Uploading ${count(active, 'file')}`
@@ -85,7 +86,7 @@ function draw() {
   fill(summary, active > 0 && [faint(`${size(sent)} of ${size(total)}`), bar(sent / (total || 1))]);
   drawChoices(failed.length > 1, existing.length > 1);
 
-  const shown = [running, failed, existing, waiting, done].flat().slice(0, SHOWN_ROWS).map(drawRow);
+  const shown = [finishing, running, failed, existing, waiting, done].flat().slice(0, SHOWN_ROWS).map(drawRow);
   // Buttons that are replaced lose their focus and their click, so they stay while nothing changes.
   if (shown.length !== list.children.length || shown.some((item, i) => item !== list.children[i])) {
     fill(list, shown);
@@ -122,6 +123,7 @@ function drawRow(upload) {
   fill(status, {
     waiting: () => faint('Waiting'),
     running: () => [faint(`${size(upload.sentBytes)} of ${size(upload.file.size)}`), bar(upload.sentBytes / (upload.file.size || 1))],
+    finishing: () => faint('Finishing…'),
     done: () => h('span.toned.good', `Done · ${size(upload.file.size)}`),
     exists: () => h('span.toned.warn', 'An object with this name exists'),
     failed: () => h('span.toned.bad', upload.message),
@@ -132,6 +134,6 @@ function drawRow(upload) {
 const actions = upload => row(
   upload.state === 'failed' && button('Retry', () => enqueue([upload]), { style: 'small' }),
   upload.state === 'exists' && button('Replace', () => enqueue([upload], true), { style: 'small' }),
-  upload.state !== 'done' && iconButton('close', `Cancel ${upload.key}`, () => cancel([upload])));
+  !['finishing', 'done'].includes(upload.state) && iconButton('close', `Cancel ${upload.key}`, () => cancel([upload])));
 
 addEventListener('beforeunload', event => used > 0 && event.preventDefault());
