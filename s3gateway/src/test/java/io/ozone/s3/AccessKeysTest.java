@@ -112,6 +112,24 @@ class AccessKeysTest extends IamGatewayTest {
     }
 
     @Test
+    void aUserCannotDeleteASecretThatAnAdministratorHasSetUnderAnotherName() {
+        gateway.store.addSecret(user + "-job", "secret", user);
+        assertFails("AccessDenied", () -> iam(key).deleteAccessKey(request -> request.accessKeyId(user + "-job")));
+    }
+
+    @Test
+    void aNewKeyInheritsAnExpiryThatWasSetAMomentAgo() {
+        iam(key).getUser();
+        long expiry = gateway.clock.millis() + Duration.ofHours(1).toMillis();
+        stored().change(rows -> AccessKeys.update(rows, user, key.accessKeyId(), row -> row.setExpiresMillis(expiry)));
+        String created = iam(key).createAccessKey().accessKey().accessKeyId();
+        assertThat(stored().run(rows -> AccessKeys.get(rows, user, created))
+                        .getKey()
+                        .getExpiresMillis())
+                .isEqualTo(expiry);
+    }
+
+    @Test
     void anExpiringKeyCannotBeTurnedIntoALastingOne() {
         AwsCredentials expiring = keyThatExpiresIn(Duration.ofMinutes(2));
         AwsCredentials child = credentials(iam(expiring).createAccessKey().accessKey());

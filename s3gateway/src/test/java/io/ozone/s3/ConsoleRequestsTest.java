@@ -159,7 +159,12 @@ final class ConsoleRequestsTest extends GatewayTest {
             assertThat(allowedChanges(userWith(allow("ozone:" + action, "arn:aws:s3:::" + bucket))))
                     .containsExactly(action);
         }
-        assertThat(allowedChanges(owner)).hasSameSizeAs(CHANGES.keySet());
+        s3.putBucketPolicy(request -> request.bucket(bucket)
+                .policy("{\"Statement\":{\"Effect\":\"Allow\",\"Principal\":\"*\",\"NotAction\":\"s3:Delete*\","
+                        + "\"Resource\":\"arn:aws:s3:::" + bucket + "\"}}"));
+        assertThat(allowedChanges(stranger)).isEmpty();
+        assertThat(allowedChanges(owner)).isEmpty();
+        s3.deleteBucketPolicy(request -> request.bucket(bucket));
         assertThat(owner.get("api?/" + bucket + "?Action=DeleteSnapshot&Snapshot=s")
                         .body())
                 .as("a change by GET")

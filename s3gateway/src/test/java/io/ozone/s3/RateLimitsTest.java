@@ -100,12 +100,12 @@ class RateLimitsTest {
 
     private static void limitAlice(long requests, long bytes) {
         iam.change(rows -> rows.update(Kind.USER, "alice", row -> row.setLimit(limit(requests, bytes))));
-        gateway.clock.move(Duration.ofSeconds(5));
+        gateway.clock.moveNanos(Duration.ofSeconds(5));
     }
 
     private static void limitBucket(String bucket, long requests, long bytes) {
         gateway.store.limit(bucket, limit(requests, bytes));
-        gateway.clock.move(Duration.ofSeconds(5));
+        gateway.clock.moveNanos(Duration.ofSeconds(5));
     }
 
     private static RawClient client(String accessId) throws IOException {
@@ -177,7 +177,7 @@ class RateLimitsTest {
         assertThat(probes(ALICE)).isZero();
         served(send(BOB, "GET", "/bucket/probe"));
 
-        gateway.clock.move(Duration.ofMillis(700));
+        gateway.clock.moveNanos(Duration.ofMillis(700));
         assertThat(probes(ALICES_OTHER_KEY)).isEqualTo(2);
     }
 
@@ -381,7 +381,7 @@ class RateLimitsTest {
         Awaitility.await().pollInterval(Duration.ofMillis(20)).until(() -> pauses() == pausesBefore + transfers.size());
         Awaitility.await().pollInterval(Duration.ofMillis(20)).until(() -> {
             boolean ended = threads.isTerminated();
-            gateway.clock.move(Duration.ofSeconds(ended ? 0 : 1));
+            gateway.clock.moveNanos(Duration.ofSeconds(ended ? 0 : 1));
             return ended;
         });
         for (Future<?> transfer : transfers) {
@@ -393,24 +393,30 @@ class RateLimitsTest {
                 .isEqualTo(-1);
     }
 
+    /** The copy moves 1 MB at a time, so each of its three pauses takes about 16 s. */
     @Test
     void aPausedCopyKeepsItsConnectionAlive() throws IOException {
-        limitAlice(0, KB);
+        limitAlice(0, 64 * KB);
         double pausesBefore = pauses();
         try (RawClient client = client(ALICE)) {
             client.head(
                     "PUT",
                     "/bucket/kept-alive",
                     UNSIGNED,
-                    Map.of("x-amz-copy-source", "/bucket/large", "content-length", "0"));
+                    Map.of("x-amz-copy-source", "/source/" + CONTENT.length, "content-length", "0"));
             Awaitility.await().until(() -> pauses() == pausesBefore + 1);
-            gateway.clock.move(Duration.ofSeconds(11));
+            gateway.clock.moveNanos(Duration.ofSeconds(11));
             assertThat(client.line()).isEqualTo("HTTP/1.1 200 OK");
+            assertThat(pauses()).isEqualTo(pausesBefore + 1);
+
+            for (int pause = 1; pause <= 3; pause++) {
+                double expected = pausesBefore + pause;
+                Awaitility.await().until(() -> pauses() == expected);
+                gateway.clock.moveNanos(Duration.ofSeconds(17));
+            }
+            Awaitility.await()
+                    .until(() -> send(BOB, "HEAD", "/bucket/kept-alive").status() == 200);
         }
-        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> {
-            gateway.clock.move(Duration.ofSeconds(11));
-            return gateway.store.openWriters() == 0;
-        });
     }
 
     @Test

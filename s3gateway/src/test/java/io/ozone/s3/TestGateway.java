@@ -48,6 +48,11 @@ final class TestGateway implements AutoCloseable {
             stoppedAt = 0;
         }
 
+        /** Lets intervals pass, but not the time of day, so that signatures and forms stay valid. */
+        void moveNanos(Duration by) {
+            offsetNanos += by.toNanos();
+        }
+
         void move(Duration by) {
             offsetMillis += by.toMillis();
             offsetNanos += Math.max(0, by.toNanos());

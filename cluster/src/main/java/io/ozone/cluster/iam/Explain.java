@@ -16,6 +16,7 @@ import io.ozone.s3.iam.Kind;
 import io.ozone.s3.iam.Rights;
 import io.ozone.s3.operation.iam.IamOperations;
 import io.ozone.s3.policy.S3Actions;
+import io.ozone.s3.store.OzoneObjectStore;
 import io.ozone.wire.om.ExplainAccessQuery;
 import io.ozone.wire.om.ExplainedAccess;
 import io.ozone.wire.om.NativeOperation;
@@ -189,7 +190,8 @@ final class Explain extends IamAction {
                 action,
                 new Explanation.Target(
                         place.bucket(),
-                        client.bucketAccess(volume(), place.bucket()),
+                        OzoneObjectStore.asSeenIn(
+                                volume(), place.bucket(), client.bucketAccess(volume(), place.bucket())),
                         place.key(),
                         S3Actions.isOfObjects(action) ? find(client, action, place) : null),
                 aclsEnabled);

@@ -136,6 +136,17 @@ class IdentitiesTest {
         }
     }
 
+    @Test
+    void aNewSecretDeletesTheKeysOfItsPredecessorEvenWhenThatWasDeleted() {
+        om.must(secret("bob", ""));
+        ChangeIdentitiesCommand.Builder child = newKey("AKIA1").addRemovedIdentities(KEY_OF_BOB);
+        child.getIdentitiesBuilder(0).getRowBuilder().getKeyBuilder().setOrigin("bob");
+        om.must(change(child));
+
+        om.must(secret("bob", ""));
+        assertThat(om.rows(OmTables.S3_SECRETS)).containsExactly("bob");
+    }
+
     /** The key would otherwise become a user of its own, with default rights. */
     @Test
     void aKeyOfIamStaysWithItsUserWhenItGetsANewSecret() {

@@ -53,6 +53,9 @@ public enum Ground {
         if (own == Verdict.ALLOWED) {
             return IDENTITY_ALLOW;
         }
+        if (S3Actions.needsIdentityPolicy(question.action())) {
+            return NO_GRANT;
+        }
         if (ofBucket == Verdict.ALLOWED) {
             return BUCKET_ALLOW;
         }

@@ -37,6 +37,7 @@ record ConsoleAction(Match match, Check check, Work work) implements Operation {
     @Override
     public void serve(Exchange exchange, Identity caller) throws IOException {
         check.require(exchange, caller);
+        exchange.throttle().admit();
         exchange.answer(Replies.JSON, Replies.bytes(work.run(exchange, caller)));
     }
 

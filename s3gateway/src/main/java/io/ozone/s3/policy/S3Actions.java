@@ -107,7 +107,15 @@ public final class S3Actions {
 
     /** Whether the action sets or deletes a bucket configuration. */
     public static boolean isConfiguring(String action) {
-        return CONFIGURING.contains(action) || CONSOLE_CONFIGURING.contains(action);
+        return CONFIGURING.contains(action);
+    }
+
+    /**
+     * Whether the action changes a bucket's quota, replication or snapshots. These are the operator's means against
+     * the bucket's users, so neither ownership nor a bucket policy allows it.
+     */
+    public static boolean needsIdentityPolicy(String action) {
+        return CONSOLE_CONFIGURING.contains(action);
     }
 
     /** Whether only the caller's own rights decide, because the action is on no existing bucket. */

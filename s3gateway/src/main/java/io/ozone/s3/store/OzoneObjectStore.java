@@ -261,7 +261,11 @@ public final class OzoneObjectStore implements ObjectStore {
 
     @Override
     public BucketAccess access(String bucket) {
-        BucketAccess access = clientOf(bucket).bucketAccess(volume, bucket);
+        return asSeenIn(volume, bucket, clientOf(bucket).bucketAccess(volume, bucket));
+    }
+
+    /** Keeps the source only where it is another name that S3 clients can use. */
+    public static BucketAccess asSeenIn(String volume, String bucket, BucketAccess access) {
         boolean hasOtherName = access.getSource().getVolume().equals(volume)
                 && !access.getSource().getBucket().equals(bucket);
         return hasOtherName ? access : access.toBuilder().clearSource().build();

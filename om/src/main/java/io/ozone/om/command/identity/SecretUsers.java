@@ -67,6 +67,10 @@ public final class SecretUsers {
             return;
         }
         S3Secret old = tx.get(OmTables.S3_SECRETS, secret.getAccessId()).orElse(null);
+        if (old == null) {
+            // A thief may have deleted the old secret, after creating a key with it.
+            removeKeys(tx, secret.getUser(), key -> key.getKey().getOrigin().equals(secret.getAccessId()));
+        }
         if (old != null
                 && !old.toBuilder()
                         .clearFormer()

@@ -48,19 +48,24 @@ final class KeyActions {
 
     private static void create(Call call, Rows rows, Result result) {
         long expires = call.find(EXPIRY).map(KeyActions::millis).orElse(0L);
-        long latest = call.granted() ? 0 : call.caller().key().getKey().getExpiresMillis();
+        IdentityRow signer = call.granted() ? IdentityRow.getDefaultInstance() : signer(call, rows);
+        long latest = signer.getKey().getExpiresMillis();
         if (latest != 0 && (expires == 0 || expires > latest)) {
             expires = latest;
         }
         AccessKeys.Created created = AccessKeys.create(rows, call.userOrCaller(), expires);
         if (!call.granted()) {
-            IdentityRow signer = call.caller().key();
             String origin = signer.getId().isEmpty()
                     ? signer.getName()
                     : signer.getKey().getOrigin();
             AccessKeys.update(rows, call.userOrCaller(), created.key().getName(), key -> key.setOrigin(origin));
         }
         result.group("AccessKey", () -> write(result, created.key()).field("SecretAccessKey", created.secret()));
+    }
+
+    /** As it is stored; the cached row may lack an expiry that was set a moment ago. */
+    private static IdentityRow signer(Call call, Rows rows) {
+        return AccessKeys.get(rows, call.caller().user(), call.caller().key().getName());
     }
 
     private static long millis(String time) {
@@ -87,7 +92,15 @@ final class KeyActions {
     }
 
     private static void delete(Call call, Rows rows, Result result) {
-        AccessKeys.delete(rows, call.userOrCaller(), call.text(ACCESS_ID));
+        IdentityRow key = AccessKeys.get(rows, call.userOrCaller(), call.text(ACCESS_ID));
+        // Only this row leads from the access id to the keys that must end when an operator revokes it.
+        if (!call.granted()
+                && key.getId().isEmpty()
+                && !key.getName().equals(key.getKey().getUser())) {
+            throw S3Error.ACCESS_DENIED.failure(
+                    "Access Denied: an administrator has set the secret of '%s'; deactivate it instead", key.getName());
+        }
+        AccessKeys.delete(rows, call.userOrCaller(), key.getName());
     }
 
     private static void lastUsed(Call call, Rows rows, Result result) {

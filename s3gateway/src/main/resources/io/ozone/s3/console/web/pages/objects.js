@@ -6,6 +6,7 @@ import { count, size, time } from '../lib/format.js';
 import { call, isDenied } from '../lib/http.js';
 import { go } from '../lib/routes.js';
 import { bucketPath, deleteEntries, inSnapshot, listObjects, listVersions, onObject, SNAPSHOTS } from '../lib/s3.js';
+import { requireUnchanged } from '../lib/unchanged.js';
 import { bucketFrame, bucketInfo, bucketSummary } from '../parts/bucket-frame.js';
 import { badge, button, empty, failure, field, iconButton, input, labelled, link, note, row, searchBox, tick, toast } from '../parts/controls.js';
 import { ask } from '../parts/dialogs.js';
@@ -203,11 +204,15 @@ class Folder {
       deleted += more;
       status.textContent = `Deleted ${count(deleted, 'object')} so far`;
     };
+    const keepsVersions = this.info?.versioning === 'ENABLED';
     const action = async (_, signal) => {
+      if (keepsVersions) {
+        requireUnchanged('the versioning of the bucket', 'ENABLED', (await bucketInfo(this.bucket))?.versioning);
+      }
       await deleteEntries(this.bucket, entries, progress, signal).finally(() => this.reload());
       return `Deleted ${count(deleted, 'object')}`;
     };
-    const fate = { ENABLED: 'The versions stay, and can be restored.' }[this.info?.versioning] ??
+    const fate = keepsVersions ? 'The versions stay, and can be restored.' :
       'Without a version or a snapshot, a deleted object can not be restored.';
     ask({ title: `Delete ${count(entries.length, 'item')}`, submit: 'Delete', danger: true, action, after: () => done?.() },
       h('ul.doomed', entries.map(entry => h('li', labelled(entry.folder ? 'folder' : pictureOf(entry.key), entry.key)))),
