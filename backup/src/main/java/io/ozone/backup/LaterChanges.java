@@ -8,9 +8,7 @@ import io.ozone.common.raftlog.CommandBatches;
 import io.ozone.om.state.Rows;
 import io.ozone.wire.backup.Segment;
 import io.ozone.wire.om.BucketConfigurationKind;
-import io.ozone.wire.om.ChangeIdentitiesCommand;
 import io.ozone.wire.om.DeletionHold;
-import io.ozone.wire.om.NamedIdentity;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.PutBucketConfigurationCommand;
 import io.ozone.wire.om.SetKeyLockCommand;
@@ -19,13 +17,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** The commands after the restored time whose loss an operator must know of, because they protected something. */
 final class LaterChanges {
     private static final int MOST_NAMED = 100;
 
     private final Map<String, DeletionHold> holds = new TreeMap<>();
+    private final LaterIdentities identities = new LaterIdentities();
     private final Steps steps;
     private long undone;
 
@@ -51,6 +49,7 @@ final class LaterChanges {
                                     "The later changes in " + name + " can't be listed, because the file is damaged"));
             steps.progress("Reading later changes", ++done, later.size());
         }
+        identities.changes().forEach(change -> steps.warn("The restore undoes " + change));
         if (undone > MOST_NAMED) {
             steps.warn("The restore undoes %,d more such changes".formatted(undone - MOST_NAMED));
         }
@@ -71,14 +70,6 @@ final class LaterChanges {
         }
     }
 
-    private static List<String> changedRows(ChangeIdentitiesCommand change) {
-        return Stream.concat(
-                        change.getIdentitiesList().stream().map(NamedIdentity::getName),
-                        change.getRemovedIdentitiesList().stream())
-                .map(name -> name.replace('\0', ' '))
-                .toList();
-    }
-
     private void note(OmCommand command) {
         SetKeyLockCommand lock = command.getSetKeyLock();
         switch (command.getCommandCase()) {
@@ -92,8 +83,7 @@ final class LaterChanges {
                         + command.getRevokeS3Secret().getAccessId() + "'");
             case SET_S3_SECRET ->
                 warn("a new S3 secret of '" + command.getSetS3Secret().getAccessId() + "'");
-            case CHANGE_IDENTITIES ->
-                warn("a change of users, access keys or policies: " + changedRows(command.getChangeIdentities()));
+            case CHANGE_IDENTITIES -> identities.note(command.getChangeIdentities());
             case SET_KEY_LOCK ->
                 warn("a change of the object lock of " + Rows.key(lock.getVolume(), lock.getBucket(), lock.getKey()));
             case PUT_BUCKET_CONFIGURATION -> {

@@ -51,10 +51,12 @@ final class ReadOnly {
             }
             default -> {
                 // A restore can revive a stolen secret, which must be revoked before it can write.
+                // Its holder must not create another through a gateway meanwhile.
                 if (tx.contains(OmTables.META, OmTables.RESTORED)
                         && !command.hasRevokeS3Secret()
                         && !command.hasSetS3Secret()
-                        && !command.hasChangeIdentities()) {
+                        && !(command.hasChangeIdentities()
+                                && !command.getCaller().getGateway())) {
                     throw new Refusal(
                             ErrorCode.READ_ONLY,
                             "OM was restored from a backup, and takes no writes until 'ozone admin restore confirm'");

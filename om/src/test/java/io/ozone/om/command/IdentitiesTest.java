@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.identity.IdentityNames;
 import io.ozone.common.version.ClusterVersion;
+import io.ozone.kv.Applied;
+import io.ozone.kv.Tx;
 import io.ozone.om.Replica;
 import io.ozone.om.query.OmQueries;
 import io.ozone.om.state.OmTables;
@@ -145,6 +147,21 @@ class IdentitiesTest {
 
         om.must(secret("bob", ""));
         assertThat(om.rows(OmTables.S3_SECRETS)).containsExactly("bob");
+    }
+
+    @Test
+    void untilARestoreIsConfirmedOnlyNativeClientsChangeIdentities() {
+        om.must(secret("bob", ""));
+        Tx tx = om.store().begin();
+        tx.put(OmTables.META, OmTables.RESTORED, 1L);
+        om.store().commit(tx, new Applied(1, om.index() + 1));
+        OmCommand ofGateway = change(newKey("AKIA1")).toBuilder()
+                .setCaller(Caller.newBuilder().setGateway(true))
+                .build();
+
+        assertThat(om.applyAt(new Stamp(om.index() + 2, 2_000_000), ofGateway).getError())
+                .isEqualTo("READ_ONLY");
+        om.must(change(newKey("AKIA1")));
     }
 
     /** The key would otherwise become a user of its own, with default rights. */

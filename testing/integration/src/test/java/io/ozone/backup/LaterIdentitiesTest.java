@@ -1,0 +1,56 @@
+package io.ozone.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ozone.common.identity.IdentityNames;
+import io.ozone.wire.om.ChangeIdentitiesCommand;
+import io.ozone.wire.om.IamAccessKey;
+import io.ozone.wire.om.IdentityRevision;
+import io.ozone.wire.om.IdentityRow;
+import io.ozone.wire.om.NamedIdentity;
+import org.junit.jupiter.api.Test;
+
+class LaterIdentitiesTest {
+    private final LaterIdentities later = new LaterIdentities();
+
+    @Test
+    void identitiesThatWereCreatedLaterHideNoRevocation() {
+        for (int i = 0; i < 200; i++) {
+            later.note(key("AKIA" + i, false).setAccessId("AKIA" + i).build());
+            later.note(removal(IdentityNames.key("bob", "AKIA" + i)));
+            later.note(creation(IdentityNames.user("new" + i)));
+        }
+        later.note(key("paused", true).build());
+        later.note(removal(IdentityNames.key("bob", "stolen")));
+        later.note(removal(IdentityNames.role("job")));
+        later.note(creation(IdentityNames.role("job")));
+        later.note(removal(IdentityNames.member("readers", "bob")));
+
+        assertThat(later.changes())
+                .containsExactly(
+                        "the deactivation of key/bob/paused",
+                        "the deletion of key/bob/stolen",
+                        "the change of role/job");
+    }
+
+    private static ChangeIdentitiesCommand.Builder key(String accessId, boolean inactive) {
+        IdentityRow.Builder row = IdentityRow.newBuilder()
+                .setName(accessId)
+                .setKey(IamAccessKey.newBuilder().setInactive(inactive));
+        return ChangeIdentitiesCommand.newBuilder()
+                .addIdentities(NamedIdentity.newBuilder()
+                        .setName(IdentityNames.key("bob", accessId))
+                        .setRow(row));
+    }
+
+    private static ChangeIdentitiesCommand creation(String name) {
+        return ChangeIdentitiesCommand.newBuilder()
+                .addRead(IdentityRevision.newBuilder().setName(name))
+                .addIdentities(NamedIdentity.newBuilder().setName(name))
+                .build();
+    }
+
+    private static ChangeIdentitiesCommand removal(String name) {
+        return ChangeIdentitiesCommand.newBuilder().addRemovedIdentities(name).build();
+    }
+}
