@@ -14,8 +14,10 @@ import io.ozone.wire.om.PutBucketConfigurationCommand;
 import io.ozone.wire.om.SetKeyLockCommand;
 import io.ozone.wire.raft.CommittedEntry;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The commands after the restored time whose loss an operator must know of, because they protected something. */
@@ -24,6 +26,9 @@ final class LaterChanges {
 
     private final Map<String, DeletionHold> holds = new TreeMap<>();
     private final LaterIdentities identities = new LaterIdentities();
+    /** All are named, because the operator must revoke each again. */
+    private final Set<String> credentials = new LinkedHashSet<>();
+
     private final Steps steps;
     private long undone;
 
@@ -49,9 +54,10 @@ final class LaterChanges {
                                     "The later changes in " + name + " can't be listed, because the file is damaged"));
             steps.progress("Reading later changes", ++done, later.size());
         }
-        identities.changes().forEach(change -> steps.warn("The restore undoes " + change));
+        credentials.addAll(identities.changes());
+        credentials.forEach(change -> steps.warn("The restore undoes " + change));
         if (undone > MOST_NAMED) {
-            steps.warn("The restore undoes %,d more such changes".formatted(undone - MOST_NAMED));
+            steps.warn("The restore undoes %,d more changes of object locks".formatted(undone - MOST_NAMED));
         }
     }
 
@@ -79,10 +85,11 @@ final class LaterChanges {
                         command.getHoldDeletions().getHold());
             case RELEASE_HOLD -> holds.remove(command.getReleaseHold().getId());
             case REVOKE_S3_SECRET ->
-                warn("the revocation of the S3 secret of '"
+                credentials.add("the revocation of the S3 secret of '"
                         + command.getRevokeS3Secret().getAccessId() + "'");
             case SET_S3_SECRET ->
-                warn("a new S3 secret of '" + command.getSetS3Secret().getAccessId() + "'");
+                credentials.add(
+                        "a new S3 secret of '" + command.getSetS3Secret().getAccessId() + "'");
             case CHANGE_IDENTITIES -> identities.note(command.getChangeIdentities());
             case SET_KEY_LOCK ->
                 warn("a change of the object lock of " + Rows.key(lock.getVolume(), lock.getBucket(), lock.getKey()));
@@ -94,7 +101,7 @@ final class LaterChanges {
             }
             case DELETE_DELEGATION_TOKENS -> {
                 if (!command.getDeleteDelegationTokens().getExpired()) {
-                    warn("the cancellation of the tokens "
+                    credentials.add("the cancellation of the tokens "
                             + command.getDeleteDelegationTokens().getIdsList());
                 }
             }

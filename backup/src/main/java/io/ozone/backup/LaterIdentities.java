@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The identities that a restore brings back in an earlier state. Each is named once, and those that were created later
- * are left out. So the list needs no limit, beyond which a revocation could hide.
+ * The identities whose changes a restore undoes. Each is named once, and of those that were created later only users
+ * are. So the list needs no limit, beyond which a revocation could hide.
  */
 @NullMarked
 final class LaterIdentities {
@@ -24,7 +24,10 @@ final class LaterIdentities {
     /** The log also has commands that OM refused, so some changes in the list never took effect. */
     void note(ChangeIdentitiesCommand command) {
         for (NamedIdentity written : command.getIdentitiesList()) {
-            if (isCreated(command, written) && !lastChanges.containsKey(written.getName())) {
+            // A new user may be there to lock a native user out.
+            if (isCreated(command, written)
+                    && !written.getRow().hasUser()
+                    && !lastChanges.containsKey(written.getName())) {
                 createdLater.add(written.getName());
             }
             note(written.getName(), written.getRow().getKey().getInactive() ? "deactivation" : "change");
@@ -34,7 +37,8 @@ final class LaterIdentities {
 
     private void note(String name, String change) {
         if (!createdLater.contains(name) && KINDS.stream().anyMatch(name::startsWith)) {
-            lastChanges.put(name, change);
+            // A later identity of the same name must not hide the deletion.
+            lastChanges.merge(name, change, (earlier, later) -> earlier.equals("deletion") ? earlier : later);
         }
     }
 

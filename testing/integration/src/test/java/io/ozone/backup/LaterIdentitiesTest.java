@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ozone.common.identity.IdentityNames;
 import io.ozone.wire.om.ChangeIdentitiesCommand;
 import io.ozone.wire.om.IamAccessKey;
+import io.ozone.wire.om.IamUser;
 import io.ozone.wire.om.IdentityRevision;
 import io.ozone.wire.om.IdentityRow;
 import io.ozone.wire.om.NamedIdentity;
@@ -18,8 +19,11 @@ class LaterIdentitiesTest {
         for (int i = 0; i < 200; i++) {
             later.note(key("AKIA" + i, false).setAccessId("AKIA" + i).build());
             later.note(removal(IdentityNames.key("bob", "AKIA" + i)));
-            later.note(creation(IdentityNames.user("new" + i)));
+            later.note(creation(IdentityNames.group("new" + i)));
         }
+        ChangeIdentitiesCommand.Builder lockOut = creation(IdentityNames.user("locked-out")).toBuilder();
+        lockOut.getIdentitiesBuilder(0).getRowBuilder().setUser(IamUser.getDefaultInstance());
+        later.note(lockOut.build());
         later.note(key("paused", true).build());
         later.note(removal(IdentityNames.key("bob", "stolen")));
         later.note(removal(IdentityNames.role("job")));
@@ -30,7 +34,8 @@ class LaterIdentitiesTest {
                 .containsExactly(
                         "the deactivation of key/bob/paused",
                         "the deletion of key/bob/stolen",
-                        "the change of role/job");
+                        "the deletion of role/job",
+                        "the change of user/locked-out");
     }
 
     private static ChangeIdentitiesCommand.Builder key(String accessId, boolean inactive) {
