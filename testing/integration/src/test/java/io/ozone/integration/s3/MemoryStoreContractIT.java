@@ -26,8 +26,8 @@ class MemoryStoreContractIT {
     /** The methods of a store that ask nothing by themselves. */
     private static final Set<String> VIEWS =
             Set.of("as", "forRequest", "basedOn", "boundTo", "expectingSnapshots", "close");
-    /** The memory store has no snapshots and no blocks. */
-    private static final Set<String> ONLY_IN_CLUSTERS = Set.of("hasSnapshots", "share");
+    /** The memory store has no snapshots, quotas or blocks. */
+    private static final Set<String> ONLY_IN_CLUSTERS = Set.of("hasSnapshots", "share", "snapshots", "changeBucket");
     /** The operations that a healthy cluster does not refuse to a gateway. */
     private static final Set<String> NEVER_REFUSED = Set.of("listBuckets", "createEncryptionKey", "read");
 
