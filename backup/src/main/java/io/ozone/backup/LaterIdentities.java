@@ -1,7 +1,6 @@
 package io.ozone.backup;
 
 import io.ozone.wire.om.ChangeIdentitiesCommand;
-import io.ozone.wire.om.IdentityRow;
 import io.ozone.wire.om.NamedIdentity;
 import java.util.HashSet;
 import java.util.List;
@@ -11,8 +10,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The identities whose changes a restore undoes. Each is named once, and of those that were created later only users
- * are. So the list needs no limit, beyond which a revocation could hide.
+ * The identities whose changes a restore undoes. Each is named once. Keys that were created later are left out,
+ * because every user can create any number. So the list needs no limit, beyond which a revocation could hide.
  */
 @NullMarked
 final class LaterIdentities {
@@ -24,10 +23,7 @@ final class LaterIdentities {
     /** The log also has commands that OM refused, so some changes in the list never took effect. */
     void note(ChangeIdentitiesCommand command) {
         for (NamedIdentity written : command.getIdentitiesList()) {
-            // A new user may be there to lock a native user out.
-            if (isCreated(command, written)
-                    && !written.getRow().hasUser()
-                    && !lastChanges.containsKey(written.getName())) {
+            if (written.getRow().hasKey() && written.getRow().getName().equals(command.getAccessId())) {
                 createdLater.add(written.getName());
             }
             note(written.getName(), written.getRow().getKey().getInactive() ? "deactivation" : "change");
@@ -40,13 +36,6 @@ final class LaterIdentities {
             // A later identity of the same name must not hide the deletion.
             lastChanges.merge(name, change, (earlier, later) -> earlier.equals("deletion") ? earlier : later);
         }
-    }
-
-    private static boolean isCreated(ChangeIdentitiesCommand command, NamedIdentity written) {
-        IdentityRow row = written.getRow();
-        return (row.hasKey() && row.getName().equals(command.getAccessId()))
-                || command.getReadList().stream()
-                        .anyMatch(read -> read.getName().equals(written.getName()) && read.getRevision() == 0);
     }
 
     /** Such as "the deletion of key/bob/AKIA…". */

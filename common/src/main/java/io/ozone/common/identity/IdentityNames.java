@@ -13,6 +13,9 @@ public final class IdentityNames {
     /** The prefix of the access keys of all users. */
     public static final String KEYS = "key/";
 
+    /** IAM creates no further access key for a user who has this many. */
+    public static final int MAX_KEYS = 10;
+
     /** Ends a name that may contain slashes. */
     private static final char END = '\0';
 

@@ -175,6 +175,15 @@ class IdentitiesTest {
     }
 
     @Test
+    void concurrentCreationsDoNotExceedTheLimitOfKeys() {
+        om.must(secret("bob", ""));
+        for (int i = 1; i < IdentityNames.MAX_KEYS; i++) {
+            om.must(change(newKey("AKIA" + i)));
+        }
+        assertThat(om.refused(change(newKey("AKIA0")))).isEqualTo(ErrorCode.ATOMIC_WRITE_CONFLICT);
+    }
+
+    @Test
     void noKeyIsCreatedForAMissingUserOrWithATakenId() {
         assertThat(om.refused(change(newKey("AKIA1")))).isEqualTo(ErrorCode.INVALID_ARGUMENT);
         om.must(secret("bob", ""));

@@ -12,7 +12,6 @@ import java.util.function.Consumer;
 
 /** The access keys of users. */
 public final class AccessKeys {
-    private static final int MAX_FOR_USER = 10;
     private static final int SECRET_BYTES = 20;
 
     /** A new key. Nothing shows its secret again. */
@@ -27,9 +26,9 @@ public final class AccessKeys {
 
     /** @param expiresMillis 0 = never */
     public static Created create(Rows rows, String user, long expiresMillis) {
-        if (of(rows, user).size() >= MAX_FOR_USER) {
+        if (of(rows, user).size() >= IdentityNames.MAX_KEYS) {
             throw S3Error.LIMIT_EXCEEDED.failure(
-                    "User %s has %d access keys, which is the limit; delete one first", user, MAX_FOR_USER);
+                    "User %s has %d access keys, which is the limit; delete one first", user, IdentityNames.MAX_KEYS);
         }
         if (expiresMillis != 0 && expiresMillis <= rows.nowMillis()) {
             throw S3Error.VALIDATION_ERROR.failure("The expiry %s has passed", Instant.ofEpochMilli(expiresMillis));

@@ -15,11 +15,10 @@ class LaterIdentitiesTest {
     private final LaterIdentities later = new LaterIdentities();
 
     @Test
-    void identitiesThatWereCreatedLaterHideNoRevocation() {
+    void keysThatWereCreatedLaterHideNoRevocation() {
         for (int i = 0; i < 200; i++) {
             later.note(key("AKIA" + i, false).setAccessId("AKIA" + i).build());
             later.note(removal(IdentityNames.key("bob", "AKIA" + i)));
-            later.note(creation(IdentityNames.group("new" + i)));
         }
         ChangeIdentitiesCommand.Builder lockOut = creation(IdentityNames.user("locked-out")).toBuilder();
         lockOut.getIdentitiesBuilder(0).getRowBuilder().setUser(IamUser.getDefaultInstance());

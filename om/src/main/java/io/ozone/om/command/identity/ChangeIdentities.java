@@ -71,6 +71,10 @@ public final class ChangeIdentities {
                 || tx.contains(OmTables.S3_SECRETS, accessId)) {
             throw new Refusal(ErrorCode.INVALID_ARGUMENT, "The access id " + accessId + " is taken or has no user");
         }
+        // Concurrent requests have all counted the keys before any of them added one.
+        if (SecretUsers.keys(tx, user).size() > IdentityNames.MAX_KEYS) {
+            throw conflict();
+        }
         tx.put(
                 OmTables.S3_SECRETS,
                 accessId,

@@ -164,7 +164,7 @@ public final class SecretUsers {
                 .isPresent();
     }
 
-    private static List<IdentityRow> keys(Tx tx, String user) {
+    static List<IdentityRow> keys(Tx tx, String user) {
         List<IdentityRow> keys = new ArrayList<>();
         try (Cursor<String, IdentityRow> rows = tx.scan(OmTables.IDENTITIES, IdentityNames.key(user, ""), null)) {
             while (rows.next()) {
