@@ -22,11 +22,13 @@ import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.core.sync.RequestBody;
 import tools.jackson.databind.JsonNode;
 
 /** What a signed-in browser can read and change through the console. */
+@Tag("slow")
 final class ConsoleRequestsTest extends GatewayTest {
     private static final String LIST_BUCKETS = "api?/?Action=ListUsableBuckets&delimiter=/";
     private static final Map<String, String> CHANGES = Map.of(

@@ -24,12 +24,14 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.services.sts.StsClient;
 
 /** Signing in to the console, and what a cookie is good for. */
+@Tag("slow")
 final class ConsoleSessionsTest {
     private final TestGateway gateway = new TestGateway(Map.of("ozone.s3g.console.session.duration", "1h"));
     private final ConsoleClient browser = new ConsoleClient(gateway.gateway);

@@ -30,6 +30,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ import org.slf4j.LoggerFactory;
 
 /** The gateway's clock is stopped, so allowances grow only when a test moves it. */
 @Timeout(60)
+@Tag("slow")
 class RateLimitsTest {
     private static final String UNSIGNED = "UNSIGNED-PAYLOAD";
     private static final String ALICE = TestGateway.ACCESS_ID;

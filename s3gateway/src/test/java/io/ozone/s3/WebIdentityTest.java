@@ -54,6 +54,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
@@ -69,6 +70,7 @@ import software.amazon.awssdk.services.sts.model.AssumeRoleWithWebIdentityRespon
 import software.amazon.awssdk.services.sts.model.Credentials;
 
 /** AssumeRoleWithWebIdentity through AWS' SDK. Each test has a provider and a role of its own. */
+@Tag("slow")
 class WebIdentityTest {
     private static final String INVALID = "InvalidIdentityToken";
     private static final String NO_PROVIDER = "IDPCommunicationError";
