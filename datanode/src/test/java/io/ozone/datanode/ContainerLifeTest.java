@@ -221,7 +221,7 @@ class ContainerLifeTest {
             nodes.scm.send(uuid, close(6, "", false));
             Datanodes.await().until(() -> nodes.scm.node(uuid).commands.isEmpty());
             nodes.scm.setTerm(8);
-            nodes.scm.send(uuid, delete(1, 99, 1));
+            nodes.scm.send(uuid, delete(1, 5, 1));
             Datanodes.await().until(() -> nodes.scm.deleted(uuid).contains(1L));
             assertThat(nodes.scm.container(uuid, 6).orElseThrow().getState()).isEqualTo(ContainerState.CONTAINER_OPEN);
         }
@@ -298,11 +298,13 @@ class ContainerLifeTest {
             nodes.restart(0);
             awaitState(nodes, 0, 5, ContainerState.CONTAINER_UNHEALTHY);
 
+            long neverLoaded = 99;
+            nodes.scm.send(uuid, delete(2, neverLoaded, 1));
             nodes.scm.send(uuid, delete(3, 5, 1));
             nodes.scm.send(uuid, delete(4, 6, 1));
 
             Datanodes.await().until(() -> nodes.scm.deleted(uuid).contains(4L));
-            assertThat(nodes.scm.deleted(uuid)).doesNotContain(3L);
+            assertThat(nodes.scm.deleted(uuid)).doesNotContain(2L, 3L);
         }
     }
 

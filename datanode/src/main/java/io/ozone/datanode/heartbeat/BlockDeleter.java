@@ -52,9 +52,8 @@ final class BlockDeleter {
         Map<Volume, List<DeletedBlocksTx>> byVolume = new LinkedHashMap<>();
         for (DeletedBlocksTx transaction : command.getTransactionsList()) {
             Optional<Container> found = containers.find(transaction.getContainerId());
-            if (found.isEmpty()) {
-                pendingReports.blocksDeleted(transaction.getId());
-            } else if (queued.add(transaction.getId())) {
+            // An unknown replica may be on an absent disk, so its deletion is not confirmed.
+            if (found.isPresent() && queued.add(transaction.getId())) {
                 byVolume.computeIfAbsent(found.get().volume(), volume -> new ArrayList<>())
                         .add(transaction);
             }
