@@ -25,6 +25,7 @@ final class LaterChanges {
     private static final int MOST_NAMED = 100;
 
     private final Map<String, DeletionHold> holds = new TreeMap<>();
+    private final Set<String> cancelledTokens = new LinkedHashSet<>();
     private final LaterIdentities identities = new LaterIdentities();
     /** All are named, because the operator must revoke each again. */
     private final Set<String> credentials = new LinkedHashSet<>();
@@ -65,6 +66,11 @@ final class LaterChanges {
         return holds.values();
     }
 
+    /** OM never refuses a cancellation that is in its log, so the restore can repeat them all. */
+    Collection<String> cancelledTokens() {
+        return cancelledTokens;
+    }
+
     private void note(CommittedEntry entry) {
         try {
             for (ByteString command : CommandBatches.commandsOf(entry.getCommand())) {
@@ -101,8 +107,7 @@ final class LaterChanges {
             }
             case DELETE_DELEGATION_TOKENS -> {
                 if (!command.getDeleteDelegationTokens().getExpired()) {
-                    credentials.add("the cancellation of the tokens "
-                            + command.getDeleteDelegationTokens().getIdsList());
+                    cancelledTokens.addAll(command.getDeleteDelegationTokens().getIdsList());
                 }
             }
             default -> {

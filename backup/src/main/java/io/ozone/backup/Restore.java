@@ -68,7 +68,8 @@ public final class Restore {
                     result.history(),
                     result.replica().store().applied().index(),
                     steps);
-            OmRestore.prepare(result.replica(), later.holds(), result.millis(), leap.getAsLong());
+            OmRestore.prepare(
+                    result.replica(), later.holds(), later.cancelledTokens(), result.millis(), leap.getAsLong());
             return result.keyFiles();
         });
     }

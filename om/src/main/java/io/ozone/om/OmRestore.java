@@ -58,10 +58,12 @@ public final class OmRestore {
      * Ends or revokes all write sessions and block leases, whose clients have continued in another history.
      *
      * @param laterHolds of backups that began after the restored time. They refer to blocks of the restored keys too
+     * @param cancelledTokens the ids of delegation tokens that were cancelled after the restored time
      */
     public static void prepare(
             OfflineReplica<OmCommand, OmReply> replica,
             Collection<DeletionHold> laterHolds,
+            Collection<String> cancelledTokens,
             long restoredMillis,
             long nowMillis) {
         for (List<String> rows : Lists.partition(keys(replica, OmTables.OPEN_KEYS), ROWS_IN_COMMAND)) {
@@ -84,6 +86,7 @@ public final class OmRestore {
         replica.write(tx -> {
             tx.put(OmTables.META, OmTables.RESTORED, restoredMillis);
             tx.put(OmTables.META, OmTables.LEFT_HISTORY, nowMillis);
+            cancelledTokens.forEach(id -> tx.delete(OmTables.DELEGATION_TOKENS, id));
             DeletionHolds.all(tx)
                     .forEach(hold -> tx.put(
                             OmTables.DELETION_HOLDS,

@@ -6,6 +6,7 @@ import io.ozone.common.time.Clock;
 import io.ozone.common.token.Purpose;
 import io.ozone.common.token.SecretKeys;
 import io.ozone.kv.Cursor;
+import io.ozone.kv.Reader;
 import io.ozone.kv.Snapshot;
 import io.ozone.om.state.OmTables;
 import io.ozone.raft.CommandLog;
@@ -89,7 +90,12 @@ public final class DelegationTokens {
     }
 
     /** An S3 secret does not expire, so it would let a token's holder stay after the token has ended. */
-    static void requireMaySetSecrets(Identity caller) {
+    static void requireMaySetSecrets(Identity caller, Reader rows) {
+        if (!caller.delegationId().isEmpty() && rows.contains(OmTables.META, OmTables.RESTORED)) {
+            throw ErrorCode.READ_ONLY.failure(
+                    "OM was restored from a backup, which can revive cancelled tokens. Until 'ozone admin restore"
+                            + " confirm', no token changes secrets or identities; use Kerberos or an OM's host");
+        }
         if (!caller.delegationId().isEmpty() && !caller.grant().getMaySetS3Secrets()) {
             throw ErrorCode.PERMISSION_DENIED.failure(
                     "%s has signed in with a token that may not set S3 secrets. Have an administrator set the secret, or"

@@ -16,6 +16,7 @@ import io.ozone.cluster.EmbeddedCluster;
 import io.ozone.common.batch.Burst;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.login.DelegationToken;
 import io.ozone.common.settings.Environment;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
@@ -339,6 +340,36 @@ final class BackupIT {
         return archive.read(checkpoint).getFilesList().stream()
                 .flatMap(file -> file.getPiecesList().stream())
                 .toList();
+    }
+
+    @Test
+    void aRestoreRevivesNoCancelledTokenAndLetsNoTokenSetASecret() throws Exception {
+        start("ozone.security.enabled", "true");
+        DelegationToken stolen = tokenForSecrets("ann");
+        DelegationToken other = tokenForSecrets("bob");
+        long before = backUp(false);
+        Invocation.output(settings, "sh token cancel --user ann");
+        backUp(false);
+
+        restoreOm(before);
+
+        assertThatThrownBy(() -> setSecret(stolen, "ann")).hasMessageContaining("was cancelled");
+        assertThatThrownBy(() -> setSecret(other, "bob")).hasMessageContaining("no token changes secrets");
+        client.setS3Secret("ann", "set-by-the-operator", "ann");
+        Invocation.output(settings, "admin restore confirm");
+        setSecret(other, "bob");
+    }
+
+    private DelegationToken tokenForSecrets(String user) {
+        Path file = directory.resolve(user + ".token");
+        Invocation.output(settings, "sh token get --allow-s3-secrets --user " + user + " -t " + file);
+        return DelegationToken.read(file);
+    }
+
+    private static void setSecret(DelegationToken token, String user) {
+        try (OzoneClient holder = OzoneClient.connect(Settings.defaults(), token)) {
+            holder.setS3Secret(user, "outlives-the-token", user);
+        }
     }
 
     @Test
