@@ -16,6 +16,21 @@ import picocli.CommandLine.Parameters;
 final class GrantCommands {
     private GrantCommands() {}
 
+    /** Both commands have the same arguments. */
+    abstract static class OnAccess extends IamAction {
+        @Parameters(index = "0", paramLabel = "read|write", description = "The kind of access.")
+        Access access = Access.READ;
+
+        @Parameters(
+                index = "1",
+                paramLabel = "BUCKET[/PREFIX]",
+                description = "The bucket, or the names in it that begin with the prefix.")
+        String where = "";
+
+        @Mixin
+        Holder holder = new Holder();
+    }
+
     @Command(
             description = {
                 "Give a user, group or role access to a bucket or prefix through S3, as an inline policy.",
@@ -31,19 +46,7 @@ final class GrantCommands {
                 "  ozone iam grant read photos --group readers",
                 "  ozone iam grant write photos/incoming/ --user dave"
             })
-    static final class Grant extends IamAction {
-        @Parameters(index = "0", paramLabel = "read|write", description = "The kind of access.")
-        private Access access = Access.READ;
-
-        @Parameters(
-                index = "1",
-                paramLabel = "BUCKET[/PREFIX]",
-                description = "The bucket, or the names in it that begin with the prefix.")
-        private String where = "";
-
-        @Mixin
-        private Holder holder = new Holder();
-
+    static final class Grant extends OnAccess {
         @Override
         void run(OzoneClient client, Iam iam) {
             Place place = Place.parse(where);
@@ -76,19 +79,7 @@ final class GrantCommands {
             },
             footerHeading = IamAction.EXAMPLE,
             footer = "  ozone iam revoke write photos/incoming/ --user dave")
-    static final class Revoke extends IamAction {
-        @Parameters(index = "0", paramLabel = "read|write", description = "The kind of access.")
-        private Access access = Access.READ;
-
-        @Parameters(
-                index = "1",
-                paramLabel = "BUCKET[/PREFIX]",
-                description = "The bucket, or the names in it that begin with the prefix.")
-        private String where = "";
-
-        @Mixin
-        private Holder holder = new Holder();
-
+    static final class Revoke extends OnAccess {
         @Override
         void run(OzoneClient client, Iam iam) {
             Place place = Place.parse(where);

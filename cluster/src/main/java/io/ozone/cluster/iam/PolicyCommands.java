@@ -32,6 +32,7 @@ final class PolicyCommands {
         return new Group("Manage policies in AWS' JSON format. For access to one bucket, 'ozone iam grant' is simpler.")
                 .add(word("create", "Create a policy from a file", Create::new))
                 .add(word("update", "Replace a policy's document", Update::new))
+                .add(word("put", "Create or replace an inline policy of a user, group or role", Put::new))
                 .add(word("list ls", "List the built-in and the stored policies", ListAll::new))
                 .add(word("show", "Print a policy's document", Show::new))
                 .add(word("attach", "Attach a policy to a user, group or role", Attach::new))
@@ -45,6 +46,15 @@ final class PolicyCommands {
                 .map(IamPolicyVersion::getNumber)
                 .filter(number -> number != policy.getDefaultVersion())
                 .toList();
+    }
+
+    /** A command on a policy, and on a user, group or role. */
+    abstract static class OnHolder extends IamAction {
+        @Parameters(index = "0", paramLabel = "POLICY", description = "The policy's name or ARN.")
+        String name = "";
+
+        @Mixin
+        Holder holder = new Holder();
     }
 
     @Command(
@@ -100,6 +110,25 @@ final class PolicyCommands {
     }
 
     @Command(
+            description = "Create or replace an inline policy, which belongs to one user, group or role.",
+            footerHeading = IamAction.EXAMPLE,
+            footer = "  ozone iam policy put office-only office.json --group readers")
+    static final class Put extends OnHolder {
+        @Parameters(index = "1", paramLabel = "FILE", description = "The policy in JSON; - reads standard input.")
+        private String file = "";
+
+        @Override
+        void run(OzoneClient client, Iam iam) throws IOException {
+            Kind kind = holder.kind();
+            String document = readDocument(file);
+            iam.change(rows -> Grants.putInline(rows, kind, holder.name(), name, document));
+            output().done(
+                            "Policy " + name + " of " + holder.text() + " stored.",
+                            Map.of("policy", name, kind.noun(), holder.name()));
+        }
+    }
+
+    @Command(
             description = "List the built-in policies, and then the stored ones.",
             footerHeading = IamAction.EXAMPLE,
             footer = "  ozone iam policy list")
@@ -123,13 +152,7 @@ final class PolicyCommands {
             footerHeading = IamAction.EXAMPLES,
             footer = {"  ozone iam policy show S3ReadWriteAccess", "  ozone iam policy show read@photos --group readers"
             })
-    static final class Show extends IamAction {
-        @Parameters(index = "0", paramLabel = "POLICY", description = "The policy's name or ARN.")
-        private String name = "";
-
-        @Mixin
-        private Holder holder = new Holder();
-
+    static final class Show extends OnHolder {
         @Override
         void run(OzoneClient client, Iam iam) {
             String document = iam.run(rows -> holder.isGiven()
@@ -147,13 +170,7 @@ final class PolicyCommands {
                 "  ozone iam policy attach AdministratorAccess --user alice",
                 "  ozone iam policy attach AmazonS3ReadOnlyAccess --group auditors"
             })
-    static final class Attach extends IamAction {
-        @Parameters(index = "0", paramLabel = "POLICY", description = "The policy's name or ARN.")
-        private String name = "";
-
-        @Mixin
-        private Holder holder = new Holder();
-
+    static final class Attach extends OnHolder {
         @Override
         void run(OzoneClient client, Iam iam) {
             String arn = iam.run(rows -> {
@@ -171,13 +188,7 @@ final class PolicyCommands {
             description = "Detach a policy from a user, group or role.",
             footerHeading = IamAction.EXAMPLE,
             footer = "  ozone iam policy detach AdministratorAccess --user alice")
-    static final class Detach extends IamAction {
-        @Parameters(index = "0", paramLabel = "POLICY", description = "The policy's name or ARN.")
-        private String name = "";
-
-        @Mixin
-        private Holder holder = new Holder();
-
+    static final class Detach extends OnHolder {
         @Override
         void run(OzoneClient client, Iam iam) {
             String arn = iam.run(rows -> {
@@ -196,13 +207,7 @@ final class PolicyCommands {
                     + " policy of that holder.",
             footerHeading = IamAction.EXAMPLE,
             footer = "  ozone iam policy delete auditors --force")
-    static final class Delete extends IamAction {
-        @Parameters(index = "0", paramLabel = "POLICY", description = "The policy's name or ARN.")
-        private String name = "";
-
-        @Mixin
-        private Holder holder = new Holder();
-
+    static final class Delete extends OnHolder {
         @Option(names = "--force", description = "First detach it from all users, groups and roles.")
         private boolean force;
 

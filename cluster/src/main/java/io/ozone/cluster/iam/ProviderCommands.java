@@ -23,8 +23,13 @@ final class ProviderCommands {
         return new Group(
                         "Manage the OpenID Connect providers whose tokens can be exchanged for the credentials of a role.")
                 .add(word("create", "Register a provider", Create::new))
+                .add(word("update", "Replace the client ids of a provider", Update::new))
                 .add(word("list ls", "List the providers", ListAll::new))
                 .add(word("delete", "Delete a provider", Delete::new));
+    }
+
+    private static String nameOf(String urlOrArn) {
+        return urlOrArn.startsWith("arn:") ? Kind.PROVIDER.nameIn(urlOrArn) : Providers.name(urlOrArn);
     }
 
     @Command(
@@ -48,6 +53,32 @@ final class ProviderCommands {
             String arn = Kind.PROVIDER.arn(
                     iam.run(rows -> Providers.create(rows, issuer, clientIds)).getName());
             output().done("Provider " + arn + " created.", Map.of("issuer", issuer, "arn", arn));
+        }
+    }
+
+    @Command(
+            description = "Replace the client ids of an OpenID Connect provider. Existing sessions continue.",
+            footerHeading = IamAction.EXAMPLE,
+            footer = "  ozone iam provider update https://login.example.com --client-id ozone")
+    static final class Update extends IamAction {
+        @Parameters(index = "0", paramLabel = "ISSUER", description = "The provider's URL or ARN.")
+        private String issuer = "";
+
+        @Option(
+                names = "--client-id",
+                required = true,
+                paramLabel = "ID",
+                description = "Give one for each audience that stays or is new.")
+        private List<String> clientIds = new ArrayList<>();
+
+        @Override
+        void run(OzoneClient client, Iam iam) {
+            String name = nameOf(issuer);
+            iam.change(rows -> Providers.changeClients(rows, name, clients -> {
+                clients.clear();
+                clients.addAll(clientIds);
+            }));
+            output().done("Provider " + name + " updated.", Map.of("arn", Kind.PROVIDER.arn(name)));
         }
     }
 
@@ -78,7 +109,7 @@ final class ProviderCommands {
 
         @Override
         void run(OzoneClient client, Iam iam) {
-            String name = issuer.startsWith("arn:") ? Kind.PROVIDER.nameIn(issuer) : Providers.name(issuer);
+            String name = nameOf(issuer);
             iam.change(rows -> Providers.delete(rows, name));
             output().done("Provider " + name + " deleted.", Map.of("arn", Kind.PROVIDER.arn(name)));
         }

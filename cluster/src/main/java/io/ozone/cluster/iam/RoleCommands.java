@@ -9,6 +9,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.s3.iam.Iam;
 import io.ozone.s3.iam.Kind;
 import io.ozone.s3.iam.Roles;
+import io.ozone.s3.iam.Rows;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,21 +28,15 @@ final class RoleCommands {
     static Group group() {
         return new Group("Manage roles. Users and web identities assume a role to get temporary credentials.")
                 .add(word("create", "Create a role", Create::new))
+                .add(word("update", "Change who may assume a role, and for how long", Update::new))
                 .add(word("list ls", "List the roles", ListAll::new))
                 .add(word("delete", "Delete a role", Delete::new));
     }
 
-    @Command(
-            description = "Create a role. Its trust policy says who may assume it. 'ozone iam grant' and 'ozone iam"
-                    + " policy attach' give it permissions.",
-            footerHeading = IamAction.EXAMPLES,
-            footer = {
-                "  ozone iam role create backup --trust-user alice",
-                "  ozone iam role create pipeline --trust-policy trust.json --max-session 4h"
-            })
-    static final class Create extends IamAction {
+    /** A command that sets the properties of a role. */
+    abstract static class Change extends IamAction {
         @Parameters(index = "0", paramLabel = "ROLE", description = "The role's name.")
-        private String name = "";
+        String name = "";
 
         @Option(
                 names = "--trust-user",
@@ -58,25 +53,29 @@ final class RoleCommands {
         @Option(
                 names = "--max-session",
                 paramLabel = "DURATION",
-                description = "The longest session, 1h to 12h (default: ${DEFAULT-VALUE}).")
-        private String longest = "1h";
+                description = "The longest session, 1h to 12h. A new role has 1h.")
+        Optional<String> longest = Optional.empty();
 
-        @Override
-        void run(OzoneClient client, Iam iam) throws IOException {
-            if (file.isPresent() != users.isEmpty()) {
-                throw ErrorCode.INVALID_ARGUMENT.failure("give either --trust-user or --trust-policy");
+        /** Empty = no option gives one. */
+        final Optional<String> trustPolicy(Iam iam) throws IOException {
+            if (users.isEmpty()) {
+                return file.isPresent() ? Optional.of(readDocument(file.get())) : Optional.empty();
             }
-            String trust = file.isPresent() ? readDocument(file.get()) : trustInUsers();
-            int seconds = (int) Math.min(
-                    Integer.MAX_VALUE, NewKey.duration("--max-session", longest).toSeconds());
-            iam.change(rows -> {
-                users.forEach(user -> rows.get(Kind.USER, user));
-                Roles.create(rows, name, trust);
-                Roles.limitSessions(rows, name, seconds);
-            });
-            output().done(
-                            "Role " + Kind.ROLE.arn(name) + " created.",
-                            Map.of("role", name, "arn", Kind.ROLE.arn(name)));
+            if (file.isPresent()) {
+                throw ErrorCode.INVALID_ARGUMENT.failure("give only one of --trust-user and --trust-policy");
+            }
+            iam.change(rows -> users.forEach(user -> rows.get(Kind.USER, user)));
+            return Optional.of(trustInUsers());
+        }
+
+        final void limitSessions(Rows rows) {
+            longest.map(text -> NewKey.duration("--max-session", text).toSeconds())
+                    .ifPresent(seconds -> Roles.limitSessions(rows, name, (int) Math.min(Integer.MAX_VALUE, seconds)));
+        }
+
+        final void done(String change) {
+            String arn = Kind.ROLE.arn(name);
+            output().done("Role " + arn + " " + change + ".", Map.of("role", name, "arn", arn));
         }
 
         private String trustInUsers() {
@@ -84,6 +83,48 @@ final class RoleCommands {
                     List.of("{\"Effect\": \"Allow\", \"Action\": \"sts:AssumeRole\", \"Principal\": {\"AWS\": %s}}"
                             .formatted(PolicyText.array(
                                     users.stream().map(Kind.USER::arn).toList()))));
+        }
+    }
+
+    @Command(
+            description = "Create a role. Its trust policy says who may assume it. 'ozone iam grant' and 'ozone iam"
+                    + " policy attach' give it permissions.",
+            footerHeading = IamAction.EXAMPLES,
+            footer = {
+                "  ozone iam role create backup --trust-user alice",
+                "  ozone iam role create pipeline --trust-policy trust.json --max-session 4h"
+            })
+    static final class Create extends Change {
+        @Override
+        void run(OzoneClient client, Iam iam) throws IOException {
+            String trust = trustPolicy(iam)
+                    .orElseThrow(
+                            () -> ErrorCode.INVALID_ARGUMENT.failure("give either --trust-user or --trust-policy"));
+            iam.change(rows -> {
+                Roles.create(rows, name, trust);
+                limitSessions(rows);
+            });
+            done("created");
+        }
+    }
+
+    @Command(
+            description = "Replace the whole trust policy of a role, or set its longest session. Existing sessions"
+                    + " continue; only deleting the role ends them.",
+            footerHeading = IamAction.EXAMPLE,
+            footer = "  ozone iam role update backup --trust-user alice --trust-user bob")
+    static final class Update extends Change {
+        @Override
+        void run(OzoneClient client, Iam iam) throws IOException {
+            Optional<String> trust = trustPolicy(iam);
+            if (trust.isEmpty() && longest.isEmpty()) {
+                throw ErrorCode.INVALID_ARGUMENT.failure("give --trust-user, --trust-policy or --max-session");
+            }
+            iam.change(rows -> {
+                trust.ifPresent(policy -> Roles.trust(rows, name, policy));
+                limitSessions(rows);
+            });
+            done("updated");
         }
     }
 
