@@ -17,6 +17,9 @@ import org.jspecify.annotations.NullMarked;
 final class LaterIdentities {
     private static final List<String> KINDS = List.of("user/", "group/", "role/", "policy/", "oidc-provider/", "key/");
 
+    /** A later change, as of a new identity with the same name, must not hide one that ranks higher. */
+    private static final List<String> RANKS = List.of("deletion", "revocation");
+
     private final Map<String, String> lastChanges = new TreeMap<>();
     private final Set<String> createdLater = new HashSet<>();
 
@@ -28,13 +31,14 @@ final class LaterIdentities {
             }
             note(written.getName(), written.getRow().getKey().getInactive() ? "deactivation" : "change");
         }
-        command.getRemovedIdentitiesList().forEach(name -> note(name, "deletion"));
+        String removal = command.getRemoveDescendants() ? "revocation" : "deletion";
+        command.getRemovedIdentitiesList().forEach(name -> note(name, removal));
     }
 
     private void note(String name, String change) {
         if (!createdLater.contains(name) && KINDS.stream().anyMatch(name::startsWith)) {
-            // A later identity of the same name must not hide the deletion.
-            lastChanges.merge(name, change, (earlier, later) -> earlier.equals("deletion") ? earlier : later);
+            lastChanges.merge(
+                    name, change, (earlier, later) -> RANKS.indexOf(earlier) > RANKS.indexOf(later) ? earlier : later);
         }
     }
 

@@ -133,6 +133,30 @@ final class ConsoleSessionsTest {
     }
 
     @Test
+    void signingOutReachesOtherGatewaysAndSparesOtherSessions() {
+        gateway.clock.stopNanos();
+        browser.signIn(ACCESS_ID, SECRET);
+        try (S3Gateway second = gateway.another()) {
+            ConsoleClient phone = new ConsoleClient(second);
+            phone.signIn(ACCESS_ID, SECRET);
+            ConsoleClient thief = new ConsoleClient(second);
+            thief.useToken(browser.token());
+            assertThat(thief.get("s3?/").statusCode()).isEqualTo(200);
+
+            assertThat(browser.json("DELETE", "session").get("everywhere").asBoolean())
+                    .isTrue();
+
+            thief.headers.put("Content-Type", "application/x-www-form-urlencoded");
+            assertThat(thief.send("POST", "s3?/", "Version=2010-05-08&Action=CreateAccessKey")
+                            .body())
+                    .contains("has signed out");
+            gateway.clock.move(Duration.ofSeconds(3));
+            assertThat(thief.get("s3?/").body()).contains("has signed out");
+            assertThat(phone.get("s3?/").statusCode()).isEqualTo(200);
+        }
+    }
+
+    @Test
     void deactivatingTheKeyEndsTheSession() {
         Iam iam = new Iam(gateway.store.identities(), gateway.clock);
         iam.change(rows -> Users.create(rows, "bob"));

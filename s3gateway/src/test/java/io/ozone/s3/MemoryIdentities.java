@@ -120,6 +120,12 @@ public final class MemoryIdentities implements Identities {
         TreeMap<String, IdentityRow> next = new TreeMap<>(rows);
         revision++;
         command.getRemovedIdentitiesList().forEach(next::remove);
+        if (command.getRemoveDescendants()) {
+            next.values()
+                    .removeIf(row -> row.getKey().getAncestorsList().stream()
+                            .map(id -> IdentityNames.key(row.getKey().getUser(), id))
+                            .anyMatch(command.getRemovedIdentitiesList()::contains));
+        }
         command.getIdentitiesList()
                 .forEach(named -> next.put(
                         named.getName(),

@@ -15,6 +15,7 @@ import io.ozone.wire.om.IamAccessKey;
 import io.ozone.wire.om.IdentityRow;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +35,8 @@ final class KeyCommands {
                 .add(word("rotate", "Create a new key, and let the old one expire", Rotate::new))
                 .add(word("disable", "Make a key inactive", Disable::new))
                 .add(word("enable", "Make a key active again", Enable::new))
-                .add(word("delete", "Delete a key", Delete::new));
+                .add(word("delete", "Delete a key", Delete::new))
+                .add(word("revoke", "Delete a stolen key, and the keys created with it", Revoke::new));
     }
 
     static boolean isActive(IamAccessKey key) {
@@ -64,7 +66,39 @@ final class KeyCommands {
             }
         }
         throw ErrorCode.ACCESS_ID_NOT_FOUND.failure(
-                "There is no key with the id %s; 'ozone iam key list' shows the ids", accessId);
+                "There is no key with the id %s; 'ozone iam key list' shows the ids. A thief can replace a"
+                        + " stolen key; 'ozone s3 revokesecret --user USER' deletes all keys that IAM has for a user",
+                accessId);
+    }
+
+    /** A command on one existing key. */
+    abstract static class KeyAction extends IamAction {
+        @Parameters(
+                index = "0",
+                paramLabel = "ACCESS_ID",
+                description = "The key's id, as 'ozone iam key list' shows it.")
+        String accessId = "";
+
+        abstract void run(Iam iam, String user);
+
+        @Override
+        final void run(OzoneClient client, Iam iam) {
+            run(iam, userOf(client, accessId));
+        }
+
+        final void done(String change, String user) {
+            output().done(
+                            "Key " + accessId + " of user " + user + " " + change + ".",
+                            Map.of("accessId", accessId, "user", user));
+        }
+
+        final void warnOfDescendants(Iam iam, String user) {
+            List<String> descendants = iam.run(rows -> AccessKeys.descendants(rows, user, accessId));
+            if (!descendants.isEmpty()) {
+                warn("these keys were created with it, and remain: " + String.join(", ", descendants)
+                        + ". After a theft, use 'ozone iam key revoke' on them.");
+            }
+        }
     }
 
     @Command(
@@ -97,14 +131,16 @@ final class KeyCommands {
             user.ifPresent(name -> iam.change(rows -> rows.get(Kind.USER, name)));
             StoredRows keys = new StoredRows(
                     client, user.map(name -> IdentityNames.key(name, "")).orElse(IdentityNames.KEYS));
-            try (Output.Rows table = output().rows("user", "accessId", "status", "created", "expires", "lastUsed")) {
+            try (Output.Rows table =
+                    output().rows("user", "accessId", "status", "created", "expires", "lastUsed", "createdWith")) {
                 keys.forEach(row -> table.add(
                         row.getKey().getUser(),
                         row.getName(),
                         status(row.getKey()),
                         time(row.getCreatedMillis()),
                         time(row.getKey().getExpiresMillis()),
-                        time(row.getKey().getLastUsedMillis())));
+                        time(row.getKey().getLastUsedMillis()),
+                        row.getKey().getAncestorsList().stream().findFirst().orElse(null)));
             }
         }
     }
@@ -118,13 +154,7 @@ final class KeyCommands {
             },
             footerHeading = IamAction.EXAMPLE,
             footer = "  ozone iam key rotate AKIA2RQ7M4XEXAMPLE55 --grace 1h")
-    static final class Rotate extends IamAction {
-        @Parameters(
-                index = "0",
-                paramLabel = "ACCESS_ID",
-                description = "The key's id, as 'ozone iam key list' shows it.")
-        private String accessId = "";
-
+    static final class Rotate extends KeyAction {
         @Option(
                 names = "--grace",
                 paramLabel = "DURATION",
@@ -137,9 +167,8 @@ final class KeyCommands {
         private record Rotated(AccessKeys.Created created, long oldExpiresMillis) {}
 
         @Override
-        void run(OzoneClient client, Iam iam) {
+        void run(Iam iam, String user) {
             long graceMillis = NewKey.duration("--grace", grace).toMillis();
-            String user = userOf(client, accessId);
             Rotated rotated = iam.run(rows -> {
                 long before = AccessKeys.get(rows, user, accessId).getKey().getExpiresMillis();
                 long end = Math.min(before == 0 ? Long.MAX_VALUE : before, rows.nowMillis() + graceMillis);
@@ -155,20 +184,12 @@ final class KeyCommands {
             description = "Make an access key inactive. Gateways refuse it within seconds.",
             footerHeading = IamAction.EXAMPLE,
             footer = "  ozone iam key disable AKIA2RQ7M4XEXAMPLE55")
-    static final class Disable extends IamAction {
-        @Parameters(
-                index = "0",
-                paramLabel = "ACCESS_ID",
-                description = "The key's id, as 'ozone iam key list' shows it.")
-        private String accessId = "";
-
+    static final class Disable extends KeyAction {
         @Override
-        void run(OzoneClient client, Iam iam) {
-            String user = userOf(client, accessId);
+        void run(Iam iam, String user) {
             iam.change(rows -> AccessKeys.update(rows, user, accessId, key -> key.setInactive(true)));
-            output().done(
-                            "Key " + accessId + " of user " + user + " disabled.",
-                            Map.of("accessId", accessId, "user", user));
+            done("disabled", user);
+            warnOfDescendants(iam, user);
         }
     }
 
@@ -176,41 +197,41 @@ final class KeyCommands {
             description = "Make an inactive access key active. An expired key stays expired.",
             footerHeading = IamAction.EXAMPLE,
             footer = "  ozone iam key enable AKIA2RQ7M4XEXAMPLE55")
-    static final class Enable extends IamAction {
-        @Parameters(
-                index = "0",
-                paramLabel = "ACCESS_ID",
-                description = "The key's id, as 'ozone iam key list' shows it.")
-        private String accessId = "";
-
+    static final class Enable extends KeyAction {
         @Override
-        void run(OzoneClient client, Iam iam) {
-            String user = userOf(client, accessId);
+        void run(Iam iam, String user) {
             iam.change(rows -> AccessKeys.update(rows, user, accessId, key -> key.setInactive(false)));
-            output().done(
-                            "Key " + accessId + " of user " + user + " enabled.",
-                            Map.of("accessId", accessId, "user", user));
+            done("enabled", user);
         }
     }
 
     @Command(
-            description = "Delete an access key. Gateways refuse it within seconds. The user's other keys remain.",
+            description = "Delete an access key. Gateways refuse it within seconds. The user's other keys remain,"
+                    + " so use 'ozone iam key revoke' for a stolen key.",
             footerHeading = IamAction.EXAMPLE,
             footer = "  ozone iam key delete AKIA2RQ7M4XEXAMPLE55")
-    static final class Delete extends IamAction {
-        @Parameters(
-                index = "0",
-                paramLabel = "ACCESS_ID",
-                description = "The key's id, as 'ozone iam key list' shows it.")
-        private String accessId = "";
-
+    static final class Delete extends KeyAction {
         @Override
-        void run(OzoneClient client, Iam iam) {
-            String user = userOf(client, accessId);
+        void run(Iam iam, String user) {
             iam.change(rows -> AccessKeys.delete(rows, user, accessId));
+            done("deleted", user);
+            warnOfDescendants(iam, user);
+        }
+    }
+
+    @Command(
+            description = "Delete a stolen access key, and all keys of its user that were created with it, directly or"
+                    + " through further keys. Gateways refuse them within seconds.",
+            footerHeading = IamAction.EXAMPLE,
+            footer = "  ozone iam key revoke AKIA2RQ7M4XEXAMPLE55")
+    static final class Revoke extends KeyAction {
+        @Override
+        void run(Iam iam, String user) {
+            List<String> descendants = iam.run(rows -> AccessKeys.revoke(rows, user, accessId));
+            String others = descendants.isEmpty() ? "" : ", and with it " + String.join(", ", descendants);
             output().done(
-                            "Key " + accessId + " of user " + user + " deleted.",
-                            Map.of("accessId", accessId, "user", user));
+                            "Key " + accessId + " of user " + user + " revoked" + others + ".",
+                            Map.of("accessId", accessId, "user", user, "descendants", descendants));
         }
     }
 }

@@ -65,6 +65,11 @@ public final class IdentityNames {
         return "first-administrator/" + user;
     }
 
+    /** The console sessions that a user, or a web identity, has ended. */
+    public static String signedOut(String owner) {
+        return "signed-out/" + owner;
+    }
+
     /** Whether the user is as setting a secret creates it: nobody has given or taken any right. */
     public static boolean isUntouched(IdentityRow user) {
         return user.getUser().getDefaultRights()

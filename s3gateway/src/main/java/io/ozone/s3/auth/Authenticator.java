@@ -45,6 +45,7 @@ public final class Authenticator {
     private final ObjectStore store;
     private final Credentials credentials;
     private final SessionTokens tokens;
+    private final EndedSessions ended;
     private final boolean oldSignatures;
     private final Clock clock;
     private final SigningKeys signingKeys = new SigningKeys();
@@ -58,6 +59,7 @@ public final class Authenticator {
         this.store = store;
         this.tokens = tokens;
         this.credentials = new Credentials(store, secretCacheTime, clock);
+        this.ended = new EndedSessions(store, secretCacheTime, clock);
         this.oldSignatures = oldSignatures;
         this.clock = clock;
     }
@@ -153,6 +155,17 @@ public final class Authenticator {
                 credential(session), signingKeys.of(session.secret(), CONSOLE), ofConsole(session.accessId()), session);
     }
 
+    /**
+     * Ends a session of the console, also one whose key is inactive at the moment. Ignores invalid and expired tokens.
+     *
+     * @throws io.ozone.common.error.OzoneException when the session has ended only at this gateway
+     */
+    public void signOut(String token) {
+        tokens.read(token)
+                .filter(session -> session.console() && clock.millis() < session.expiresMillis())
+                .ifPresent(ended::end);
+    }
+
     private Claim ofConsole(String accessId) {
         return new Claim(accessId, CONSOLE, List.of(), "", "", clock.millis(), Claim.UNSIGNED_PAYLOAD, false, 0);
     }
@@ -186,6 +199,9 @@ public final class Authenticator {
         if (!accessId.isEmpty()) {
             rows.dependOnKey(session == null ? caller.user() : session.user(), accessId);
             credentials.forget(accessId);
+        }
+        if (caller.isInConsole()) {
+            ended.requireOpen(session, rows);
         }
         rows.dependOnPrincipal(
                 caller.role().map(role -> Kind.ROLE.row(role.name())).orElse(Kind.USER.row(caller.user())));
@@ -328,6 +344,9 @@ public final class Authenticator {
 
     /** The user or role whose permissions the session has. */
     private Credential credential(Session session) {
+        if (session.console()) {
+            ended.requireOpen(session);
+        }
         AssumedRole assumed = session.role();
         if (assumed == null) {
             return parent(session);

@@ -136,7 +136,7 @@ public final class SessionTokens {
         return S3Error.INVALID_TOKEN.failure("The provided token is malformed or otherwise invalid.");
     }
 
-    private Optional<Session> read(String token) {
+    Optional<Session> read(String token) {
         if (token.length() > MAX_LENGTH) {
             return Optional.empty();
         }

@@ -137,8 +137,7 @@ public final class Console implements Request.Handler {
     }
 
     private boolean signOut(Request request, Response response, Callback callback) {
-        sessions.end(request, response);
-        Replies.json(response, callback, Map.of());
+        Replies.json(response, callback, Map.of("everywhere", sessions.end(request, response)));
         return true;
     }
 

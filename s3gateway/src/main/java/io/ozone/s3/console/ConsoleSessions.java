@@ -1,7 +1,6 @@
 package io.ozone.s3.console;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.auth.Authenticator;
 import io.ozone.s3.auth.Crypto;
@@ -19,35 +18,28 @@ import org.eclipse.jetty.http.HttpCookie;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Keeps the token of a session in a cookie, and audits signing in and out. */
 public final class ConsoleSessions {
+    private static final Logger LOG = LoggerFactory.getLogger(ConsoleSessions.class);
     private static final String SIGN_IN = "CONSOLE_SIGN_IN";
     private static final String SIGN_OUT = "CONSOLE_SIGN_OUT";
 
     /** Browsers drop a cookie whose name and value have more than 4,096 bytes. */
     private static final int MAX_TOKEN_LENGTH = 4_000;
 
-    private static final int MAX_ENDED = 100_000;
-
     private final Authenticator authenticator;
     private final Duration duration;
     private final AuditLog audit;
     private final Clock clock;
-
-    /** Hashes of the tokens whose users have signed out. No server stores sessions, so other gateways don't know. */
-    private final Cache<String, Boolean> ended;
 
     public ConsoleSessions(Authenticator authenticator, Duration duration, AuditLog audit, Clock clock) {
         this.authenticator = authenticator;
         this.duration = duration;
         this.audit = audit;
         this.clock = clock;
-        this.ended = Caffeine.newBuilder()
-                .maximumSize(MAX_ENDED)
-                .expireAfterWrite(duration)
-                .ticker(clock::nanos)
-                .build();
     }
 
     /** The longest time for which a session may be issued. */
@@ -77,15 +69,31 @@ public final class ConsoleSessions {
         audit.failed(() -> line(request, "", SIGN_IN, accessId).failed(reason.code(), "", age(request)));
     }
 
-    /** Ends every session that the browser presents, whichever page asks: the user wants to leave none behind. */
-    void end(Request request, Response response) {
-        for (String token : presented(request)) {
-            caller(token).ifPresent(user -> {
-                ended.put(hash(token), true);
-                succeeded(request, user, SIGN_OUT);
-            });
-        }
+    /**
+     * Ends every session that the browser presents, whichever page asks: the user wants to leave none behind.
+     *
+     * @return false = OM has not stored that, so other gateways still accept a copy of the cookie
+     */
+    boolean end(Request request, Response response) {
         setCookie(request, response, "", 0);
+        boolean everywhere = true;
+        for (String token : presented(request)) {
+            try {
+                end(request, token);
+            } catch (OzoneException | S3Exception e) {
+                LOG.warn("A session of the console has ended only at this gateway: {}", e.getMessage());
+                everywhere = false;
+            }
+        }
+        return everywhere;
+    }
+
+    private void end(Request request, String token) {
+        try {
+            caller(token).ifPresent(user -> succeeded(request, user, SIGN_OUT));
+        } finally {
+            authenticator.signOut(token);
+        }
     }
 
     /** What a page sends to name its session; empty = signed out. The token can't be derived from it. */
@@ -101,7 +109,7 @@ public final class ConsoleSessions {
      */
     String token(Request request) {
         String token = onlyToken(request);
-        if (token.isEmpty() || hasEnded(token)) {
+        if (token.isEmpty()) {
             return "";
         }
         String ofPage = request.getHeaders().get(SameOrigin.HEADER);
@@ -133,13 +141,9 @@ public final class ConsoleSessions {
                 .toList();
     }
 
-    private boolean hasEnded(String token) {
-        return ended.getIfPresent(hash(token)) != null;
-    }
-
     private Optional<Identity> caller(String token) {
         try {
-            return hasEnded(token) ? Optional.empty() : Optional.of(authenticator.resume(token));
+            return Optional.of(authenticator.resume(token));
         } catch (S3Exception invalid) {
             return Optional.empty();
         }
@@ -179,10 +183,6 @@ public final class ConsoleSessions {
     }
 
     private static String idOf(String token) {
-        return hash("page " + token);
-    }
-
-    private static String hash(String token) {
-        return Crypto.hex(Crypto.digest("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8)));
+        return Crypto.hex(Crypto.digest("SHA-256").digest(("page " + token).getBytes(StandardCharsets.UTF_8)));
     }
 }

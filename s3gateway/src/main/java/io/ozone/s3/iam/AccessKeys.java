@@ -71,6 +71,34 @@ public final class AccessKeys {
         rows.put(IdentityNames.key(user, accessId), key.build());
     }
 
+    /** Records that a key has signed the creation of another key of its user. */
+    public static void setParent(Rows rows, String accessId, IdentityRow parent) {
+        String user = parent.getKey().getUser();
+        List<String> earlier = parent.getKey().getAncestorsList().stream()
+                .filter(id -> rows.find(IdentityNames.key(user, id)).isPresent())
+                .toList();
+        update(rows, user, accessId, key -> key.addAncestors(parent.getName()).addAllAncestors(earlier));
+    }
+
+    /** The ids of the keys that the user has created with this key, directly or through further keys. */
+    public static List<String> descendants(Rows rows, String user, String accessId) {
+        return of(rows, user).stream()
+                .filter(key -> key.getKey().getAncestorsList().contains(accessId))
+                .map(IdentityRow::getName)
+                .toList();
+    }
+
+    /**
+     * Deletes a key and its descendants, including those that are created during the transaction.
+     *
+     * @return the descendants that exist now
+     */
+    public static List<String> revoke(Rows rows, String user, String accessId) {
+        delete(rows, user, accessId);
+        rows.removeDescendantsOfKeys();
+        return descendants(rows, user, accessId);
+    }
+
     public static void delete(Rows rows, String user, String accessId) {
         get(rows, user, accessId);
         rows.remove(IdentityNames.key(user, accessId));

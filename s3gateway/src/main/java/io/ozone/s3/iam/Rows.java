@@ -158,6 +158,10 @@ public final class Rows {
         written.put(name, Optional.empty());
     }
 
+    void removeDescendantsOfKeys() {
+        command.setRemoveDescendants(true);
+    }
+
     void addSecret(String accessId, String secret) {
         if (!command.getAccessId().isEmpty()) {
             throw new IllegalStateException("a transaction creates at most one access key");

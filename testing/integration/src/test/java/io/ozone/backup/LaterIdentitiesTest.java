@@ -25,12 +25,16 @@ class LaterIdentitiesTest {
         later.note(lockOut.build());
         later.note(key("paused", true).build());
         later.note(removal(IdentityNames.key("bob", "stolen")));
+        ChangeIdentitiesCommand leaked = removal(IdentityNames.key("bob", "leaked"));
+        later.note(leaked.toBuilder().setRemoveDescendants(true).build());
+        later.note(leaked);
         later.note(removal(IdentityNames.role("job")));
         later.note(creation(IdentityNames.role("job")));
         later.note(removal(IdentityNames.member("readers", "bob")));
 
         assertThat(later.changes())
                 .containsExactly(
+                        "the revocation of key/bob/leaked",
                         "the deactivation of key/bob/paused",
                         "the deletion of key/bob/stolen",
                         "the deletion of role/job",

@@ -29,9 +29,16 @@ public final class ChangeIdentities {
             }
         }
         for (String name : command.getRemovedIdentitiesList()) {
-            tx.get(OmTables.IDENTITIES, name)
-                    .filter(IdentityRow::hasKey)
-                    .ifPresent(key -> tx.delete(OmTables.S3_SECRETS, key.getName()));
+            tx.get(OmTables.IDENTITIES, name).filter(IdentityRow::hasKey).ifPresent(key -> {
+                tx.delete(OmTables.S3_SECRETS, key.getName());
+                // The caller can't list them, because a thief may create more at this moment.
+                if (command.getRemoveDescendants()) {
+                    SecretUsers.removeKeys(
+                            tx,
+                            key.getKey().getUser(),
+                            other -> other.getKey().getAncestorsList().contains(key.getName()));
+                }
+            });
             tx.delete(OmTables.IDENTITIES, name);
         }
         command.getIdentitiesList()

@@ -107,6 +107,7 @@ public final class SecretUsers {
                 user,
                 key -> key.getName().equals(accessId)
                         || key.getKey().getOrigin().equals(accessId)
+                        || key.getKey().getAncestorsList().contains(accessId)
                         || (user.equals(accessId) && !key.getId().isEmpty()));
         removeIfUnused(tx, user);
         return removed;
@@ -143,7 +144,7 @@ public final class SecretUsers {
         }
     }
 
-    private static boolean removeKeys(Tx tx, String user, Predicate<IdentityRow> which) {
+    static boolean removeKeys(Tx tx, String user, Predicate<IdentityRow> which) {
         List<IdentityRow> keys = keys(tx, user).stream().filter(which).toList();
         for (IdentityRow key : keys) {
             tx.delete(OmTables.S3_SECRETS, key.getName());

@@ -52,6 +52,7 @@ public final class IamOperation implements Operation {
         // Every user can change its own keys, and must not be able to keep the caches of all others empty.
         if (action.changes() && action.selfService()) {
             authenticator.forget(exchange.target().parameter(KeyActions.ACCESS_ID, ""));
+            done.revokedKeys().forEach(authenticator::forget);
         } else if (action.changes()) {
             authenticator.forget();
         }

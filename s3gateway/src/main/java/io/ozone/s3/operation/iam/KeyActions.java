@@ -24,6 +24,9 @@ final class KeyActions {
     /** AWS' keys don't expire, so its clients don't know this name. */
     private static final String EXPIRY = "ExpireDate";
 
+    /** Nor do they know this one, so their rotations keep the new key. */
+    private static final String DESCENDANTS = "DeleteDescendants";
+
     private KeyActions() {}
 
     static List<Action> all() {
@@ -36,7 +39,7 @@ final class KeyActions {
                         .with(ACCESS_ID, STATUS)
                         .forOneself(),
                 Action.on(Kind.USER, "DeleteAccessKey", KeyActions::delete)
-                        .with(ACCESS_ID)
+                        .with(ACCESS_ID, DESCENDANTS)
                         .forOneself(),
                 new Action(
                         LAST_USED,
@@ -60,6 +63,10 @@ final class KeyActions {
                     : signer.getKey().getOrigin();
             AccessKeys.update(rows, call.userOrCaller(), created.key().getName(), key -> key.setOrigin(origin));
         }
+        if (call.caller().role().isEmpty()
+                && call.userOrCaller().equals(call.caller().user())) {
+            AccessKeys.setParent(rows, created.key().getName(), signer(call, rows));
+        }
         result.group("AccessKey", () -> write(result, created.key()).field("SecretAccessKey", created.secret()));
     }
 
@@ -78,7 +85,11 @@ final class KeyActions {
 
     private static void list(Call call, Rows rows, Result result) {
         Page<IdentityRow> keys = call.page(AccessKeys.of(rows, call.userOrCaller()), IdentityRow::getName);
-        result.page("AccessKeyMetadata", keys, IdentityRow::getName, key -> write(result, key));
+        result.page(
+                "AccessKeyMetadata",
+                keys,
+                IdentityRow::getName,
+                key -> write(result, key).list("Ancestors", key.getKey().getAncestorsList(), result::text));
     }
 
     private static void update(Call call, Rows rows, Result result) {
@@ -100,7 +111,11 @@ final class KeyActions {
             throw S3Error.ACCESS_DENIED.failure(
                     "Access Denied: an administrator has set the secret of '%s'; deactivate it instead", key.getName());
         }
-        AccessKeys.delete(rows, call.userOrCaller(), key.getName());
+        if (call.flag(DESCENDANTS)) {
+            result.revoked(AccessKeys.revoke(rows, call.userOrCaller(), key.getName()));
+        } else {
+            AccessKeys.delete(rows, call.userOrCaller(), key.getName());
+        }
     }
 
     private static void lastUsed(Call call, Rows rows, Result result) {

@@ -16,6 +16,7 @@ import java.util.function.Function;
 final class Result {
     private final String action;
     private final XmlWriter xml;
+    private List<String> revokedKeys = List.of();
 
     Result(String action) {
         this.action = action;
@@ -83,6 +84,16 @@ final class Result {
             field(Call.DESCRIPTION, row.getDescription());
         }
         return row.getTagsCount() == 0 ? this : list("Tags", row.getTagsList(), this::tag);
+    }
+
+    /** Names the keys that were deleted besides the requested one. */
+    void revoked(List<String> accessIds) {
+        revokedKeys = accessIds;
+        list("DeletedDescendants", accessIds, this::text);
+    }
+
+    List<String> revokedKeys() {
+        return revokedKeys;
     }
 
     void tag(KeyValue tag) {

@@ -82,7 +82,11 @@ function frame({ user: name, role, expires }) {
 
 /** Loading the page anew leaves nothing of this user in the browser's memory. */
 async function signOut() {
-  await request('DELETE', 'session');
+  const { everywhere } = await (await request('DELETE', 'session')).json();
+  if (!everywhere) {
+    sessionStorage.setItem('remark', 'You are signed out in this browser, but the cluster could not record that. ' +
+      'A stolen copy of the session may work until it expires.');
+  }
   history.replaceState(null, '', location.pathname);
   location.reload();
 }
@@ -157,4 +161,5 @@ addEventListener('signed-out', () => {
 // A file that is dropped beside the list must not replace the console.
 addEventListener('dragover', event => event.preventDefault());
 addEventListener('drop', event => event.dataTransfer.files.length > 0 && event.preventDefault());
-start();
+start(sessionStorage.getItem('remark'));
+sessionStorage.removeItem('remark');

@@ -135,9 +135,14 @@ final class ConsoleIT {
         user.submit("Deactivate the old key");
         user.sees("Inactive");
         user.photograph("user");
+        user.signIn(keys.get("cleo"));
+        user.callIam("CreateAccessKey", Map.of());
+        user.signIn(ozone.administrator);
         user.click("Users");
         user.click("cleo");
         user.click("Revoke " + keys.get("cleo").accessKeyId());
+        user.click("Revoke them too");
+        user.photograph("revoke");
         user.submit("Revoke");
         user.sees("No access keys");
         try (S3Client fresh = ozone.s3(rotated);

@@ -12,7 +12,10 @@ import io.ozone.cluster.node.FirstAdministrator;
 import io.ozone.common.acl.AclText;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.time.Clock;
 import io.ozone.harness.Invocation;
+import io.ozone.s3.iam.AccessKeys;
+import io.ozone.s3.iam.Iam;
 import io.ozone.wire.om.RateLimit;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,6 +32,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 
 /** {@code ozone iam} against a cluster with ACLs. Its gateway caches no key, so that changes apply at once. */
@@ -109,6 +114,24 @@ class IamCommandIT {
         assertThat(iam("key list")).doesNotContain(third.accessKeyId());
         iam("group delete readers --force");
         assertThat(iam("user info bob")).doesNotContain("readers");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"victim1, iam key revoke", "victim2, s3 revokesecret -y --user"})
+    void aStolenKeyIsRevokedWithTheKeysThatItHasCreated(String user, String command) {
+        String stolen = key("user create " + user).accessKeyId();
+        String kept = key("key create " + user).accessKeyId();
+        String child = key("key create " + user).accessKeyId();
+        new Iam(client.identities(), Clock.SYSTEM)
+                .change(rows -> AccessKeys.setParent(rows, child, AccessKeys.get(rows, user, stolen)));
+        assertThat(iam("key list " + user)).containsPattern(child + ".*" + stolen);
+        assertThat(Invocation.of(cluster.clientSettings(), "iam key disable " + stolen)
+                        .err())
+                .contains(child);
+
+        Invocation.output(cluster.clientSettings(), command + " " + stolen);
+
+        assertThat(iam("key list " + user)).contains(kept).doesNotContain(stolen, child);
     }
 
     @Test
@@ -205,9 +228,18 @@ class IamCommandIT {
         iam("policy delete fenced --force");
         assertThat(iam("policy list")).contains("AdministratorAccess").doesNotContain("fenced");
         assertThat(iam("role list")).contains("arn:aws:iam:::role/job");
+        iam("role update job --max-session 2h");
+        assertThat(iam("role list --json")).contains("user/auditor", "7200");
+        iam("role update job --trust-user owner");
+        assertThat(iam("role list --json")).contains("user/owner", "7200").doesNotContain("user/auditor");
+        failure("role update job", 2);
+        iam("policy put own --user auditor " + fenced);
+        assertThat(iam("explain auditor read reports/q1")).contains("is denied. Statement 'Office'");
         iam("role delete job");
         iam("provider create https://login.example.com/realm --client-id ozone");
         assertThat(iam("provider list")).contains("oidc-provider/login.example.com/realm");
+        iam("provider update https://login.example.com/realm --client-id console");
+        assertThat(iam("provider list")).contains("console").doesNotContain("ozone");
         iam("provider delete https://login.example.com/realm");
     }
 

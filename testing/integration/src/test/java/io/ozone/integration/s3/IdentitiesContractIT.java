@@ -1,9 +1,11 @@
 package io.ozone.integration.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ozone.client.Identities;
 import io.ozone.client.OzoneClient;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.MemoryIdentities;
 import io.ozone.s3.error.S3Exception;
@@ -53,6 +55,38 @@ final class IdentitiesContractIT {
                         "DENIED",
                         "OPEN",
                         "after 2 attempts");
+    }
+
+    @Test
+    void aRevocationIncludesAKeyThatIsCreatedMeanwhile(SharedCluster cluster) {
+        try (OzoneClient client = cluster.ozone()) {
+            for (Identities stored : List.of(new MemoryIdentities(), client.identities())) {
+                Iam iam = new Iam(stored, Clock.SYSTEM);
+                iam.change(rows -> Users.create(rows, "robbed"));
+                String kept = iam.run(rows -> AccessKeys.create(rows, "robbed", 0))
+                        .key()
+                        .getName();
+                String stolen = createWith(iam, kept);
+                String child = createWith(iam, stolen);
+
+                String late = iam.run(rows -> {
+                    AccessKeys.revoke(rows, "robbed", stolen);
+                    return createWith(iam, child);
+                });
+
+                List<IdentityRow> left = iam.run(rows -> AccessKeys.of(rows, "robbed"));
+                assertThat(left).extracting(IdentityRow::getName).containsExactly(kept);
+                assertThatThrownBy(() -> stored.signer(late)).isInstanceOf(OzoneException.class);
+            }
+        }
+    }
+
+    private static String createWith(Iam iam, String parent) {
+        return iam.run(rows -> {
+            String created = AccessKeys.create(rows, "robbed", 0).key().getName();
+            AccessKeys.setParent(rows, created, AccessKeys.get(rows, "robbed", parent));
+            return created;
+        });
     }
 
     private static List<String> history(Identities stored) {

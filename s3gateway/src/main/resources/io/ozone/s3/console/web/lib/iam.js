@@ -52,6 +52,7 @@ export const keyOf = key => ({
   created: text(key, 'CreateDate'),
   expires: text(key, 'ExpireDate'),
   lastUsed: text(key, 'LastUsedDate'),
+  ancestors: members(key, 'Ancestors').map(ancestor => ancestor.textContent),
 });
 
 export const listUsers = async () => (await all('ListUsers', 'Users')).map(userOf).sort(byName);

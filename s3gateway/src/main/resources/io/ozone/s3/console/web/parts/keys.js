@@ -5,8 +5,8 @@ import { day } from '../lib/format.js';
 import { session } from '../lib/http.js';
 import { createKey, iam, listKeys } from '../lib/iam.js';
 import { refresh } from '../lib/routes.js';
-import { badge, button, copyField, empty, faint, field, guardedSection, iconButton, note, row, section, select, toast } from './controls.js';
-import { ask, confirm, dialog } from './dialogs.js';
+import { badge, button, copyField, empty, faint, field, guardedSection, iconButton, note, row, section, select, tick, toast } from './controls.js';
+import { ask, dialog } from './dialogs.js';
 import { table } from './table.js';
 
 const DAY_MILLIS = 86_400_000;
@@ -15,6 +15,7 @@ const LIFETIMES = [['', 'Never'], ['7', 'In 7 days'], ['30', 'In 30 days'], ['90
 const isExpired = key => Boolean(key.expires) && new Date(key.expires) <= new Date();
 const isSignedInWith = key => key.id === session.user.accessKey;
 const ownKeyWarning = key => isSignedInWith(key) && note('warn', 'You signed in with this key, so your session ends with it.');
+const descendantsOf = (key, keys) => keys.filter(other => other.ancestors.includes(key.id));
 const setStatus = (key, Status) => iam('UpdateAccessKey', { UserName: key.user, AccessKeyId: key.id, Status });
 
 export const isUsable = key => key.active && !isExpired(key);
@@ -59,15 +60,31 @@ function askForKey(user, old) {
     field('The new key expires', select('days', LIFETIMES)));
 }
 
-const askToDeactivate = key => confirm(
-  { title: 'Deactivate the access key', submit: 'Deactivate', action: () => setStatus(key, 'Inactive').then(() => 'Deactivated the key') },
-  h('code', key.id), ' stops working within seconds, with its sessions and share links. An administrator can activate it again.',
+const descendantsNote = (descendants, advice) => descendants.length > 0 && note('warn',
+  'These keys were created with it: ', descendants.map((key, i) => [i > 0 && ', ', h('code', key.id)]), '. ', advice);
+
+const askToDeactivate = (key, descendants) => ask(
+  { title: 'Deactivate the access key', submit: 'Deactivate', danger: true, action: () => setStatus(key, 'Inactive').then(() => 'Deactivated the key') },
+  h('p', h('code', key.id), ' stops working within seconds, with its sessions and share links. An administrator can activate it again.'),
+  descendantsNote(descendants, 'They keep working. If the key was stolen, revoke it instead.'),
   ownKeyWarning(key));
 
-const askToRevoke = key => confirm({
-  title: 'Revoke the access key', submit: 'Revoke',
-  action: () => iam('DeleteAccessKey', { UserName: key.user, AccessKeyId: key.id }).then(() => 'Revoked the key'),
-}, h('code', key.id), ' is deleted for good. Its sessions and share links stop working within seconds.', ownKeyWarning(key));
+/** Nothing tells a rotation from a theft, so the user must choose what happens to the key's descendants. */
+async function askToRevoke(key) {
+  const descendants = descendantsOf(key, await listKeys(key.user));
+  const action = async data => {
+    await iam('DeleteAccessKey', { UserName: key.user, AccessKeyId: key.id, DeleteDescendants: data.get('descendants') ?? 'true' });
+    return 'Revoked the key';
+  };
+  const choice = (value, label, hint) => tick({ type: 'radio', name: 'descendants', value, required: true }, label, hint);
+  ask({ title: 'Revoke the access key', submit: 'Revoke', danger: true, action },
+    h('p', h('code', key.id), ' is deleted for good. Its sessions and share links stop working within seconds.'),
+    descendants.length > 0 && [
+      descendantsNote(descendants, descendants.some(isSignedInWith) && 'You signed in with one of them.'),
+      choice('true', 'Revoke them too', 'The key may have been stolen.'),
+      choice('false', 'Keep them', 'The key was rotated.')],
+    ownKeyWarning(key));
+}
 
 function status(key) {
   if (isExpired(key)) {
@@ -76,10 +93,10 @@ function status(key) {
   return key.active ? badge('Active', 'good') : badge('Inactive');
 }
 
-const actionsOf = key => row(
+const actionsOf = (key, keys) => row(
   key.active && button('Rotate', () => askForKey(key.user, key), { style: 'small' }),
   key.active
-    ? button('Deactivate', () => askToDeactivate(key), { style: 'small' })
+    ? button('Deactivate', () => askToDeactivate(key, descendantsOf(key, keys)), { style: 'small' })
     : button('Activate', () => setStatus(key, 'Active').then(refresh), { style: 'small' }),
   iconButton('trash', `Revoke ${key.id}`, () => askToRevoke(key)));
 
@@ -93,5 +110,5 @@ export const keysSection = user => guardedSection('Access keys', async () => {
       ['Created', key => day(key.created), 'tight.created'],
       ['Last used', key => day(key.lastUsed) || faint('Never'), 'tight'],
       ['Expires', key => day(key.expires) || faint('Never'), 'tight'],
-      ['', actionsOf, 'actions']], 'keys'));
+      ['', key => actionsOf(key, keys), 'actions']], 'keys'));
 });
