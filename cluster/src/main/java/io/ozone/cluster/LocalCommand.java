@@ -273,6 +273,14 @@ final class LocalCommand implements Callable<Integer> {
             }
         } catch (IOException e) {
             throw ErrorCode.IO_ERROR.failure("The S3 key pair can't be stored: %s", IoReason.of(e));
+        } catch (OzoneException e) {
+            throw e.code() != ErrorCode.READ_ONLY
+                    ? e
+                    : new OzoneException(
+                            e.code(),
+                            "The S3 key pair can't be stored while OM is read-only. Start with --no-s3g, run 'ozone admin om"
+                                    + " readonly off', and start again",
+                            e);
         }
         new LocalAdministrator(cluster, accessKey, secretKey).appoint(() -> stopping);
         buckets.forEach(bucket -> createBucket(cluster, bucket));

@@ -26,6 +26,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.services.sts.StsClient;
@@ -153,6 +154,20 @@ final class ConsoleSessionsTest {
             gateway.clock.move(Duration.ofSeconds(3));
             assertThat(thief.get("s3?/").body()).contains("has signed out");
             assertThat(phone.get("s3?/").statusCode()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    @Timeout(120)
+    void signingOutDoesNotWaitForAnOmThatHangs() {
+        browser.signIn(ACCESS_ID, SECRET);
+        gateway.clock.move(Duration.ofMinutes(10));
+
+        // Every call of the identities in memory needs their monitor.
+        synchronized (gateway.store.identities()) {
+            assertThat(browser.json("DELETE", "session").get("everywhere").asBoolean())
+                    .isFalse();
+            assertThat(browser.get("s3?/").body()).contains("has signed out");
         }
     }
 

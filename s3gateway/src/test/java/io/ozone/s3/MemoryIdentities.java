@@ -135,6 +135,7 @@ public final class MemoryIdentities implements Identities {
                                 .getRevision()
                         != read.getRevision());
         if (changed
+                || (command.getRemoveDescendants() && !rows.keySet().containsAll(command.getRemovedIdentitiesList()))
                 || command.getEmptyPrefixesList().stream()
                         .anyMatch(prefix -> next.keySet().stream().anyMatch(name -> name.startsWith(prefix)))) {
             throw ErrorCode.ATOMIC_WRITE_CONFLICT.failure("changed");

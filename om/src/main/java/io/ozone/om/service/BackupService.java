@@ -90,6 +90,7 @@ public final class BackupService extends OmBackupsGrpc.OmBackupsImplBase {
     }
 
     private CompletableFuture<Void> submit(OmCommand.Builder command) {
+        DelegationTokens.refuseAfterRestore(node.store().reader());
         if (node.isLeader()) {
             ClusterVersion.requireActive("A backup", ClusterVersion.BACKUPS, node.version());
         }

@@ -89,13 +89,20 @@ public final class DelegationTokens {
                 .setMaxMillis(row.getMaxMillis());
     }
 
-    /** An S3 secret does not expire, so it would let a token's holder stay after the token has ended. */
-    static void requireMaySetSecrets(Identity caller, Reader rows) {
-        if (!caller.delegationId().isEmpty() && rows.contains(OmTables.META, OmTables.RESTORED)) {
+    /** Refuses the change that this thread serves if its caller has a token, which a restore may have revived. */
+    static void refuseAfterRestore(Reader rows) {
+        boolean hasToken = Identity.ofCall()
+                .filter(caller -> !caller.delegationId().isEmpty())
+                .isPresent();
+        if (hasToken && rows.contains(OmTables.META, OmTables.RESTORED)) {
             throw ErrorCode.READ_ONLY.failure(
-                    "OM was restored from a backup, which can revive cancelled tokens. Until 'ozone admin restore"
-                            + " confirm', no token changes secrets or identities; use Kerberos or an OM's host");
+                    "OM was restored from a backup, and takes no changes from holders of tokens until 'ozone admin"
+                            + " restore confirm'. Administrators can use Kerberos or an OM's host");
         }
+    }
+
+    /** An S3 secret does not expire, so it would let a token's holder stay after the token has ended. */
+    static void requireMaySetSecrets(Identity caller) {
         if (!caller.delegationId().isEmpty() && !caller.grant().getMaySetS3Secrets()) {
             throw ErrorCode.PERMISSION_DENIED.failure(
                     "%s has signed in with a token that may not set S3 secrets. Have an administrator set the secret, or"

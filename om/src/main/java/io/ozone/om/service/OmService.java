@@ -111,8 +111,8 @@ public final class OmService extends OzoneManagerImplBase {
             Caller caller = proven(claimed.getCaller());
             Identity.ofCall()
                     .filter(identity -> claimed.hasSetS3Secret() || claimed.hasChangeIdentities())
-                    .ifPresent(identity -> DelegationTokens.requireMaySetSecrets(
-                            identity, node.store().reader()));
+                    .ifPresent(DelegationTokens::requireMaySetSecrets);
+            DelegationTokens.refuseAfterRestore(node.store().reader());
             command = caller == claimed.getCaller()
                     ? claimed
                     : claimed.toBuilder().setCaller(caller).build();

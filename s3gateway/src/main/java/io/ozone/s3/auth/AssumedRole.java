@@ -20,6 +20,15 @@ import org.jspecify.annotations.NullMarked;
 public record AssumedRole(
         String name, String id, long issuedMillis, String provider, Map<String, List<String>> claims) {
 
+    /** The web identity's id at its provider; empty = a user has assumed the role. */
+    String subject() {
+        return claims.entrySet().stream()
+                .filter(claim -> claim.getKey().endsWith(":sub"))
+                .flatMap(claim -> claim.getValue().stream())
+                .findFirst()
+                .orElse("");
+    }
+
     void writeTo(DataOutput out) throws IOException {
         out.writeUTF(name);
         out.writeUTF(id);

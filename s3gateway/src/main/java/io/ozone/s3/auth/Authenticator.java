@@ -155,15 +155,11 @@ public final class Authenticator {
                 credential(session), signingKeys.of(session.secret(), CONSOLE), ofConsole(session.accessId()), session);
     }
 
-    /**
-     * Ends a session of the console, also one whose key is inactive at the moment. Ignores invalid and expired tokens.
-     *
-     * @throws io.ozone.common.error.OzoneException when the session has ended only at this gateway
-     */
-    public void signOut(String token) {
-        tokens.read(token)
+    /** Ends a session of the console, also one whose key is inactive. Empty = the token is invalid or has expired. */
+    public Optional<SignedOut> signOut(String token) {
+        return tokens.find(token)
                 .filter(session -> session.console() && clock.millis() < session.expiresMillis())
-                .ifPresent(ended::end);
+                .map(ended::end);
     }
 
     private Claim ofConsole(String accessId) {
@@ -201,7 +197,7 @@ public final class Authenticator {
             credentials.forget(accessId);
         }
         if (caller.isInConsole()) {
-            ended.requireOpen(session, rows);
+            ended.forget(session);
         }
         rows.dependOnPrincipal(
                 caller.role().map(role -> Kind.ROLE.row(role.name())).orElse(Kind.USER.row(caller.user())));

@@ -119,7 +119,9 @@ final class Credentials {
         } catch (OzoneException e) {
             if (e.code() == ErrorCode.ACCESS_ID_NOT_FOUND) {
                 throw S3Error.INVALID_ACCESS_KEY_ID.failure(
-                        "The access key id '%s' is not known; 'ozone s3 getsecret' makes one", accessId);
+                        "The access key id '%s' is not known; get a key from an administrator, or with"
+                                + " 'ozone s3 getsecret'",
+                        accessId);
             }
             throw e;
         }

@@ -5,26 +5,36 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.error.S3Error;
+import io.ozone.s3.error.S3Exception;
 import io.ozone.s3.iam.Iam;
 import io.ozone.s3.iam.Kind;
-import io.ozone.s3.iam.Rows;
 import io.ozone.s3.iam.SignOuts;
 import io.ozone.s3.store.ObjectStore;
 import io.ozone.s3.store.RecentAnswers;
+import io.ozone.server.DaemonThreads;
 import io.ozone.wire.om.SignedOutSession;
 import io.ozone.wire.om.SignedOutSessions;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadPoolExecutor;
 import org.jspecify.annotations.NullMarked;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Ends sessions of the console at all gateways, through {@link SignOuts}. */
 @NullMarked
 final class EndedSessions {
+    private static final Logger LOG = LoggerFactory.getLogger(EndedSessions.class);
+    private static final int MAX_WAITING = 10_000;
     private static final int MAX_OWNERS = 10_000;
     private static final int MAX_ENDED_HERE = 100_000;
 
     private final ObjectStore store;
     private final Clock clock;
     private final RecentAnswers<SignedOutSessions> stored;
+
+    /** Its thread ends when it is idle. */
+    private final ThreadPoolExecutor sender = DaemonThreads.pool("s3g-sign-outs", 1);
 
     /** By access id. These stay ended at this gateway even when OM could not store that. */
     private final Cache<String, Boolean> endedHere =
@@ -36,25 +46,39 @@ final class EndedSessions {
         this.stored = new RecentAnswers<>(MAX_OWNERS, keepTime, clock, this::load);
     }
 
-    /** @throws OzoneException when the session has ended only at this gateway */
-    void end(Session session) {
+    /** Does not wait for OM, which may be unreachable for minutes. */
+    SignedOut end(Session session) {
         endedHere.put(session.accessId(), true);
-        new Iam(store.identities(), clock).change(rows -> SignOuts.add(rows, owner(session), entry(session)));
+        return new SignedOut(
+                session.role() == null
+                        ? session.user()
+                        : Kind.ROLE.arn(session.role().name()),
+                session.parentId(),
+                session.name(),
+                sender.getQueue().size() < MAX_WAITING
+                        ? CompletableFuture.supplyAsync(() -> send(session), sender)
+                        : CompletableFuture.completedFuture(false));
+    }
+
+    private boolean send(Session session) {
+        try {
+            new Iam(store.identities(), clock).change(rows -> SignOuts.add(rows, owner(session), entry(session)));
+            forget(session);
+            return true;
+        } catch (OzoneException | S3Exception e) {
+            LOG.warn("A session of the console has ended only at this gateway: {}", e.getMessage());
+            return false;
+        }
+    }
+
+    void forget(Session session) {
         stored.forget(owner(session));
     }
 
-    /** @throws io.ozone.s3.error.S3Exception InvalidToken */
+    /** @throws S3Exception InvalidToken */
     void requireOpen(Session session) {
-        requireOpen(session, stored.get(owner(session)));
-    }
-
-    /** Reads past the cache. The transaction is stored only while the session stays open. */
-    void requireOpen(Session session, Rows rows) {
-        requireOpen(session, SignOuts.of(rows, owner(session)));
-    }
-
-    private void requireOpen(Session session, SignedOutSessions ended) {
-        if (endedHere.getIfPresent(session.accessId()) != null || SignOuts.includes(ended, entry(session))) {
+        if (endedHere.getIfPresent(session.accessId()) != null
+                || SignOuts.includes(stored.get(owner(session)), entry(session))) {
             throw S3Error.INVALID_TOKEN.failure("The session has ended: its user has signed out");
         }
     }
@@ -71,9 +95,12 @@ final class EndedSessions {
     }
 
     private static String owner(Session session) {
-        return session.role() == null
-                ? Kind.USER.row(session.user())
-                : Kind.ROLE.row(session.role().name()) + "/" + session.name();
+        AssumedRole role = session.role();
+        if (role == null) {
+            return Kind.USER.row(session.user());
+        }
+        // The name of a session is neither unique nor stable.
+        return role.provider() + " " + role.subject();
     }
 
     private static SignedOutSession entry(Session session) {

@@ -124,10 +124,14 @@ public final class SessionTokens {
 
     /** @throws io.ozone.s3.error.S3Exception InvalidToken when it is none that a gateway of this cluster has made */
     Session open(String token) {
-        Session session = opened.getIfPresent(token);
-        if (session == null) {
-            session = read(token).orElseThrow(SessionTokens::invalid);
-            opened.put(token, session);
+        return find(token).orElseThrow(SessionTokens::invalid);
+    }
+
+    Optional<Session> find(String token) {
+        Optional<Session> session = Optional.ofNullable(opened.getIfPresent(token));
+        if (session.isEmpty()) {
+            session = read(token);
+            session.ifPresent(found -> opened.put(token, found));
         }
         return session;
     }
@@ -136,7 +140,7 @@ public final class SessionTokens {
         return S3Error.INVALID_TOKEN.failure("The provided token is malformed or otherwise invalid.");
     }
 
-    Optional<Session> read(String token) {
+    private Optional<Session> read(String token) {
         if (token.length() > MAX_LENGTH) {
             return Optional.empty();
         }

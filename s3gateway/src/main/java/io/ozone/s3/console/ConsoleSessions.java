@@ -12,8 +12,11 @@ import io.ozone.server.audit.AuditLine;
 import io.ozone.server.audit.AuditLog;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.eclipse.jetty.http.HttpCookie;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
@@ -29,6 +32,9 @@ public final class ConsoleSessions {
 
     /** Browsers drop a cookie whose name and value have more than 4,096 bytes. */
     private static final int MAX_TOKEN_LENGTH = 4_000;
+
+    /** The browser keeps its cookie until a sign-out is answered. */
+    private static final int OM_WAIT_SECONDS = 5;
 
     private final Authenticator authenticator;
     private final Duration duration;
@@ -61,7 +67,7 @@ public final class ConsoleSessions {
         }
         Identity user = authenticator.resume(issued.token());
         setCookie(request, response, issued.token(), (issued.expires().toEpochMilli() - clock.millis()) / 1000);
-        succeeded(request, user, SIGN_IN);
+        succeeded(request, SIGN_IN, user.user(), user.key().getName(), user.sessionName());
     }
 
     /** Audits a failed attempt to sign in. @param accessId empty = none is known */
@@ -76,24 +82,19 @@ public final class ConsoleSessions {
      */
     boolean end(Request request, Response response) {
         setCookie(request, response, "", 0);
-        boolean everywhere = true;
+        List<CompletableFuture<Boolean>> stored = new ArrayList<>();
         for (String token : presented(request)) {
             try {
-                end(request, token);
-            } catch (OzoneException | S3Exception e) {
-                LOG.warn("A session of the console has ended only at this gateway: {}", e.getMessage());
-                everywhere = false;
+                authenticator.signOut(token).ifPresent(ended -> {
+                    succeeded(request, SIGN_OUT, ended.user(), ended.accessId(), ended.sessionName());
+                    stored.add(ended.stored().copy().completeOnTimeout(false, OM_WAIT_SECONDS, TimeUnit.SECONDS));
+                });
+            } catch (OzoneException e) {
+                LOG.warn("The token of a sign-out can't be read: {}", e.getMessage());
+                stored.add(CompletableFuture.completedFuture(false));
             }
         }
-        return everywhere;
-    }
-
-    private void end(Request request, String token) {
-        try {
-            caller(token).ifPresent(user -> succeeded(request, user, SIGN_OUT));
-        } finally {
-            authenticator.signOut(token);
-        }
+        return stored.stream().allMatch(CompletableFuture::join);
     }
 
     /** What a page sends to name its session; empty = signed out. The token can't be derived from it. */
@@ -149,9 +150,11 @@ public final class ConsoleSessions {
         }
     }
 
-    private void succeeded(Request request, Identity user, String action) {
-        AuditLine line = line(request, user.user(), action, user.key().getName());
-        user.role().ifPresent(role -> line.with("session", user.sessionName()));
+    private void succeeded(Request request, String action, String user, String accessId, String sessionName) {
+        AuditLine line = line(request, user, action, accessId);
+        if (!sessionName.isEmpty()) {
+            line.with("session", sessionName);
+        }
         audit.succeeded(action, () -> line.succeeded(age(request)));
     }
 

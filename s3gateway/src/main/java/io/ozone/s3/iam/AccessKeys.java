@@ -101,6 +101,7 @@ public final class AccessKeys {
 
     public static void delete(Rows rows, String user, String accessId) {
         get(rows, user, accessId);
-        rows.remove(IdentityNames.key(user, accessId));
+        // A thief could otherwise keep changing the key, so that every attempt fails.
+        rows.removeAnyRevision(IdentityNames.key(user, accessId));
     }
 }

@@ -63,7 +63,8 @@ public final class Rows {
 
     /** The transaction is stored only while this access key stays as it is now. */
     public void dependOnKey(String user, String accessId) {
-        find(IdentityNames.key(user, accessId));
+        String row = IdentityNames.key(user, accessId);
+        dependOn(row, find(row).map(IdentityRow::getRevision).orElse(0L));
     }
 
     /** The same for a user or role with its groups and policies. @param row of the user or role */
@@ -156,6 +157,12 @@ public final class Rows {
 
     void remove(String name) {
         written.put(name, Optional.empty());
+    }
+
+    /** Removes the row however it has changed since it was read. */
+    void removeAnyRevision(String name) {
+        read.remove(name);
+        remove(name);
     }
 
     void removeDescendantsOfKeys() {

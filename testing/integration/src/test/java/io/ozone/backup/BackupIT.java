@@ -37,6 +37,7 @@ import io.ozone.wire.BlockId;
 import io.ozone.wire.backup.BackupInfo;
 import io.ozone.wire.backup.Manifest;
 import io.ozone.wire.om.BackupStatus;
+import io.ozone.wire.om.BackupStatusRequest;
 import io.ozone.wire.om.BucketLayout;
 import io.ozone.wire.om.DeleteVolumeCommand;
 import io.ozone.wire.om.DeletionHold;
@@ -343,8 +344,8 @@ final class BackupIT {
     }
 
     @Test
-    void aRestoreRevivesNoCancelledTokenAndLetsNoTokenSetASecret() throws Exception {
-        start("ozone.security.enabled", "true");
+    void aRestoreRevivesNoCancelledTokenAndTakesNoChangeFromAToken() throws Exception {
+        start("ozone.security.enabled", "true", "ozone.administrators", "bob," + System.getProperty("user.name"));
         DelegationToken stolen = tokenForSecrets("ann");
         DelegationToken other = tokenForSecrets("bob");
         long before = backUp(false);
@@ -354,7 +355,12 @@ final class BackupIT {
         restoreOm(before);
 
         assertThatThrownBy(() -> setSecret(stolen, "ann")).hasMessageContaining("was cancelled");
-        assertThatThrownBy(() -> setSecret(other, "bob")).hasMessageContaining("no token changes secrets");
+        assertThatThrownBy(() -> setSecret(other, "bob")).hasMessageContaining("holders of tokens");
+        try (ClusterCalls calls = new ClusterCalls(settings.with(
+                "ozone.security.token.file", directory.resolve("bob.token").toString()))) {
+            assertThatThrownBy(() -> calls.om(om -> om.confirmRestore(BackupStatusRequest.getDefaultInstance())))
+                    .hasMessageContaining("holders of tokens");
+        }
         client.setS3Secret("ann", "set-by-the-operator", "ann");
         Invocation.output(settings, "admin restore confirm");
         setSecret(other, "bob");

@@ -14,6 +14,7 @@ import io.ozone.wire.om.NamedIdentity;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.RecordKeyUseCommand;
 import io.ozone.wire.om.S3Secret;
+import java.util.Optional;
 
 /** Stores the rows that a caller has computed, if those that it has read are unchanged. */
 public final class ChangeIdentities {
@@ -28,19 +29,7 @@ public final class ChangeIdentities {
                 throw conflict();
             }
         }
-        for (String name : command.getRemovedIdentitiesList()) {
-            tx.get(OmTables.IDENTITIES, name).filter(IdentityRow::hasKey).ifPresent(key -> {
-                tx.delete(OmTables.S3_SECRETS, key.getName());
-                // The caller can't list them, because a thief may create more at this moment.
-                if (command.getRemoveDescendants()) {
-                    SecretUsers.removeKeys(
-                            tx,
-                            key.getKey().getUser(),
-                            other -> other.getKey().getAncestorsList().contains(key.getName()));
-                }
-            });
-            tx.delete(OmTables.IDENTITIES, name);
-        }
+        command.getRemovedIdentitiesList().forEach(name -> remove(tx, name, command.getRemoveDescendants()));
         command.getIdentitiesList()
                 .forEach(named -> tx.put(
                         OmTables.IDENTITIES,
@@ -57,6 +46,20 @@ public final class ChangeIdentities {
             }
         }
         return OmReply.getDefaultInstance();
+    }
+
+    private static void remove(Tx tx, String name, boolean withDescendants) {
+        Optional<IdentityRow> key = tx.get(OmTables.IDENTITIES, name).filter(IdentityRow::hasKey);
+        if (withDescendants) {
+            // New keys don't name a deleted ancestor, so its descendants can't all be found.
+            IdentityRow ancestor = key.orElseThrow(ChangeIdentities::conflict);
+            SecretUsers.removeKeys(
+                    tx,
+                    ancestor.getKey().getUser(),
+                    other -> other.getKey().getAncestorsList().contains(ancestor.getName()));
+        }
+        key.ifPresent(row -> tx.delete(OmTables.S3_SECRETS, row.getName()));
+        tx.delete(OmTables.IDENTITIES, name);
     }
 
     private static Refusal conflict() {

@@ -80,6 +80,17 @@ final class ConsoleIT {
     }
 
     @Test
+    void aSignOutThatOmCanNotStoreSaysSo() {
+        ozone.client.setReadOnly(true);
+        try {
+            user.click("Sign out");
+            user.sees("Sign in", "could not record that");
+        } finally {
+            ozone.client.setReadOnly(false);
+        }
+    }
+
+    @Test
     void threeUsersGetReadAccessAFourthGetsWriteAccessAndKeysAreRotatedAndRevoked() throws IOException {
         createBucket("reports");
         createBucket("payroll");
@@ -136,11 +147,19 @@ final class ConsoleIT {
         user.sees("Inactive");
         user.photograph("user");
         user.signIn(keys.get("cleo"));
+        user.click("My keys");
+        user.click("Rotate");
+        user.submit("Create key");
+        AwsBasicCredentials stolen = user.newKey();
+        user.signIn(stolen);
         user.callIam("CreateAccessKey", Map.of());
         user.signIn(ozone.administrator);
         user.click("Users");
         user.click("cleo");
         user.click("Revoke " + keys.get("cleo").accessKeyId());
+        user.click("Keep them");
+        user.submit("Revoke");
+        user.click("Revoke " + stolen.accessKeyId());
         user.click("Revoke them too");
         user.photograph("revoke");
         user.submit("Revoke");

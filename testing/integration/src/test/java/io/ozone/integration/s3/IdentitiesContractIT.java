@@ -58,7 +58,7 @@ final class IdentitiesContractIT {
     }
 
     @Test
-    void aRevocationIncludesAKeyThatIsCreatedMeanwhile(SharedCluster cluster) {
+    void aRevocationIsCompleteOrFailsWhateverAThiefDoesMeanwhile(SharedCluster cluster) {
         try (OzoneClient client = cluster.ozone()) {
             for (Identities stored : List.of(new MemoryIdentities(), client.identities())) {
                 Iam iam = new Iam(stored, Clock.SYSTEM);
@@ -71,12 +71,19 @@ final class IdentitiesContractIT {
 
                 String late = iam.run(rows -> {
                     AccessKeys.revoke(rows, "robbed", stolen);
+                    iam.change(thiefs -> AccessKeys.update(thiefs, "robbed", stolen, key -> key.setInactive(true)));
                     return createWith(iam, child);
                 });
 
                 List<IdentityRow> left = iam.run(rows -> AccessKeys.of(rows, "robbed"));
                 assertThat(left).extracting(IdentityRow::getName).containsExactly(kept);
                 assertThatThrownBy(() -> stored.signer(late)).isInstanceOf(OzoneException.class);
+
+                assertThat(outcome(iam, rows -> {
+                            AccessKeys.revoke(rows, "robbed", kept);
+                            iam.change(thiefs -> AccessKeys.delete(thiefs, "robbed", kept));
+                        }))
+                        .isEqualTo("NoSuchEntity");
             }
         }
     }

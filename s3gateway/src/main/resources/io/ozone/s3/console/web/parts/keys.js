@@ -1,9 +1,9 @@
 // The access keys of one user.
 
 import { h } from '../lib/dom.js';
-import { day } from '../lib/format.js';
+import { day, time } from '../lib/format.js';
 import { session } from '../lib/http.js';
-import { createKey, iam, listKeys } from '../lib/iam.js';
+import { createKey, iam, listKeys, members } from '../lib/iam.js';
 import { refresh } from '../lib/routes.js';
 import { badge, button, copyField, empty, faint, field, guardedSection, iconButton, note, row, section, select, tick, toast } from './controls.js';
 import { ask, dialog } from './dialogs.js';
@@ -61,7 +61,7 @@ function askForKey(user, old) {
 }
 
 const descendantsNote = (descendants, advice) => descendants.length > 0 && note('warn',
-  'These keys were created with it: ', descendants.map((key, i) => [i > 0 && ', ', h('code', key.id)]), '. ', advice);
+  'Keys created with it: ', descendants.map((key, i) => [i > 0 && ', ', h('code', key.id)]), '. ', advice);
 
 const askToDeactivate = (key, descendants) => ask(
   { title: 'Deactivate the access key', submit: 'Deactivate', danger: true, action: () => setStatus(key, 'Inactive').then(() => 'Deactivated the key') },
@@ -73,13 +73,14 @@ const askToDeactivate = (key, descendants) => ask(
 async function askToRevoke(key) {
   const descendants = descendantsOf(key, await listKeys(key.user));
   const action = async data => {
-    await iam('DeleteAccessKey', { UserName: key.user, AccessKeyId: key.id, DeleteDescendants: data.get('descendants') ?? 'true' });
-    return 'Revoked the key';
+    const DeleteDescendants = data.get('descendants') ?? 'true';
+    const result = await iam('DeleteAccessKey', { UserName: key.user, AccessKeyId: key.id, DeleteDescendants });
+    return ['Revoked the key', ...members(result, 'DeletedDescendants').map(id => id.textContent)].join(' and ');
   };
   const choice = (value, label, hint) => tick({ type: 'radio', name: 'descendants', value, required: true }, label, hint);
   ask({ title: 'Revoke the access key', submit: 'Revoke', danger: true, action },
     h('p', h('code', key.id), ' is deleted for good. Its sessions and share links stop working within seconds.'),
-    descendants.length > 0 && [
+    descendants.length === 0 ? h('p.faint', 'A key that is created with it from now on is revoked too.') : [
       descendantsNote(descendants, descendants.some(isSignedInWith) && 'You signed in with one of them.'),
       choice('true', 'Revoke them too', 'The key may have been stolen.'),
       choice('false', 'Keep them', 'The key was rotated.')],
@@ -93,11 +94,16 @@ function status(key) {
   return key.active ? badge('Active', 'good') : badge('Inactive');
 }
 
+const describe = key => [
+  h('span.mono', key.id),
+  key.ancestors.length > 0 && h('div', h('small.faint', `Created with ${key.ancestors[0]}`)),
+  isSignedInWith(key) && h('div', h('small.faint', 'You signed in with it'))];
+
 const actionsOf = (key, keys) => row(
   key.active && button('Rotate', () => askForKey(key.user, key), { style: 'small' }),
   key.active
     ? button('Deactivate', () => askToDeactivate(key, descendantsOf(key, keys)), { style: 'small' })
-    : button('Activate', () => setStatus(key, 'Active').then(refresh), { style: 'small' }),
+    : button('Activate', () => setStatus(key, 'Active').then(() => toast('Activated the key')).then(refresh), { style: 'small' }),
   iconButton('trash', `Revoke ${key.id}`, () => askToRevoke(key)));
 
 export const keysSection = user => guardedSection('Access keys', async () => {
@@ -105,9 +111,9 @@ export const keysSection = user => guardedSection('Access keys', async () => {
   const actions = button('Create key', () => askForKey(user), { picture: 'plus' });
   return section({ title: 'Access keys', remark: 'A key signs the requests of programs, and signs in to this console.', actions },
     keys.length === 0 ? empty('key', 'No access keys', `${user} needs a key to use the cluster.`) : table(keys, [
-      ['Access key', key => [h('span.mono', key.id), isSignedInWith(key) && h('div', h('small.faint', 'You signed in with it'))], 'title'],
+      ['Access key', describe, 'title'],
       ['Status', status],
-      ['Created', key => day(key.created), 'tight.created'],
+      ['Created', key => h('span', { title: time(key.created) }, day(key.created)), 'tight.created'],
       ['Last used', key => day(key.lastUsed) || faint('Never'), 'tight'],
       ['Expires', key => day(key.expires) || faint('Never'), 'tight'],
       ['', key => actionsOf(key, keys), 'actions']], 'keys'));

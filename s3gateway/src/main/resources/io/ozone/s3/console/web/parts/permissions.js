@@ -114,7 +114,9 @@ export const permissionsSection = (holder, remark) => guardedSection('Permission
     button('Attach policy', () => askToAttach(holder, grants), { picture: 'shield' }),
     button('Give bucket access', () => askForBucket(holder), { picture: 'bucket', style: 'primary' })];
   return section({ title: 'Permissions', remark, actions }, grants.length === 0
-    ? empty('shield', 'No policies', `Give ${holder.name} access to a bucket, or attach a policy.`)
+    ? empty('shield', 'No policies of its own', holder.groups?.length > 0
+      ? `${holder.name} has the permissions of the groups below.`
+      : `Give ${holder.name} access to a bucket, or attach a policy.`)
     : table(grants, [
       ['Policy', grant => grant.arn ? link(grant.name, 'policy', { arn: grant.arn }) : grant.name, 'title'],
       ['Kind', grant => grant.arn ? 'Attached' : 'Inline'],

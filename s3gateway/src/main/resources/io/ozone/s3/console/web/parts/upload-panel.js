@@ -136,4 +136,6 @@ const actions = upload => row(
   upload.state === 'exists' && button('Replace', () => enqueue([upload], true), { style: 'small' }),
   !['finishing', 'done'].includes(upload.state) && iconButton('close', `Cancel ${upload.key}`, () => cancel([upload])));
 
+// A panel with nothing left to do would only cover the next page.
+addEventListener('hashchange', () => inState('done').length === uploads.length && close());
 addEventListener('beforeunload', event => used > 0 && event.preventDefault());
