@@ -23,7 +23,9 @@ public final class S3Secrets {
                 throw e;
             }
         }
-        return make(client, accessId, Duration.ZERO);
+        // The user may have rotated an earlier secret away. Without a grace time, OM would take that secret for stolen,
+        // and delete the keys that were created with it.
+        return make(client, accessId, Duration.ofMillis(1));
     }
 
     public static boolean exists(OzoneClient client, String accessKey) {

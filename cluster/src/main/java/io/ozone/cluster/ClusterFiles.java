@@ -32,6 +32,7 @@ final class ClusterFiles {
     private static final List<String> DATA = List.of(
             "join-secret",
             LocalKeyPair.FILE,
+            LocalKeyPair.STORED,
             "scm/scm" + STORE,
             "scm/scm/current/VERSION",
             "scm/scm-ratis/member|" + UUID,

@@ -1,5 +1,6 @@
 package io.ozone.cluster;
 
+import io.ozone.cli.S3Secrets;
 import io.ozone.client.BucketChange;
 import io.ozone.client.OzoneClient;
 import io.ozone.cluster.node.FirstAdministrator;
@@ -261,30 +262,40 @@ final class LocalCommand implements Callable<Integer> {
 
     /** Clients that wait for the gateway's port or for its /ready expect their first request to succeed. */
     private void prepareS3(EmbeddedCluster cluster) {
+        try {
+            installKeyPair(cluster);
+            new LocalAdministrator(cluster, accessKey, secretKey).appoint(() -> stopping);
+            buckets.forEach(bucket -> createBucket(cluster, bucket));
+        } catch (OzoneException e) {
+            if (e.code() != ErrorCode.READ_ONLY) {
+                throw e;
+            }
+            throw new OzoneException(e.code(), e.getMessage() + ". To do that, start once with --no-s3g", e);
+        }
+        cluster.awaitWritable(Units.parseDuration(startupTimeout));
+    }
+
+    private void installKeyPair(EmbeddedCluster cluster) {
         try (OzoneClient client = cluster.client()) {
-            if (LocalAdministrator.isRevoked(cluster, accessKey)) {
-                revoked = true;
+            if (!LocalAdministrator.isRevoked(cluster, accessKey)) {
+                if (isSecure(cluster)) {
+                    secretKey = LocalKeyPair.install(cluster.directory(), client, accessKey, secretKey);
+                } else {
+                    secretKey = secretKey == null ? LocalKeyPair.PUBLIC_SECRET : secretKey;
+                    LocalKeyPair.storeIfChanged(cluster.directory(), client, accessKey, secretKey);
+                }
+            }
+            revoked = !S3Secrets.exists(client, accessKey);
+            if (revoked) {
                 secretKey = "(deleted)";
-            } else if (isSecure(cluster)) {
-                secretKey = LocalKeyPair.install(cluster.directory(), client, accessKey, secretKey);
-            } else {
-                secretKey = secretKey == null ? LocalKeyPair.PUBLIC_SECRET : secretKey;
-                client.setS3Secret(accessKey, secretKey, accessKey);
+            } else if (!isSecure(cluster)) {
+                String stored = client.s3Secret(accessKey).secret();
+                showsSecret &= stored.equals(secretKey);
+                secretKey = stored;
             }
         } catch (IOException e) {
             throw ErrorCode.IO_ERROR.failure("The S3 key pair can't be stored: %s", IoReason.of(e));
-        } catch (OzoneException e) {
-            throw e.code() != ErrorCode.READ_ONLY
-                    ? e
-                    : new OzoneException(
-                            e.code(),
-                            "The S3 key pair can't be stored while OM is read-only. Start with --no-s3g, run 'ozone admin om"
-                                    + " readonly off', and start again",
-                            e);
         }
-        new LocalAdministrator(cluster, accessKey, secretKey).appoint(() -> stopping);
-        buckets.forEach(bucket -> createBucket(cluster, bucket));
-        cluster.awaitWritable(Units.parseDuration(startupTimeout));
     }
 
     private void createBucket(EmbeddedCluster cluster, String bucket) {
@@ -464,13 +475,14 @@ final class LocalCommand implements Callable<Integer> {
             out.printf("              access key %s, secret key %s, region %s%n", accessKey, shownSecret(), region);
             if (revoked) {
                 out.printf(
-                        "              This key was deleted. 'ozone iam key create %s' creates another.%n", accessKey);
+                        "              This key was deleted. 'ozone s3 setsecret --user %s' creates another.%n",
+                        accessKey);
             } else if (isSecure(cluster)) {
                 out.printf(
                         "              %s%n",
                         secretKey.equals(LocalKeyPair.PUBLIC_SECRET)
                                 ? "This key pair is public, and valid unless it was replaced. Start once with --s3-secret-key to replace it."
-                                : "This key pair is kept in "
+                                : "This key pair is valid unless it was replaced, and is kept in "
                                         + cluster.directory().resolve(LocalKeyPair.FILE));
             }
             new LocalAdministrator(cluster, accessKey, secretKey)

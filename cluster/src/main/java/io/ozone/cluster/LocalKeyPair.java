@@ -2,12 +2,14 @@ package io.ozone.cluster;
 
 import io.ozone.cli.S3Secrets;
 import io.ozone.client.OzoneClient;
+import io.ozone.cluster.node.FirstAdministrator;
 import io.ozone.common.text.TextFile;
 import io.ozone.server.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 
 /**
  * The S3 key pair of {@code ozone local --secure}. OM shows no stored secret, so the pair is also in a file that only
@@ -18,6 +20,9 @@ public final class LocalKeyPair {
     public static final String PUBLIC_SECRET = "ozone-secret";
 
     public static final String FILE = "s3-credentials";
+
+    /** Has a hash of the pair that a start has last given to OM, with or without security. */
+    static final String STORED = "s3-credentials.stored";
 
     private LocalKeyPair() {}
 
@@ -36,8 +41,21 @@ public final class LocalKeyPair {
             return PUBLIC_SECRET;
         }
         String secret = keep(file, accessKey, given);
-        client.setS3Secret(accessKey, secret, accessKey);
+        storeIfChanged(directory, client, accessKey, secret);
         return secret;
+    }
+
+    /** A start with the same pair as the last start stores nothing: the operator may have replaced or revoked it. */
+    static void storeIfChanged(Path directory, OzoneClient client, String accessKey, String secret) throws IOException {
+        Path file = directory.resolve(STORED);
+        byte[] mark = new FirstAdministrator(accessKey, secret).mark().getBytes(StandardCharsets.UTF_8);
+        if (Files.exists(file) && Arrays.equals(Files.readAllBytes(file), mark)) {
+            return;
+        }
+        // After a crash in between, the file must not name a pair that OM has lost to this one.
+        DurableFiles.replaceSecret(file, new byte[0]);
+        client.setS3Secret(accessKey, secret, accessKey);
+        DurableFiles.replaceSecret(file, mark);
     }
 
     private static String keep(Path file, String accessKey, String given) throws IOException {

@@ -154,6 +154,11 @@ final class ConsoleSessionsTest {
             gateway.clock.move(Duration.ofSeconds(3));
             assertThat(thief.get("s3?/").body()).contains("has signed out");
             assertThat(phone.get("s3?/").statusCode()).isEqualTo(200);
+            synchronized (gateway.store.identities()) {
+                assertThat(browser.json("DELETE", "session").get("everywhere").asBoolean())
+                        .as("a repetition needs no OM")
+                        .isTrue();
+            }
         }
     }
 

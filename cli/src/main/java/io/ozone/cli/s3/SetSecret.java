@@ -78,7 +78,7 @@ final class SetSecret extends SecretAction {
                 .toList();
         if (!others.isEmpty()) {
             note(
-                    "User %s has other keys, which have not changed: %s. 'ozone iam key delete' deletes a key.",
+                    "User %s has other keys, which have not changed: %s. 'ozone iam key revoke' deletes a key.",
                     user, String.join(", ", others));
         }
     }

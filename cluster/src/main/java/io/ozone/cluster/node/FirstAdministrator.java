@@ -56,7 +56,7 @@ public record FirstAdministrator(String accessKey, String secretKey) {
     /**
      * Attaches the policy for administrators to the user, unless an earlier start has done so.
      *
-     * @return false = OM can't store this yet, because its upgrade is not finalized or it is read-only
+     * @return false = OM can't store this yet, because its upgrade is not finalized
      */
     public static boolean appoint(OzoneClient client, String user) {
         try {
@@ -65,7 +65,7 @@ public record FirstAdministrator(String accessKey, String secretKey) {
             LoggerFactory.getLogger(FirstAdministrator.class)
                     .warn("User {} was not made an administrator: {}", user, e.getMessage());
         } catch (OzoneException e) {
-            if (e.code() == ErrorCode.NOT_FINALIZED || e.code() == ErrorCode.READ_ONLY) {
+            if (e.code() == ErrorCode.NOT_FINALIZED) {
                 return false;
             }
             throw e;
@@ -74,7 +74,7 @@ public record FirstAdministrator(String accessKey, String secretKey) {
     }
 
     /** An access id that stands for this pair. Audit logs show access ids, so guessing the secret from it is slow. */
-    String mark() {
+    public String mark() {
         try {
             PBEKeySpec pair = new PBEKeySpec(
                     secretKey.toCharArray(), accessKey.getBytes(StandardCharsets.UTF_8), HASH_ROUNDS, Long.SIZE);

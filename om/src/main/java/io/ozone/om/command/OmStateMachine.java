@@ -170,7 +170,7 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
     @Override
     public OmReply apply(Tx tx, Stamp stamp, OmCommand command) {
         try {
-            ReadOnly.check(tx, command);
+            ReadOnly.check(tx, stamp, command);
             SnapshotTx rows = new SnapshotTx(RememberedRows.of(tx), command);
             if (command.getBucketId() != 0) {
                 BucketIds.check(rows, command);

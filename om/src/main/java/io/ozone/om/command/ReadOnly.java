@@ -1,6 +1,7 @@
 package io.ozone.om.command;
 
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.Tx;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
@@ -28,7 +29,7 @@ final class ReadOnly {
     }
 
     /** Refuses a command that would change what clients see, while writes are switched off. */
-    static void check(Tx tx, OmCommand command) {
+    static void check(Tx tx, Stamp stamp, OmCommand command) {
         switch (command.getCommandCase()) {
             case SET_READ_ONLY,
                     ABORT_KEY,
@@ -50,13 +51,15 @@ final class ReadOnly {
                 return;
             }
             default -> {
-                // A restore can revive a stolen secret, which must be revoked before it can write.
+                // A stolen secret, also one that a restore has revived, must be revoked before it can write again.
                 // Its holder must not create another through a gateway meanwhile.
-                if (tx.contains(OmTables.META, OmTables.RESTORED)
-                        && !command.hasRevokeS3Secret()
-                        && !command.hasSetS3Secret()
-                        && !(command.hasChangeIdentities()
-                                && !command.getCaller().getGateway())) {
+                if (stamp.version() >= ClusterVersion.IDENTITIES
+                        && (command.hasRevokeS3Secret()
+                                || (command.hasChangeIdentities()
+                                        && !command.getCaller().getGateway()))) {
+                    return;
+                }
+                if (tx.contains(OmTables.META, OmTables.RESTORED) && !command.hasSetS3Secret()) {
                     throw new Refusal(
                             ErrorCode.READ_ONLY,
                             "OM was restored from a backup, and takes no writes until 'ozone admin restore confirm'");

@@ -1,8 +1,10 @@
 package io.ozone.om.query;
 
+import io.ozone.common.error.ErrorCode;
 import io.ozone.common.identity.IdentityNames;
 import io.ozone.kv.Reader;
 import io.ozone.om.state.OmTables;
+import io.ozone.om.state.Refusal;
 import io.ozone.wire.om.GetPrincipalQuery;
 import io.ozone.wire.om.IamPolicy;
 import io.ozone.wire.om.IdentityRow;
@@ -17,7 +19,14 @@ final class GetPrincipal {
     private GetPrincipal() {}
 
     static OmAnswer answer(Reader reader, GetPrincipalQuery query) {
-        return OmAnswer.newBuilder().setPrincipal(rows(reader, query.getName())).build();
+        PrincipalRows.Builder rows = rows(reader, query.getName());
+        // A session that a revived trust policy admits would outlast the correction of that policy.
+        if (rows.getPrincipal().hasRole() && reader.contains(OmTables.META, OmTables.RESTORED)) {
+            throw new Refusal(
+                    ErrorCode.READ_ONLY,
+                    "OM was restored from a backup, and no role works until 'ozone admin restore confirm'");
+        }
+        return OmAnswer.newBuilder().setPrincipal(rows).build();
     }
 
     static PrincipalRows.Builder rows(Reader reader, String name) {

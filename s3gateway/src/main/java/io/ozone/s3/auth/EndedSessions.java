@@ -2,6 +2,8 @@ package io.ozone.s3.auth;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.google.common.collect.ConcurrentHashMultiset;
+import com.google.common.collect.Multiset;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.error.S3Error;
@@ -25,7 +27,7 @@ import org.slf4j.LoggerFactory;
 @NullMarked
 final class EndedSessions {
     private static final Logger LOG = LoggerFactory.getLogger(EndedSessions.class);
-    private static final int MAX_WAITING = 10_000;
+    private static final int MAX_WAITING_OF_OWNER = 10;
     private static final int MAX_OWNERS = 10_000;
     private static final int MAX_ENDED_HERE = 100_000;
 
@@ -33,11 +35,13 @@ final class EndedSessions {
     private final Clock clock;
     private final RecentAnswers<SignedOutSessions> stored;
 
+    private final Multiset<String> waiting = ConcurrentHashMultiset.create();
+
     /** Its thread ends when it is idle. */
     private final ThreadPoolExecutor sender = DaemonThreads.pool("s3g-sign-outs", 1);
 
     /** By access id. These stay ended at this gateway even when OM could not store that. */
-    private final Cache<String, Boolean> endedHere =
+    private final Cache<String, CompletableFuture<Boolean>> endedHere =
             Caffeine.newBuilder().maximumSize(MAX_ENDED_HERE).build();
 
     EndedSessions(ObjectStore store, Duration keepTime, Clock clock) {
@@ -46,18 +50,32 @@ final class EndedSessions {
         this.stored = new RecentAnswers<>(MAX_OWNERS, keepTime, clock, this::load);
     }
 
-    /** Does not wait for OM, which may be unreachable for minutes. */
+    /** Does not wait for OM, which may be unreachable for minutes. A repeated call costs OM nothing. */
     SignedOut end(Session session) {
-        endedHere.put(session.accessId(), true);
+        CompletableFuture<Boolean> result = new CompletableFuture<>();
+        CompletableFuture<Boolean> earlier = endedHere.asMap().putIfAbsent(session.accessId(), result);
+        if (earlier == null) {
+            enqueue(session, result);
+        }
         return new SignedOut(
                 session.role() == null
                         ? session.user()
                         : Kind.ROLE.arn(session.role().name()),
                 session.parentId(),
                 session.name(),
-                sender.getQueue().size() < MAX_WAITING
-                        ? CompletableFuture.supplyAsync(() -> send(session), sender)
-                        : CompletableFuture.completedFuture(false));
+                earlier != null,
+                earlier == null ? result : earlier);
+    }
+
+    /** One user who keeps signing in and out must not delay the others. */
+    private void enqueue(Session session, CompletableFuture<Boolean> result) {
+        String owner = owner(session);
+        var unused = result.whenComplete((done, failure) -> waiting.remove(owner));
+        if (waiting.add(owner, 1) < MAX_WAITING_OF_OWNER) {
+            unused = result.completeAsync(() -> send(session), sender);
+        } else {
+            result.complete(false);
+        }
     }
 
     private boolean send(Session session) {

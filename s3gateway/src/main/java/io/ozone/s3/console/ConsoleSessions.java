@@ -86,7 +86,9 @@ public final class ConsoleSessions {
         for (String token : presented(request)) {
             try {
                 authenticator.signOut(token).ifPresent(ended -> {
-                    succeeded(request, SIGN_OUT, ended.user(), ended.accessId(), ended.sessionName());
+                    if (!ended.repeated()) {
+                        succeeded(request, SIGN_OUT, ended.user(), ended.accessId(), ended.sessionName());
+                    }
                     stored.add(ended.stored().copy().completeOnTimeout(false, OM_WAIT_SECONDS, TimeUnit.SECONDS));
                 });
             } catch (OzoneException e) {

@@ -14,6 +14,7 @@ import io.ozone.scm.repair.Repairs;
 import io.ozone.scm.safemode.SafeMode;
 import io.ozone.scm.state.BlockSpace;
 import io.ozone.scm.state.ContainerRows;
+import io.ozone.server.security.Identity;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.Pipeline;
@@ -283,6 +284,13 @@ public final class AdminService extends ScmAdminGrpc.ScmAdminImplBase {
     @Override
     public void confirmRestore(RestoreStatusRequest request, StreamObserver<RestoreStatus> observer) {
         UnaryCalls.answer(observer, () -> {
+            if (Identity.ofCall()
+                    .filter(caller -> !caller.delegationId().isEmpty())
+                    .isPresent()) {
+                throw ErrorCode.PERMISSION_DENIED.failure(
+                        "A restore can revive cancelled tokens, so holders of tokens can't confirm it. Use Kerberos, or"
+                                + " the host of an OM or SCM");
+            }
             if (restoreStatus().getRestoredMillis() > 0) {
                 space.confirmRestore();
                 background.runSoon();

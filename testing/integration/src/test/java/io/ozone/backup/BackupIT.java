@@ -46,6 +46,7 @@ import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.ReleaseHoldCommand;
 import io.ozone.wire.om.RevokeS3SecretCommand;
+import io.ozone.wire.scm.RestoreStatusRequest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -344,10 +345,12 @@ final class BackupIT {
     }
 
     @Test
-    void aRestoreRevivesNoCancelledTokenAndTakesNoChangeFromAToken() throws Exception {
+    void aRestoreRevivesNoCancelledTokenAndTrustsNoTokenOrRoleUntilItIsConfirmed() throws Exception {
         start("ozone.security.enabled", "true", "ozone.administrators", "bob," + System.getProperty("user.name"));
         DelegationToken stolen = tokenForSecrets("ann");
         DelegationToken other = tokenForSecrets("bob");
+        Invocation.output(settings, "iam user create carl");
+        Invocation.output(settings, "iam role create job --trust-user carl");
         long before = backUp(false);
         Invocation.output(settings, "sh token cancel --user ann");
         backUp(false);
@@ -360,10 +363,15 @@ final class BackupIT {
                 "ozone.security.token.file", directory.resolve("bob.token").toString()))) {
             assertThatThrownBy(() -> calls.om(om -> om.confirmRestore(BackupStatusRequest.getDefaultInstance())))
                     .hasMessageContaining("holders of tokens");
+            assertThatThrownBy(() -> calls.scm(scm -> scm.confirmRestore(RestoreStatusRequest.getDefaultInstance())))
+                    .hasMessageContaining("holders of tokens");
         }
+        assertThatThrownBy(() -> client.identities().principal("role/job")).hasMessageContaining("no role works");
+        Invocation.output(settings, "iam role update job --max-session 2h");
         client.setS3Secret("ann", "set-by-the-operator", "ann");
         Invocation.output(settings, "admin restore confirm");
         setSecret(other, "bob");
+        assertThat(client.identities().principal("role/job").hasPrincipal()).isTrue();
     }
 
     private DelegationToken tokenForSecrets(String user) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ozone.client.OzoneClient;
 import io.ozone.s3.iam.Kind;
 import io.ozone.s3.iam.Rights;
+import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,27 @@ class LocalAdministratorIT {
 
             client.revokeS3Secret("ozone");
             assertThat(LocalAdministrator.isRevoked(cluster, "ozone")).isTrue();
+        }
+    }
+
+    @Test
+    void onlyAStartWithAnotherPairChangesTheSecret(@TempDir Path directory) throws IOException {
+        try (EmbeddedCluster cluster = EmbeddedCluster.at(directory)
+                        .ephemeralPorts()
+                        .datanodes(1)
+                        .withoutS3()
+                        .start();
+                OzoneClient client = cluster.client()) {
+            LocalKeyPair.install(directory, client, "ozone", "leaked");
+            client.setS3Secret("ozone", "replacement", "");
+            LocalKeyPair.install(directory, client, "ozone", null);
+            LocalKeyPair.install(directory, client, "ozone", "leaked");
+            assertThat(client.s3Secret("ozone").secret()).isEqualTo("replacement");
+
+            LocalKeyPair.install(directory, client, "ozone", "private");
+            LocalKeyPair.storeIfChanged(directory, client, "ozone", LocalKeyPair.PUBLIC_SECRET);
+            LocalKeyPair.install(directory, client, "ozone", null);
+            assertThat(client.s3Secret("ozone").secret()).isEqualTo("private");
         }
     }
 

@@ -61,13 +61,17 @@ public final class SecretUsers {
         return user;
     }
 
-    /** Call it before the secret is stored. A key that gets a new secret keeps its status and expiry. */
-    public static void set(Tx tx, Stamp stamp, S3Secret secret) {
+    /**
+     * Call it before the secret is stored. A key that gets a new secret keeps its status and expiry.
+     *
+     * @param trustsFormer whether the keys that were created with the former secret stay
+     */
+    public static void set(Tx tx, Stamp stamp, S3Secret secret, boolean trustsFormer) {
         if (!areKept(stamp)) {
             return;
         }
         S3Secret old = tx.get(OmTables.S3_SECRETS, secret.getAccessId()).orElse(null);
-        if (old == null) {
+        if (old == null && !trustsFormer) {
             // A thief may have deleted the old secret, after creating a key with it.
             removeKeys(tx, secret.getUser(), key -> key.getKey().getOrigin().equals(secret.getAccessId()));
         }
@@ -76,7 +80,9 @@ public final class SecretUsers {
                         .clearFormer()
                         .build()
                         .equals(secret.toBuilder().clearFormer().build())) {
-            removeKeys(tx, old.getUser(), key -> key.getKey().getOrigin().equals(old.getAccessId()));
+            if (!trustsFormer || !old.getUser().equals(secret.getUser())) {
+                removeKeys(tx, old.getUser(), key -> key.getKey().getOrigin().equals(old.getAccessId()));
+            }
             String name = IdentityNames.key(old.getUser(), old.getAccessId());
             if (old.getUser().equals(secret.getUser())) {
                 // Transactions that the old secret has signed depend on this row.

@@ -27,7 +27,7 @@ public final class SetS3Secret {
                             .setSealed(old.getSealed())
                             .setUntilMillis(stamp.timeMillis() + command.getKeepFormerMillis())));
         }
-        SecretUsers.set(tx, stamp, row.build());
+        SecretUsers.set(tx, stamp, row.build(), command.getKeepFormerMillis() > 0);
         tx.put(OmTables.S3_SECRETS, accessId, row.build());
         return OmReply.getDefaultInstance();
     }

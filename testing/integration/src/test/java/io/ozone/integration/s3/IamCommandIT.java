@@ -118,7 +118,7 @@ class IamCommandIT {
 
     @ParameterizedTest
     @CsvSource({"victim1, iam key revoke", "victim2, s3 revokesecret -y --user"})
-    void aStolenKeyIsRevokedWithTheKeysThatItHasCreated(String user, String command) {
+    void aStolenKeyIsRevokedWithTheKeysThatItHasCreatedEvenWhileOmIsReadOnly(String user, String command) {
         String stolen = key("user create " + user).accessKeyId();
         String kept = key("key create " + user).accessKeyId();
         String child = key("key create " + user).accessKeyId();
@@ -129,9 +129,30 @@ class IamCommandIT {
                         .err())
                 .contains(child);
 
-        Invocation.output(cluster.clientSettings(), command + " " + stolen);
+        client.setReadOnly(true);
+        try {
+            Invocation.output(cluster.clientSettings(), command + " " + stolen);
+        } finally {
+            client.setReadOnly(false);
+        }
 
         assertThat(iam("key list " + user)).contains(kept).doesNotContain(stolen, child);
+    }
+
+    @Test
+    void onlyASecretWithoutAGraceTimeDeletesTheKeysOfItsPredecessor() {
+        client.setS3Secret("rita", "first-secret", "");
+        String rotated = key("key create rita").accessKeyId();
+        new Iam(client.identities(), Clock.SYSTEM)
+                .change(rows -> AccessKeys.update(rows, "rita", rotated, key -> key.setOrigin("rita")));
+        iam("key delete rita");
+
+        Invocation.output(cluster.clientSettings(), "s3 getsecret --user rita");
+        Invocation.output(cluster.clientSettings(), "s3 setsecret --user rita --keep-former 1d");
+        assertThat(iam("key list rita")).contains(rotated);
+
+        Invocation.output(cluster.clientSettings(), "s3 setsecret --user rita");
+        assertThat(iam("key list rita")).doesNotContain(rotated);
     }
 
     @Test
@@ -262,12 +283,6 @@ class IamCommandIT {
     @Test
     void aRestartDoesNotReturnThePolicyOfTheFirstAdministrator() {
         client.setS3Secret("first", "first-secret", "");
-        client.setReadOnly(true);
-        try {
-            assertThat(FirstAdministrator.appoint(client, "first")).isFalse();
-        } finally {
-            client.setReadOnly(false);
-        }
         assertThat(FirstAdministrator.appoint(client, "first")).isTrue();
         assertThat(iam("user info first")).containsPattern("administrator +: true\\s+defaultRights +: true");
 
