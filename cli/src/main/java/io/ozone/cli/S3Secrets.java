@@ -35,8 +35,8 @@ public final class S3Secrets {
         } catch (OzoneException e) {
             return switch (e.code()) {
                 case ACCESS_ID_NOT_FOUND -> false;
-                // OM gives an existing secret to gateways only.
-                case PERMISSION_DENIED -> true;
+                // OM gives an existing secret to gateways only, and can't open a sealed one without security.
+                case PERMISSION_DENIED, CONFIGURATION -> true;
                 default -> throw e;
             };
         }

@@ -250,7 +250,7 @@ final class LocalCommand implements Callable<Integer> {
     }
 
     private String shownSecret() {
-        return showsSecret ? secretKey : "YOUR_SECRET";
+        return revoked ? "(deleted)" : showsSecret ? secretKey : "YOUR_SECRET";
     }
 
     private String host() {
@@ -264,7 +264,9 @@ final class LocalCommand implements Callable<Integer> {
     private void prepareS3(EmbeddedCluster cluster) {
         try {
             installKeyPair(cluster);
-            new LocalAdministrator(cluster, accessKey, secretKey).appoint(() -> stopping);
+            if (!revoked) {
+                new LocalAdministrator(cluster, accessKey, secretKey).appoint(() -> stopping);
+            }
             buckets.forEach(bucket -> createBucket(cluster, bucket));
         } catch (OzoneException e) {
             if (e.code() != ErrorCode.READ_ONLY) {
@@ -277,22 +279,15 @@ final class LocalCommand implements Callable<Integer> {
 
     private void installKeyPair(EmbeddedCluster cluster) {
         try (OzoneClient client = cluster.client()) {
-            if (!LocalAdministrator.isRevoked(cluster, accessKey)) {
-                if (isSecure(cluster)) {
-                    secretKey = LocalKeyPair.install(cluster.directory(), client, accessKey, secretKey);
-                } else {
-                    secretKey = secretKey == null ? LocalKeyPair.PUBLIC_SECRET : secretKey;
-                    LocalKeyPair.storeIfChanged(cluster.directory(), client, accessKey, secretKey);
+            if (isSecure(cluster)) {
+                secretKey = LocalKeyPair.install(cluster.directory(), client, accessKey, secretKey);
+            } else {
+                secretKey = secretKey == null ? LocalKeyPair.PUBLIC_SECRET : secretKey;
+                if (!LocalAdministrator.isRevoked(cluster, accessKey)) {
+                    LocalKeyPair.overwrite(cluster.directory(), client, accessKey, secretKey);
                 }
             }
             revoked = !S3Secrets.exists(client, accessKey);
-            if (revoked) {
-                secretKey = "(deleted)";
-            } else if (!isSecure(cluster)) {
-                String stored = client.s3Secret(accessKey).secret();
-                showsSecret &= stored.equals(secretKey);
-                secretKey = stored;
-            }
         } catch (IOException e) {
             throw ErrorCode.IO_ERROR.failure("The S3 key pair can't be stored: %s", IoReason.of(e));
         }
@@ -475,8 +470,7 @@ final class LocalCommand implements Callable<Integer> {
             out.printf("              access key %s, secret key %s, region %s%n", accessKey, shownSecret(), region);
             if (revoked) {
                 out.printf(
-                        "              This key was deleted. 'ozone s3 setsecret --user %s' creates another.%n",
-                        accessKey);
+                        "              This key was deleted. 'ozone iam key create %s' creates another.%n", accessKey);
             } else if (isSecure(cluster)) {
                 out.printf(
                         "              %s%n",
@@ -487,6 +481,7 @@ final class LocalCommand implements Callable<Integer> {
             }
             new LocalAdministrator(cluster, accessKey, secretKey)
                     .warning()
+                    .filter(warning -> !revoked)
                     .ifPresent(warning -> out.printf("              %s%n", warning));
             cluster.consoleUrl().ifPresent(url -> out.printf("  Console     %s   sign in with this key pair%n", url));
         }

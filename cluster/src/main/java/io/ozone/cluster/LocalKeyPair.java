@@ -21,13 +21,14 @@ public final class LocalKeyPair {
 
     public static final String FILE = "s3-credentials";
 
-    /** Has a hash of the pair that a start has last given to OM, with or without security. */
+    /** Has a hash of the pair that the previous start has given to OM. */
     static final String STORED = "s3-credentials.stored";
 
     private LocalKeyPair() {}
 
     /**
-     * Gives OM the secret for this start, and returns it: the given one, or the one in the file, or a new one.
+     * Gives OM the secret for this start, and returns it: the given one, or the one in the file, or a new one. The
+     * pair of the previous start is not given again, because the operator may have replaced or revoked it.
      *
      * <p>A cluster that has a secret but no file keeps its secret. That is the public one if an earlier release has
      * created the cluster, or a start without security. But the file may also have been deleted.
@@ -41,21 +42,22 @@ public final class LocalKeyPair {
             return PUBLIC_SECRET;
         }
         String secret = keep(file, accessKey, given);
-        storeIfChanged(directory, client, accessKey, secret);
+        Path stored = directory.resolve(STORED);
+        byte[] mark = new FirstAdministrator(accessKey, secret).mark().getBytes(StandardCharsets.UTF_8);
+        if (!Files.exists(stored) || !Arrays.equals(Files.readAllBytes(stored), mark)) {
+            overwrite(directory, client, accessKey, secret);
+            DurableFiles.replaceSecret(stored, mark);
+        }
         return secret;
     }
 
-    /** A start with the same pair as the last start stores nothing: the operator may have replaced or revoked it. */
-    static void storeIfChanged(Path directory, OzoneClient client, String accessKey, String secret) throws IOException {
-        Path file = directory.resolve(STORED);
-        byte[] mark = new FirstAdministrator(accessKey, secret).mark().getBytes(StandardCharsets.UTF_8);
-        if (Files.exists(file) && Arrays.equals(Files.readAllBytes(file), mark)) {
-            return;
+    /** Sets the secret in any case, as each start without security does. */
+    static void overwrite(Path directory, OzoneClient client, String accessKey, String secret) throws IOException {
+        // Not even after a crash may the file name the pair that this one replaces.
+        if (Files.exists(directory.resolve(STORED))) {
+            DurableFiles.replaceSecret(directory.resolve(STORED), new byte[0]);
         }
-        // After a crash in between, the file must not name a pair that OM has lost to this one.
-        DurableFiles.replaceSecret(file, new byte[0]);
         client.setS3Secret(accessKey, secret, accessKey);
-        DurableFiles.replaceSecret(file, mark);
     }
 
     private static String keep(Path file, String accessKey, String given) throws IOException {

@@ -43,7 +43,7 @@ final class StolenKeyTest extends IamGatewayTest {
         List<String> ancestors = stored().run(rows -> AccessKeys.get(rows, user, newest))
                 .getKey()
                 .getAncestorsList();
-        assertThat(ancestors).containsExactly(parent.accessKeyId());
+        assertThat(ancestors).containsExactly(parent.accessKeyId(), key.accessKeyId());
     }
 
     private AwsCredentials createWith(AwsCredentials signer) {

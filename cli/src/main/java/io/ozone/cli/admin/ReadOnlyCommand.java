@@ -6,7 +6,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 @Command(
-        description = "Show or switch read-only mode. In read-only mode, OM refuses all writes from clients.",
+        description = "Show or switch read-only mode. In read-only mode, OM refuses all writes from clients, except"
+                + " those of 'ozone iam' and 'ozone s3 revokesecret'.",
         footerHeading = "%nExamples:%n",
         footer = {"  ozone admin om readonly", "  ozone admin om readonly on"})
 final class ReadOnlyCommand extends OmAction {

@@ -74,8 +74,11 @@ public final class AccessKeys {
     /** Records that a key has signed the creation of another key of its user. */
     public static void setParent(Rows rows, String accessId, IdentityRow parent) {
         String user = parent.getKey().getUser();
-        List<String> earlier = parent.getKey().getAncestorsList().stream()
-                .filter(id -> rows.find(IdentityNames.key(user, id)).isPresent())
+        List<String> all = parent.getKey().getAncestorsList();
+        // The oldest may be a secret of 'ozone s3', whose id can come back after its deletion.
+        List<String> earlier = all.stream()
+                .filter(id -> id.equals(all.get(all.size() - 1))
+                        || rows.find(IdentityNames.key(user, id)).isPresent())
                 .toList();
         update(rows, user, accessId, key -> key.addAncestors(parent.getName()).addAllAncestors(earlier));
     }

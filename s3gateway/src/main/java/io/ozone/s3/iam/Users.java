@@ -18,6 +18,14 @@ public final class Users {
     public static void makeFirstAdministrator(Rows rows, String name) {
         String mark = IdentityNames.firstAdministrator(name);
         if (rows.find(mark).isEmpty()) {
+            // The user's earlier secret may have been the public one.
+            if (AccessKeys.of(rows, name).stream()
+                    .anyMatch(key -> !key.getKey().getOrigin().isEmpty())) {
+                throw S3Error.ACCESS_DENIED.failure(
+                        "Somebody has created keys as %s. Check them with 'ozone iam key list', and then use 'ozone iam"
+                                + " policy attach AdministratorAccess'",
+                        name);
+            }
             Grants.attach(rows, Kind.USER, name, BuiltInPolicy.ADMINISTRATOR.arn());
             rows.put(
                     mark,

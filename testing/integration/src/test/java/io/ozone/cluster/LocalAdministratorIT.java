@@ -3,6 +3,9 @@ package io.ozone.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.client.OzoneClient;
+import io.ozone.common.time.Clock;
+import io.ozone.s3.iam.AccessKeys;
+import io.ozone.s3.iam.Iam;
 import io.ozone.s3.iam.Kind;
 import io.ozone.s3.iam.Rights;
 import java.io.IOException;
@@ -33,7 +36,7 @@ class LocalAdministratorIT {
     }
 
     @Test
-    void onlyAStartWithAnotherPairChangesTheSecret(@TempDir Path directory) throws IOException {
+    void aRestartNeitherRevivesASecretNorPromotesAStrangersKey(@TempDir Path directory) throws IOException {
         try (EmbeddedCluster cluster = EmbeddedCluster.at(directory)
                         .ephemeralPorts()
                         .datanodes(1)
@@ -47,9 +50,19 @@ class LocalAdministratorIT {
             assertThat(client.s3Secret("ozone").secret()).isEqualTo("replacement");
 
             LocalKeyPair.install(directory, client, "ozone", "private");
-            LocalKeyPair.storeIfChanged(directory, client, "ozone", LocalKeyPair.PUBLIC_SECRET);
+            LocalKeyPair.overwrite(directory, client, "ozone", LocalKeyPair.PUBLIC_SECRET);
             LocalKeyPair.install(directory, client, "ozone", null);
             assertThat(client.s3Secret("ozone").secret()).isEqualTo("private");
+
+            new Iam(client.identities(), Clock.SYSTEM)
+                    .change(rows -> AccessKeys.update(
+                            rows,
+                            "ozone",
+                            AccessKeys.create(rows, "ozone", 0).key().getName(),
+                            key -> key.setOrigin("ozone")));
+            assertThat(administersAfterStart(cluster, client, "private"))
+                    .as("with a stranger's key")
+                    .isFalse();
         }
     }
 
