@@ -16,7 +16,8 @@ import io.ozone.s3.iam.Users;
 import io.ozone.server.ServerSettings;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -33,12 +34,15 @@ final class LocalAdministrator {
 
     private final EmbeddedCluster cluster;
     private final String user;
-    private final boolean exposed;
+    /** The users whose public secret others can use. OM is asked, because earlier starts may have had other options. */
+    private final Set<String> exposed;
 
-    LocalAdministrator(EmbeddedCluster cluster, String user, String secret) {
+    LocalAdministrator(EmbeddedCluster cluster, String user) {
         this.cluster = cluster;
         this.user = user;
-        this.exposed = secret.equals(LocalKeyPair.PUBLIC_SECRET) && !isPrivate(cluster.gatewaySettings());
+        this.exposed = isPrivate(cluster.gatewaySettings())
+                ? Set.of()
+                : cluster.om().usersWithS3Secret(LocalKeyPair.PUBLIC_SECRET);
     }
 
     static boolean isPrivate(Settings gateway) {
@@ -57,11 +61,8 @@ final class LocalAdministrator {
 
     /** OM activates a new cluster version some time after SCM, so the attempts continue in the background. */
     void appoint(BooleanSupplier stopping) {
-        if (exposed) {
-            withdraw();
-            return;
-        }
-        if (attempt()) {
+        exposed.forEach(this::withdraw);
+        if (exposed.contains(user) || attempt()) {
             return;
         }
         Thread later = new Thread(
@@ -76,10 +77,10 @@ final class LocalAdministrator {
     }
 
     /** An earlier start, on loopback or with another secret, may have appointed the user. */
-    private void withdraw() {
-        if (isAdministrator(cluster, user)) {
+    private void withdraw(String name) {
+        if (isAdministrator(cluster, name)) {
             try (OzoneClient client = cluster.client()) {
-                new Iam(client.identities(), Clock.SYSTEM).change(rows -> Users.withdrawFirstAdministrator(rows, user));
+                new Iam(client.identities(), Clock.SYSTEM).change(rows -> Users.withdrawFirstAdministrator(rows, name));
             }
         }
     }
@@ -93,7 +94,7 @@ final class LocalAdministrator {
 
     private boolean attempt() {
         try (OzoneClient client = cluster.client()) {
-            return FirstAdministrator.appoint(client, user);
+            return !S3Secrets.exists(client, user) || FirstAdministrator.appoint(client, user);
         } catch (OzoneException e) {
             LOG.warn("User {} was not made an administrator: {}", user, e.getMessage());
             return e.code().retry() == ErrorCode.Retry.NEVER;
@@ -101,14 +102,19 @@ final class LocalAdministrator {
     }
 
     /** What the operator must know about a public secret. A group may make its user an administrator. */
-    Optional<String> warning() {
-        if (!exposed) {
-            return Optional.empty();
+    List<String> warnings() {
+        return exposed.stream().map(this::warning).toList();
+    }
+
+    private String warning(String name) {
+        boolean administers = isAdministrator(cluster, name);
+        if (!name.equals(user)) {
+            return "WARNING: the %s %s still has the public secret. Run 'ozone s3 revokesecret --user %s'."
+                    .formatted(administers ? "administrator" : "user", name, name);
         }
-        return Optional.of(
-                isAdministrator(cluster, user)
-                        ? "WARNING: this secret is public, and its user is an administrator. Start with --s3-secret-key."
-                        : "This secret is public, so its user is no administrator. Start with --s3-secret-key to get one.");
+        return administers
+                ? "WARNING: this user has the public secret, and is an administrator. Start with a new --s3-secret-key."
+                : "This user has the public secret, so it is no administrator. Start with a new --s3-secret-key to get one.";
     }
 
     private static boolean isAdministrator(EmbeddedCluster cluster, String user) {

@@ -264,9 +264,7 @@ final class LocalCommand implements Callable<Integer> {
     private void prepareS3(EmbeddedCluster cluster) {
         try {
             installKeyPair(cluster);
-            if (!revoked) {
-                new LocalAdministrator(cluster, accessKey, secretKey).appoint(() -> stopping);
-            }
+            new LocalAdministrator(cluster, accessKey).appoint(() -> stopping);
             buckets.forEach(bucket -> createBucket(cluster, bucket));
         } catch (OzoneException e) {
             if (e.code() != ErrorCode.READ_ONLY) {
@@ -479,10 +477,9 @@ final class LocalCommand implements Callable<Integer> {
                                 : "This key pair is valid unless it was replaced, and is kept in "
                                         + cluster.directory().resolve(LocalKeyPair.FILE));
             }
-            new LocalAdministrator(cluster, accessKey, secretKey)
-                    .warning()
-                    .filter(warning -> !revoked)
-                    .ifPresent(warning -> out.printf("              %s%n", warning));
+            new LocalAdministrator(cluster, accessKey)
+                    .warnings()
+                    .forEach(warning -> out.printf("              %s%n", warning));
             cluster.consoleUrl().ifPresent(url -> out.printf("  Console     %s   sign in with this key pair%n", url));
         }
         out.printf(

@@ -43,10 +43,8 @@ public final class LocalKeyPair {
         }
         String secret = keep(file, accessKey, given);
         Path stored = directory.resolve(STORED);
-        byte[] mark = new FirstAdministrator(accessKey, secret).mark().getBytes(StandardCharsets.UTF_8);
-        if (!Files.exists(stored) || !Arrays.equals(Files.readAllBytes(stored), mark)) {
+        if (!Files.exists(stored) || !Arrays.equals(Files.readAllBytes(stored), mark(accessKey, secret))) {
             overwrite(directory, client, accessKey, secret);
-            DurableFiles.replaceSecret(stored, mark);
         }
         return secret;
     }
@@ -54,10 +52,13 @@ public final class LocalKeyPair {
     /** Sets the secret in any case, as each start without security does. */
     static void overwrite(Path directory, OzoneClient client, String accessKey, String secret) throws IOException {
         // Not even after a crash may the file name the pair that this one replaces.
-        if (Files.exists(directory.resolve(STORED))) {
-            DurableFiles.replaceSecret(directory.resolve(STORED), new byte[0]);
-        }
+        DurableFiles.replaceSecret(directory.resolve(STORED), new byte[0]);
         client.setS3Secret(accessKey, secret, accessKey);
+        DurableFiles.replaceSecret(directory.resolve(STORED), mark(accessKey, secret));
+    }
+
+    private static byte[] mark(String accessKey, String secret) {
+        return new FirstAdministrator(accessKey, secret).mark().getBytes(StandardCharsets.UTF_8);
     }
 
     private static String keep(Path file, String accessKey, String given) throws IOException {

@@ -126,6 +126,7 @@ public final class OmServer implements AutoCloseable {
     private final ServiceClaim claim;
     private final VersionFollower versions;
     private final BlockSource blocks;
+    private final StoredSecrets secrets;
     private final ExecutorService listThreads;
     private final GrpcServer server;
     private final PeriodicTasks tasks;
@@ -250,7 +251,7 @@ public final class OmServer implements AutoCloseable {
                     identity.raftDirectory(settings),
                     group,
                     identity.version().entry() == Entry.FORCED_BOOTSTRAP));
-            StoredSecrets secrets = security.isOn()
+            secrets = security.isOn()
                     ? new StoredSecrets(security.sealingKeys(), Clock.SYSTEM)
                     : StoredSecrets.plain(Clock.SYSTEM);
 
@@ -355,6 +356,12 @@ public final class OmServer implements AutoCloseable {
     /** Whether this OM leads its group and can serve writes. */
     public boolean isLeader() {
         return node.isLeader() && obstacle().isEmpty();
+    }
+
+    /** For the process that runs the leading OM; see {@link StoredSecrets#usersWith}. */
+    public Set<String> usersWithS3Secret(String secret) {
+        node.readBarrier().join();
+        return secrets.usersWith(secret, node.store().reader());
     }
 
     /** The Raft replica, for the administration of the group and for tests. */

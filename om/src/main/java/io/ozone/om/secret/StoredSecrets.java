@@ -5,6 +5,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
 import io.ozone.common.token.SealingKeys;
+import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
 import io.ozone.om.state.OmTables;
 import io.ozone.wire.Caller;
@@ -17,6 +18,8 @@ import io.ozone.wire.om.OmAnswer;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.S3Secret;
 import io.ozone.wire.om.SetS3SecretCommand;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * In a secure cluster OM's log, rows, checkpoints and dumps have secrets only in encrypted form, and only S3 gateways
@@ -126,6 +129,26 @@ public final class StoredSecrets {
             open(opened.getEncryptionKeyBuilder());
         }
         return opened.build();
+    }
+
+    /** The users for whom gateways accept this secret, also as a former one. Reads all secrets. */
+    public Set<String> usersWith(String secret, Reader rows) {
+        Set<String> users = new TreeSet<>();
+        try (Cursor<String, S3Secret> all = rows.scan(OmTables.S3_SECRETS, null, null)) {
+            while (all.next()) {
+                S3Secret.Builder row = all.value().toBuilder();
+                // Without security, sealed secrets work for nobody.
+                if (keys == null) {
+                    row.clearSealed().getFormerBuilder().clearSealed();
+                }
+                open(row);
+                if (row.getSecret().equals(secret)
+                        || row.getFormer().getSecret().equals(secret)) {
+                    users.add(row.getUser());
+                }
+            }
+        }
+        return users;
     }
 
     private void open(S3Secret.Builder row) {

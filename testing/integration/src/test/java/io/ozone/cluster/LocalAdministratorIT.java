@@ -3,6 +3,7 @@ package io.ozone.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.client.OzoneClient;
+import io.ozone.cluster.node.FirstAdministrator;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.iam.AccessKeys;
 import io.ozone.s3.iam.Iam;
@@ -30,6 +31,14 @@ class LocalAdministratorIT {
             assertThat(administersAfterStart(cluster, client, "private")).isTrue();
             assertThat(LocalAdministrator.isRevoked(cluster, "ozone")).isFalse();
 
+            client.setS3Secret("earlier", LocalKeyPair.PUBLIC_SECRET, "");
+            FirstAdministrator.appoint(client, "earlier");
+            assertThat(administersAfterStart(cluster, client, "private")).isTrue();
+            assertThat(new LocalAdministrator(cluster, "ozone").warnings())
+                    .singleElement()
+                    .asString()
+                    .contains("the user earlier");
+
             client.revokeS3Secret("ozone");
             assertThat(LocalAdministrator.isRevoked(cluster, "ozone")).isTrue();
         }
@@ -40,13 +49,12 @@ class LocalAdministratorIT {
         try (EmbeddedCluster cluster = EmbeddedCluster.at(directory)
                         .ephemeralPorts()
                         .datanodes(1)
-                        .withoutS3()
                         .start();
                 OzoneClient client = cluster.client()) {
-            LocalKeyPair.install(directory, client, "ozone", "leaked");
+            LocalKeyPair.overwrite(directory, client, "ozone", "leaked");
             client.setS3Secret("ozone", "replacement", "");
-            LocalKeyPair.install(directory, client, "ozone", null);
             LocalKeyPair.install(directory, client, "ozone", "leaked");
+            LocalKeyPair.install(directory, client, "ozone", null);
             assertThat(client.s3Secret("ozone").secret()).isEqualTo("replacement");
 
             LocalKeyPair.install(directory, client, "ozone", "private");
@@ -68,7 +76,7 @@ class LocalAdministratorIT {
 
     private static boolean administersAfterStart(EmbeddedCluster cluster, OzoneClient client, String secret) {
         client.setS3Secret("ozone", secret, "");
-        new LocalAdministrator(cluster, "ozone", secret).appoint(() -> false);
+        new LocalAdministrator(cluster, "ozone").appoint(() -> false);
         return Rights.of(client.identities().principal(Kind.USER.row("ozone"))).isAdministrator();
     }
 }
