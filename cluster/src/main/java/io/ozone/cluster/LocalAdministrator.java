@@ -9,15 +9,18 @@ import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.S3Settings;
+import io.ozone.s3.iam.AccessKeys;
 import io.ozone.s3.iam.Iam;
 import io.ozone.s3.iam.Kind;
 import io.ozone.s3.iam.Rights;
+import io.ozone.s3.iam.Rows;
 import io.ozone.s3.iam.Users;
 import io.ozone.server.ServerSettings;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -34,14 +37,14 @@ final class LocalAdministrator {
 
     private final EmbeddedCluster cluster;
     private final String user;
-    /** The users whose public secret others can use. OM is asked, because earlier starts may have had other options. */
-    private final Set<String> exposed;
+    /** The users whose public secret others can use, by access id. Earlier starts may have had other options. */
+    private final Map<String, String> exposed;
 
     LocalAdministrator(EmbeddedCluster cluster, String user) {
         this.cluster = cluster;
         this.user = user;
         this.exposed = isPrivate(cluster.gatewaySettings())
-                ? Set.of()
+                ? Map.of()
                 : cluster.om().usersWithS3Secret(LocalKeyPair.PUBLIC_SECRET);
     }
 
@@ -61,8 +64,8 @@ final class LocalAdministrator {
 
     /** OM activates a new cluster version some time after SCM, so the attempts continue in the background. */
     void appoint(BooleanSupplier stopping) {
-        exposed.forEach(this::withdraw);
-        if (exposed.contains(user) || attempt()) {
+        exposed.values().forEach(this::withdraw);
+        if (exposed.containsValue(user) || attempt()) {
             return;
         }
         Thread later = new Thread(
@@ -101,16 +104,39 @@ final class LocalAdministrator {
         }
     }
 
-    /** What the operator must know about a public secret. A group may make its user an administrator. */
+    /** What the operator must know about the keys. A group may make its user an administrator. */
     List<String> warnings() {
-        return exposed.stream().map(this::warning).toList();
+        List<String> warnings = new ArrayList<>();
+        exposed.forEach((accessId, name) -> warnings.add(warning(accessId, name)));
+        try (OzoneClient client = cluster.client()) {
+            warnings.addAll(new Iam(client.identities(), Clock.SYSTEM).run(this::changedKeys));
+        } catch (OzoneException e) {
+            if (!Iam.isUnavailable(e)) {
+                throw e;
+            }
+        }
+        return warnings;
     }
 
-    private String warning(String name) {
+    /** What a stranger can have done with the public secret, and what outlasts that secret. */
+    private List<String> changedKeys(Rows rows) {
+        Stream<String> inactive = rows.find(Kind.USER, user).stream()
+                .flatMap(row -> AccessKeys.of(rows, user).stream())
+                .filter(key -> key.getName().equals(user) && key.getKey().getInactive())
+                .map(key -> "This key is inactive. 'ozone iam key enable " + user + "' activates it.");
+        Stream<String> created = Stream.of(user, LocalKeyPair.PUBLIC_ACCESS_KEY)
+                .distinct()
+                .filter(name -> Users.hasCreatedKeys(rows, name) && !isAdministrator(cluster, name))
+                .map(name -> "WARNING: somebody has created keys as " + name + ", so no start makes that user an"
+                        + " administrator. See 'ozone iam key list'.");
+        return Stream.concat(inactive, created).toList();
+    }
+
+    private String warning(String accessId, String name) {
         boolean administers = isAdministrator(cluster, name);
-        if (!name.equals(user)) {
+        if (!accessId.equals(user)) {
             return "WARNING: the %s %s still has the public secret. Run 'ozone s3 revokesecret --user %s'."
-                    .formatted(administers ? "administrator" : "user", name, name);
+                    .formatted(administers ? "administrator" : "user", name, accessId);
         }
         return administers
                 ? "WARNING: this user has the public secret, and is an administrator. Start with a new --s3-secret-key."

@@ -241,7 +241,7 @@ final class LocalCommand implements Callable<Integer> {
         Environment environment = Environment.ofProcess();
 
         if (accessKey == null) {
-            accessKey = environment.secret(FirstAdministrator.ACCESS_KEY).orElse("ozone");
+            accessKey = environment.secret(FirstAdministrator.ACCESS_KEY).orElse(LocalKeyPair.PUBLIC_ACCESS_KEY);
         }
         if (secretKey == null) {
             secretKey = environment.secret(FirstAdministrator.SECRET_KEY).orElse(null);

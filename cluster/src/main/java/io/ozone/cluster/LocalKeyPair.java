@@ -19,6 +19,8 @@ public final class LocalKeyPair {
     /** The manual names this secret, so everybody knows it. */
     public static final String PUBLIC_SECRET = "ozone-secret";
 
+    static final String PUBLIC_ACCESS_KEY = "ozone";
+
     public static final String FILE = "s3-credentials";
 
     /** Has a hash of the pair that the previous start has given to OM. */
@@ -51,8 +53,6 @@ public final class LocalKeyPair {
 
     /** Sets the secret in any case, as each start without security does. */
     static void overwrite(Path directory, OzoneClient client, String accessKey, String secret) throws IOException {
-        // Not even after a crash may the file name the pair that this one replaces.
-        DurableFiles.replaceSecret(directory.resolve(STORED), new byte[0]);
         client.setS3Secret(accessKey, secret, accessKey);
         DurableFiles.replaceSecret(directory.resolve(STORED), mark(accessKey, secret));
     }

@@ -359,7 +359,7 @@ public final class OmServer implements AutoCloseable {
     }
 
     /** For the process that runs the leading OM; see {@link StoredSecrets#usersWith}. */
-    public Set<String> usersWithS3Secret(String secret) {
+    public Map<String, String> usersWithS3Secret(String secret) {
         node.readBarrier().join();
         return secrets.usersWith(secret, node.store().reader());
     }

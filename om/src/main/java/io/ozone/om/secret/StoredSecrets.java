@@ -18,8 +18,8 @@ import io.ozone.wire.om.OmAnswer;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.S3Secret;
 import io.ozone.wire.om.SetS3SecretCommand;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * In a secure cluster OM's log, rows, checkpoints and dumps have secrets only in encrypted form, and only S3 gateways
@@ -131,20 +131,21 @@ public final class StoredSecrets {
         return opened.build();
     }
 
-    /** The users for whom gateways accept this secret, also as a former one. Reads all secrets. */
-    public Set<String> usersWith(String secret, Reader rows) {
-        Set<String> users = new TreeSet<>();
+    /** The users of this secret, also as a former one, by access id. Reads all secrets. */
+    public Map<String, String> usersWith(String secret, Reader rows) {
+        Map<String, String> users = new TreeMap<>();
         try (Cursor<String, S3Secret> all = rows.scan(OmTables.S3_SECRETS, null, null)) {
             while (all.next()) {
                 S3Secret.Builder row = all.value().toBuilder();
-                // Without security, sealed secrets work for nobody.
-                if (keys == null) {
-                    row.clearSealed().getFormerBuilder().clearSealed();
+                try {
+                    open(row);
+                } catch (OzoneException unreadable) {
+                    // Gateways get the same error, so the secret works for nobody.
+                    continue;
                 }
-                open(row);
                 if (row.getSecret().equals(secret)
                         || row.getFormer().getSecret().equals(secret)) {
-                    users.add(row.getUser());
+                    users.put(row.getAccessId(), row.getUser());
                 }
             }
         }

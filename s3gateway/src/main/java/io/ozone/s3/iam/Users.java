@@ -19,8 +19,7 @@ public final class Users {
         String mark = IdentityNames.firstAdministrator(name);
         if (rows.find(mark).isEmpty()) {
             // The user's earlier secret may have been the public one.
-            if (AccessKeys.of(rows, name).stream()
-                    .anyMatch(key -> !key.getKey().getOrigin().isEmpty())) {
+            if (hasCreatedKeys(rows, name)) {
                 throw S3Error.ACCESS_DENIED.failure(
                         "Somebody has created keys as %s. Check them with 'ozone iam key list', and then use 'ozone iam"
                                 + " policy attach AdministratorAccess'",
@@ -34,6 +33,12 @@ public final class Users {
                             .setLink(Kind.USER.row(name))
                             .build());
         }
+    }
+
+    /** Whether the user exists, and has a key that was created with another of its keys. */
+    public static boolean hasCreatedKeys(Rows rows, String name) {
+        return rows.all(IdentityNames.key(name, "")).stream()
+                .anyMatch(key -> key.getKey().getAncestorsCount() > 0);
     }
 
     /** Undoes {@link #makeFirstAdministrator}, so that it can take effect again. */

@@ -67,10 +67,16 @@ class LocalAdministratorIT {
                             rows,
                             "ozone",
                             AccessKeys.create(rows, "ozone", 0).key().getName(),
-                            key -> key.setOrigin("ozone")));
+                            key -> key.addAncestors("ozone")));
             assertThat(administersAfterStart(cluster, client, "private"))
                     .as("with a stranger's key")
                     .isFalse();
+            new Iam(client.identities(), Clock.SYSTEM)
+                    .change(rows -> AccessKeys.update(rows, "ozone", "ozone", key -> key.setInactive(true)));
+            assertThat(new LocalAdministrator(cluster, "ozone").warnings().toString())
+                    .contains("is inactive", "created keys as ozone");
+            assertThat(new LocalAdministrator(cluster, "other").warnings().toString())
+                    .contains("created keys as ozone");
         }
     }
 
