@@ -229,12 +229,12 @@ class RightsSimulation {
             return mayKnow(rows, withOriginalNames(query), withOriginalNames(answer));
         }
         return switch (query.getQueryCase()) {
-            case LOOKUP_KEY, GET_PATH ->
-                rows.has(
-                        Right.READ,
-                        answer.getKey().getName().equals("/")
-                                ? bucket
-                                : in + answer.getKey().getName().replace("//", "/"));
+            case LOOKUP_KEY, GET_PATH -> {
+                String name = answer.getKey().getName();
+                // In a flat bucket, "dir//" is a key of its own.
+                String stored = rows.rows(OmTables.KEYS).containsKey(in + name) ? name : name.replace("//", "/");
+                yield rows.has(Right.READ, name.equals("/") ? bucket : in + stored);
+            }
             case LIST_KEYS -> answer.getKeys().getKeysList().stream().allMatch(key -> rows.maySee(in + key.getName()));
             case LIST_KEY_VERSIONS ->
                 answer.getVersions().getVersionsList().stream().allMatch(key -> rows.maySee(in + key.getName()));
