@@ -5,6 +5,8 @@ import io.ozone.cli.Action;
 import io.ozone.cli.CliSettings;
 import io.ozone.cli.group.Endpoint;
 import io.ozone.cli.group.Endpoints;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.LeaderCalls;
 import io.ozone.common.rpc.RetryPolicy;
@@ -38,9 +40,18 @@ abstract class ScmAction extends Action {
             this.endpoints = endpoints;
             this.timeout = timeout;
             this.leader = new LeaderCalls(
+                    "Server",
                     channels,
                     endpoints.stream().map(Endpoint::address).toList(),
-                    RetryPolicy.growing(timeout, timeout));
+                    RetryPolicy.growing(timeout, timeout),
+                    (waited, failure) -> stopAtUnknownId(failure));
+        }
+
+        /** These codes send a datanode's client to another datanode. From SCM's leader, they are final. */
+        private static void stopAtUnknownId(OzoneException failure) {
+            if (failure.code() == ErrorCode.PIPELINE_NOT_FOUND || failure.code() == ErrorCode.CONTAINER_NOT_FOUND) {
+                throw failure;
+            }
         }
 
         /** One SCM, leader or not. */

@@ -374,7 +374,9 @@ final class CommandLineIT {
         assertThat(out()).contains(id);
         assertThat(ozone("admin pipeline close " + id)).isZero();
         assertThat(ozone("admin pipeline close")).isEqualTo(2);
-        assertThat(ozone("admin pipeline close nothing")).isEqualTo(1);
+        // An unknown id is not asked for again.
+        assertThat(ozone("admin pipeline close nothing -D ozone.cli.request.timeout=1d"))
+                .isEqualTo(1);
         assertThat(err()).contains("There is no pipeline nothing");
 
         assertThat(ozone("admin printTopology")).isZero();
