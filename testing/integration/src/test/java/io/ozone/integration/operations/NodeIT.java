@@ -143,6 +143,7 @@ final class NodeIT {
     }
 
     /** No election would end before the clients give up. */
+    @Tag("soak")
     @Test
     void aNodeThatIsStoppedHandsItsLeadershipsOver() {
         Stream.of(
