@@ -18,9 +18,11 @@
     <!-- A replay needs equal identity hash codes, and the same pools and spinning on every machine. -->
     <replay.jvm.args>-XX:+UnlockExperimentalVMOptions -XX:hashCode=2 -XX:ActiveProcessorCount=1</replay.jvm.args>
     <!-- Each turn runs other code on other data, so huge pages pay. Only Linux has that option. -->
-    <memory.jvm.args>-Xmx2g -Xmn512m -XX:MaxDirectMemorySize=4g -XX:+UseSerialGC -XX:ReservedCodeCacheSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</memory.jvm.args>
+    <memory.jvm.args>-Xmx2g -Xmn512m -XX:MaxDirectMemorySize=4g -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</memory.jvm.args>
     <!-- The optimizing compiler shares the core, and takes much less of it when it inlines as little as in a daemon. -->
     <inlining.jvm.args>-XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=800</inlining.jvm.args>
+    <!-- Code that one seed does not need is needed by a later one, so it stays compiled. -->
+    <code.jvm.args>-XX:ReservedCodeCacheSize=768m -XX:-MethodFlushing</code.jvm.args>
     <!-- For a profiler or a coverage agent. -->
     <simulation.jvm.args/>
   </properties>
@@ -31,6 +33,7 @@
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-scm</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-datanode</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-backup</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-commons</artifactId><version>${asm.version}</version><scope>test</scope></dependency>
     <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy-agent</artifactId><version>${bytebuddy.version}</version><scope>test</scope></dependency>
   </dependencies>
@@ -41,10 +44,10 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>${test.compiler} ${inlining.jvm.args} ${replay.jvm.args} ${simulation.jvm.args} -Djdk.attach.allowAttachSelf=true ${memory.jvm.args} -XX:-PrintWarnings</argLine>
+          <argLine>${test.compiler} ${inlining.jvm.args} ${code.jvm.args} ${replay.jvm.args} ${simulation.jvm.args} -Djdk.attach.allowAttachSelf=true ${memory.jvm.args} -XX:-PrintWarnings</argLine>
           <environmentVariables>
-            <!-- Only one thread runs, and daemons restart all the time: one arena, which keeps its pages, and reused stacks. -->
-            <GLIBC_TUNABLES>glibc.malloc.arena_max=1:glibc.malloc.hugetlb=1:glibc.malloc.trim_threshold=1073741824:glibc.malloc.mmap_threshold=33554432:glibc.pthread.stack_cache_size=1073741824</GLIBC_TUNABLES>
+            <!-- Only one thread runs, and daemons restart all the time: one arena, which keeps its pages, large caches, and reused stacks. -->
+            <GLIBC_TUNABLES>glibc.malloc.arena_max=1:glibc.malloc.mxfast=0:glibc.malloc.tcache_count=200:glibc.malloc.hugetlb=1:glibc.malloc.trim_threshold=1073741824:glibc.malloc.mmap_threshold=33554432:glibc.pthread.stack_cache_size=1073741824</GLIBC_TUNABLES>
           </environmentVariables>
         </configuration>
       </plugin>

@@ -50,10 +50,15 @@ final class LogWatch {
         Set<BlockName> blocks = blocksIn(file);
         blocks.retainAll(ledger.liveBlocks());
         Set<Long> containers = blocks.stream().map(BlockName::container).collect(Collectors.toSet());
-        Census census = new Census(cluster, containers::contains);
+        if (containers.isEmpty()) {
+            return;
+        }
+        List<Daemon> owners = cluster.all(Daemon.Role.DATANODE).stream()
+                .filter(datanode -> file.startsWith(datanode.home))
+                .toList();
+        Census census = new Census(owners, containers::contains);
         for (Replica replica : census.replicas()) {
-            boolean judged = file.startsWith(replica.datanode.home)
-                    && replica.served
+            boolean judged = replica.served
                     && replica.isQuasiClosed()
                     && replica.datanode.lastLoss(replica.container).isEmpty();
             for (BlockName block : judged ? blocks : Set.<BlockName>of()) {

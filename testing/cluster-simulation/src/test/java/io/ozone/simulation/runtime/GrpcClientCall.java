@@ -3,6 +3,7 @@ package io.ozone.simulation.runtime;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Context;
+import io.grpc.KnownLength;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -49,7 +50,8 @@ final class GrpcClientCall<Q, A> extends ClientCall<Q, A> {
 
     static byte[] bytes(InputStream message) {
         try (message) {
-            return message.readAllBytes();
+            // Reading to the end would allocate 8 KB for each message.
+            return message instanceof KnownLength ? message.readNBytes(message.available()) : message.readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -78,7 +80,9 @@ final class GrpcClientCall<Q, A> extends ClientCall<Q, A> {
         }
         out.send(this::connect);
         context.addListener(onCancel, Runnable::run);
-        call(listener::onReady);
+        if (!method.getType().clientSendsOneMessage()) {
+            call(listener::onReady);
+        }
     }
 
     private void connect() {

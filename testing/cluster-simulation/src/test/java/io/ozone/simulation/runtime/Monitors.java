@@ -36,7 +36,8 @@ public final class Monitors {
         SimulatedThread self = Scheduler.current();
         if (self != null) {
             // The libraries also lock for what they do once in a JVM, which would change a replay.
-            if (object.getClass().getName().startsWith("io.ozone.")) {
+            if (self.process.machine.stallShare > 0
+                    && object.getClass().getName().startsWith("io.ozone.")) {
                 self.mayStall();
             }
             Scheduler.get().monitors.lock(object, self, 1);

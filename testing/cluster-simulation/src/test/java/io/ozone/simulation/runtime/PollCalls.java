@@ -1,5 +1,9 @@
 package io.ozone.simulation.runtime;
 
+import io.ozone.common.lane.Frames;
+import io.ozone.common.lane.IdleTimeout;
+import io.ozone.common.lane.Lanes;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -10,7 +14,7 @@ import org.apache.ratis.util.ConcurrentUtils;
 import org.apache.ratis.util.DataBlockingQueue;
 import org.apache.ratis.util.TimeDuration;
 
-/** Leaves out the polls of Ratis that can't find anything. They would be most of the work of an idle cluster. */
+/** Leaves out the polls that can't find anything. They would be most of the work of an idle cluster. */
 public final class PollCalls {
     private PollCalls() {}
 
@@ -56,6 +60,21 @@ public final class PollCalls {
             return queue.poll(timeout);
         } finally {
             self.pollsForClose = false;
+        }
+    }
+
+    /** Between two frames, the server's end of a lane wakes each second only to look at the clock. */
+    @Replaces
+    public static boolean arrives(Frames frames, IdleTimeout timeout) throws IOException {
+        SimulatedThread self = Scheduler.current();
+        if (timeout.limit().equals(Lanes.KEPT.multipliedBy(2))
+                && self.thread.getName().startsWith("lane-")) {
+            self.quietUntil = Scheduler.get().later(timeout.limit().toNanos());
+        }
+        try {
+            return frames.arrives(timeout);
+        } finally {
+            self.quietUntil = 0;
         }
     }
 

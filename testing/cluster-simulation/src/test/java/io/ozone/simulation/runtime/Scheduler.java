@@ -9,7 +9,6 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Runs one thread at a time. When that thread waits, the seed decides which ready thread runs next. Time passes only
@@ -31,12 +30,14 @@ public final class Scheduler {
     final SplittableRandom random;
     final Network network = new Network(this);
     final Monitors monitors = new Monitors();
-    private final List<SimulatedThread> ready = new ArrayList<>();
+    private final List<Turn> ready = new ArrayList<>();
     private final PriorityQueue<Timer> timers = new PriorityQueue<>();
     private final CountDownLatch ended = new CountDownLatch(1);
+    private Workers workers;
     private Throwable failure;
     private long now;
     private long timersMade;
+    private int timersBeforeSweep;
     private long turns;
     private long turnsAtThisInstant;
     private long trace;
@@ -63,7 +64,7 @@ public final class Scheduler {
         }
     }
 
-    /** @param trace a hash of all turns: which thread ran, and when */
+    /** @param trace a hash of all turns: which thread ran, for which process, and when */
     public record Summary(Duration simulated, long turns, long trace) {}
 
     private Scheduler(long seed) {
@@ -75,6 +76,7 @@ public final class Scheduler {
         Scheduler scheduler = new Scheduler(seed);
         instance = scheduler;
         SimulatedProcess first = new SimulatedMachine("script", "127.30.0.1").start();
+        scheduler.workers = new Workers(first);
         first.execute(() -> {
             try {
                 script.run();
@@ -164,6 +166,11 @@ public final class Scheduler {
     Timer after(long nanos, Runnable action) {
         Timer timer = new Timer(later(nanos), timersMade++, action);
         timers.add(timer);
+        // Most timeouts are cancelled long before they are due, and would slow down the queue.
+        if (timers.size() > timersBeforeSweep) {
+            timers.removeIf(one -> one.action == null);
+            timersBeforeSweep = 2 * timers.size();
+        }
         return timer;
     }
 
@@ -180,18 +187,25 @@ public final class Scheduler {
         THREADS.remove(thread.thread.getId());
     }
 
-    void makeReady(SimulatedThread thread) {
-        ready.add(thread);
+    void makeReady(Turn turn) {
+        ready.add(turn);
     }
 
     /** Ends the caller's turn. */
     void handOver() {
         SimulatedThread self = current();
         running = null;
-        SimulatedThread next = next();
+        SimulatedThread next = null;
+        try {
+            next = next();
+        } catch (RuntimeException | Error e) {
+            // No thread has the turn now, and the JVM ignores what an exiting thread throws.
+            failure = e;
+            ended.countDown();
+        }
         if (next != null) {
             turns++;
-            trace = (trace * 31 + now) * 31 + next.number;
+            trace = ((trace * 31 + now) * 31 + next.number) * 31 + next.process.number;
             if (next.thread == Thread.currentThread()) {
                 running = next;
             } else if (self == null) {
@@ -207,7 +221,7 @@ public final class Scheduler {
 
     private static void pass(SimulatedThread next) {
         running = next;
-        LockSupport.unpark(next.thread);
+        next.signal.send();
     }
 
     private SimulatedThread next() {
@@ -218,10 +232,18 @@ public final class Scheduler {
         while (ended.getCount() > 0) {
             while (!ready.isEmpty()) {
                 int last = ready.size() - 1;
-                SimulatedThread next = ready.set(last == 0 ? 0 : random.nextInt(last + 1), ready.get(last));
+                Turn next = ready.set(last == 0 ? 0 : random.nextInt(last + 1), ready.get(last));
                 ready.remove(last);
-                if (!next.process.holds(next)) {
-                    return next;
+                if (next.process().holds(next)) {
+                    continue;
+                }
+                if (next instanceof SimulatedThread thread) {
+                    return thread;
+                }
+                if (next instanceof Turn.Task task && task.process().isAlive()) {
+                    SimulatedThread worker = workers.assign(task.process(), task.action());
+                    ready.remove(ready.lastIndexOf(worker));
+                    return worker;
                 }
             }
             Timer timer = timers.poll();
@@ -239,7 +261,7 @@ public final class Scheduler {
         return null;
     }
 
-    /** Numbers threads in the order of their starts. */
+    /** Numbers threads and processes in the order of their starts. */
     long nextNumber() {
         return timersMade++;
     }

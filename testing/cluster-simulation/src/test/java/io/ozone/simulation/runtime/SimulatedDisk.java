@@ -85,7 +85,12 @@ public final class SimulatedDisk {
     }
 
     private static long dataBytes(File directory) {
-        long bytes = 0;
+        // A container's directory needs no listing.
+        String id = directory.getName();
+        long bytes = Character.isDigit(id.charAt(0)) ? new File(directory, id + ".data").length() : 0;
+        if (bytes > 0) {
+            return bytes;
+        }
         File[] files = directory.listFiles();
         for (File file : files == null ? new File[0] : files) {
             String name = file.getName();

@@ -3,9 +3,7 @@ package io.ozone.simulation.runtime;
 import io.ozone.kv.Store;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,13 +13,13 @@ import java.util.function.Consumer;
 /** The threads, open files and sockets of one run of a daemon. As an executor, it is a pool without a limit. */
 public final class SimulatedProcess implements Executor {
     final SimulatedMachine machine;
+    final long number = Scheduler.get().nextNumber();
     final Map<Path, Store> stores = new TreeMap<>();
     final List<StoreCalls.Stopped> stoppedStores = new ArrayList<>(0);
 
     private final Scheduler scheduler = Scheduler.get();
     private final List<SimulatedThread> threads = new ArrayList<>();
-    private final List<SimulatedThread> held = new ArrayList<>();
-    private final Deque<Worker> idle = new ArrayDeque<>();
+    private final List<Turn> held = new ArrayList<>();
     /** By their number, so that they are closed in a fixed order. */
     private final TreeMap<Long, Runnable> resources = new TreeMap<>();
 
@@ -121,26 +119,16 @@ public final class SimulatedProcess implements Executor {
 
     /** @return forgets the action */
     Runnable atDeath(Runnable action) {
-        long number = scheduler.nextNumber();
-        resources.put(number, action);
-        return () -> resources.remove(number);
+        long key = scheduler.nextNumber();
+        resources.put(key, action);
+        return () -> resources.remove(key);
     }
 
     @Override
     public void execute(Runnable task) {
-        if (!alive) {
-            return;
+        if (alive) {
+            scheduler.makeReady(new Turn.Task(this, task));
         }
-        Worker worker = idle.poll();
-        if (worker != null) {
-            worker.task = task;
-            worker.self.wake();
-            return;
-        }
-        Thread thread = new Thread(null, new Worker(task), "pool", 0, false);
-        thread.setDaemon(true);
-        adopt(thread);
-        thread.start();
     }
 
     Scheduler.Timer schedule(long nanos, Runnable task) {
@@ -148,23 +136,33 @@ public final class SimulatedProcess implements Executor {
     }
 
     /** Takes in a thread that is about to start. */
-    void adopt(Thread thread) {
+    SimulatedThread adopt(Thread thread) {
+        SimulatedThread simulated = new SimulatedThread(thread, this);
         Thread.UncaughtExceptionHandler own = thread.getUncaughtExceptionHandler();
         thread.setUncaughtExceptionHandler((failed, failure) -> {
-            if (alive && own instanceof ThreadGroup) {
-                onUncaught.accept(failure);
-            } else if (alive) {
+            SimulatedProcess owner = simulated.process;
+            if (owner.alive && own instanceof ThreadGroup) {
+                owner.onUncaught.accept(failure);
+            } else if (owner.alive) {
                 own.uncaughtException(failed, failure);
             }
         });
-        SimulatedThread simulated = new SimulatedThread(thread, this);
         threads.add(simulated);
         scheduler.add(simulated);
+        return simulated;
     }
 
-    /** Whether the thread must wait for the end of a pause. */
-    boolean holds(SimulatedThread thread) {
-        return paused && held.add(thread);
+    /** Takes a thread without a task from a live process. */
+    void takeOver(SimulatedThread thread) {
+        List<SimulatedThread> others = thread.process.threads;
+        others.remove(others.lastIndexOf(thread));
+        threads.add(thread);
+        thread.process = this;
+    }
+
+    /** Whether the turn must wait for the end of a pause. */
+    boolean holds(Turn turn) {
+        return paused && held.add(turn);
     }
 
     void remove(SimulatedThread thread) {
@@ -185,27 +183,5 @@ public final class SimulatedProcess implements Executor {
         self.outside--;
         stores.clear();
         afterwards.forEach(Runnable::run);
-    }
-
-    private final class Worker implements Runnable {
-        private Runnable task;
-        private SimulatedThread self;
-
-        Worker(Runnable first) {
-            task = first;
-        }
-
-        @Override
-        public void run() {
-            self = Scheduler.current();
-            while (alive) {
-                Runnable next = task;
-                task = null;
-                next.run();
-                Thread.interrupted();
-                idle.push(this);
-                self.awaitUntil(() -> task != null, SimulatedThread.FOREVER);
-            }
-        }
     }
 }

@@ -27,7 +27,9 @@ final class SimulatedSelector extends AbstractSelector {
         waiter = Scheduler.current();
         waiter.awaitUntil(
                 () -> isReady() || woken || !isOpen() || waiter.thread.isInterrupted(),
-                TimeUnit.MILLISECONDS.toNanos(millis));
+                Math.max(
+                        TimeUnit.MILLISECONDS.toNanos(millis),
+                        waiter.quietUntil - Scheduler.get().now()));
         waiter = null;
         woken = false;
         if (!isOpen()) {

@@ -2,11 +2,10 @@ package io.ozone.simulation.runtime;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** A real thread that runs only in the turns that the {@link Scheduler} gives it. */
-final class SimulatedThread {
+final class SimulatedThread implements Turn {
     static final long FOREVER = Long.MAX_VALUE;
     /** A thread of a dead process that catches this many errors is in a loop, and never gets a turn again. */
     private static final int MOST_KILLS = 100;
@@ -20,13 +19,17 @@ final class SimulatedThread {
             "java.lang.Class");
 
     final Thread thread;
-    final SimulatedProcess process;
+    final TurnSignal signal;
     final long number;
+    /** Changes only for {@link Workers}. */
+    SimulatedProcess process;
     /** Above 0 the hooks ignore this thread, as in class initializers, which only the first run in a JVM has. */
     int outside;
 
     /** Its waits have no timeout while nothing in its process is being closed. */
     boolean pollsForClose;
+    /** Its waits for a socket don't time out before this instant. */
+    long quietUntil;
 
     private final Scheduler scheduler = Scheduler.get();
     private final List<SimulatedThread> joiners = new ArrayList<>(0);
@@ -45,8 +48,14 @@ final class SimulatedThread {
 
     SimulatedThread(Thread thread, SimulatedProcess process) {
         this.thread = thread;
+        this.signal = new TurnSignal(thread);
         this.process = process;
         this.number = scheduler.nextNumber();
+    }
+
+    @Override
+    public SimulatedProcess process() {
+        return process;
     }
 
     void begin() {
@@ -176,7 +185,7 @@ final class SimulatedThread {
         // The turn may begin before the park, which must be a real one in that case too.
         outside++;
         while (Scheduler.running() != this) {
-            LockSupport.park();
+            signal.await();
         }
         outside--;
         clockReads = 0;

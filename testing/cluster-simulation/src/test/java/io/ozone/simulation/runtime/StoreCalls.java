@@ -57,6 +57,7 @@ public final class StoreCalls {
                 .setAllowFAllocate(false)
                 .setMaxFileOpeningThreads(1)
                 .setSkipStatsUpdateOnDbOpen(true)
+                .setMaxLogFileSize(0)
                 .setInfoLogLevel(InfoLogLevel.HEADER_LEVEL);
         tables.get(0)
                 .getOptions()
@@ -66,6 +67,13 @@ public final class StoreCalls {
                 .setLevel0FileNumCompactionTrigger(8)
                 .setTableFormatConfig(new BlockBasedTableConfig().setNoBlockCache(true));
         return RocksDB.open(options, path, tables, handles);
+    }
+
+    @Replaces(RocksDB.class)
+    public static RocksDB openReadOnly(
+            DBOptions options, String path, List<ColumnFamilyDescriptor> tables, List<ColumnFamilyHandle> handles)
+            throws RocksDBException {
+        return RocksDB.openReadOnly(options.setMaxFileOpeningThreads(1), path, tables, handles);
     }
 
     @Replaces

@@ -1,5 +1,6 @@
 package io.ozone.simulation.runtime;
 
+import io.ozone.server.DaemonThreads;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -8,6 +9,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -39,7 +41,8 @@ public final class ThreadCalls {
         SimulatedThread other = thread == Thread.currentThread() ? null : Scheduler.find(thread);
         if (other == null) {
             thread.interrupt();
-        } else {
+        } else if (Scheduler.current() == null || Scheduler.current().process == other.process) {
+            // A worker may have moved on to another process.
             other.interrupt();
         }
     }
@@ -114,6 +117,16 @@ public final class ThreadCalls {
     @Replaces(Executors.class)
     public static ExecutorService newSingleThreadExecutor(ThreadFactory threads) {
         return Executors.newFixedThreadPool(1, threads);
+    }
+
+    /** Calls are so rare here that each would start a thread. One pool in eight still ends its idle threads soon. */
+    @Replaces(DaemonThreads.class)
+    public static ThreadPoolExecutor pool(String name, int threads) {
+        ThreadPoolExecutor pool = DaemonThreads.pool(name, threads);
+        if (Scheduler.current() != null && Scheduler.get().random.nextInt(8) > 0) {
+            pool.setKeepAliveTime(90, TimeUnit.SECONDS);
+        }
+        return pool;
     }
 
     /** With one processor, the JDK would start a thread for each task. */

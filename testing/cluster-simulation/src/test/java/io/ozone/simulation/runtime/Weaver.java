@@ -116,7 +116,7 @@ public final class Weaver implements ClassFileTransformer {
                 .getDeclaredConstructor()
                 .newInstance();
         // The hooks must not load classes, because class loading calls them.
-        for (String used : List.of("Scheduler", "TimeCalls", "ThreadCalls")) {
+        for (String used : List.of("Scheduler", "TimeCalls", "ThreadCalls", "TurnSignal")) {
             Class.forName(Weaver.class.getPackageName() + "." + used);
         }
         for (String name : OF_JDK) {
