@@ -8,7 +8,9 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.DataQueue;
+import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +29,10 @@ public class PausingAppender extends GrpcLogAppender {
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private volatile long resumeNanos = System.nanoTime();
+    private volatile @Nullable Doubt doubt;
+
+    /** The follower has confirmed the whole log up to {@code matchIndex}, but has then asked for earlier entries. */
+    private record Doubt(long matchIndex, Timestamp since) {}
 
     protected PausingAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
         super(division, leader, follower);
@@ -53,6 +59,28 @@ public class PausingAppender extends GrpcLogAppender {
     @Override
     public boolean shouldSendAppendEntries() {
         return sendsOnlyHeartbeats() ? getHeartbeatWaitTimeMs() <= 0 : super.shouldSendAppendEntries();
+    }
+
+    /**
+     * A follower that was restored from a backup lacks entries that it has confirmed. Ratis sends them again only when
+     * the follower refuses a new entry, so never in an idle group. A refused heartbeat counts as well here, if it was
+     * sent after the confirmation. The first refusal may be a late one from before.
+     */
+    @Override
+    protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
+        long match = getFollower().getMatchIndex();
+        boolean idle = requestFirstIndex == RaftLog.INVALID_LOG_INDEX
+                && match + 1 == getRaftLog().getNextIndex();
+        if (idle && replyNextIndex <= match) {
+            Doubt earlier = doubt;
+            if (earlier == null || earlier.matchIndex() != match) {
+                doubt = new Doubt(match, Timestamp.currentTime());
+            } else if (getFollower().getLastRespondedAppendEntriesSendTime().compareTo(earlier.since()) > 0) {
+                doubt = null;
+                return replyNextIndex;
+            }
+        }
+        return super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);
     }
 
     protected boolean sendsOnlyHeartbeats() {

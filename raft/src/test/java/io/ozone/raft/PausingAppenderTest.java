@@ -56,6 +56,35 @@ class PausingAppenderTest {
         }
     }
 
+    @Test
+    void aFollowerOnAnOldCopyCatchesUpWithoutANewEntry() throws IOException {
+        try (TestGroup group = TestGroup.started(root, 3)) {
+            group.ask("put old 1");
+            group.awaitSameRows();
+            String follower = group.follower();
+            Path home = group.raftDirectory(follower).getParent();
+            Path backup = root.resolve("backup");
+            group.kill(follower);
+            try (Stream<Path> files = Files.walk(home)) {
+                for (Path file : files.toList()) {
+                    Files.copy(file, backup.resolve(home.relativize(file)));
+                }
+            }
+            group.start(follower);
+            group.ask("put new 2");
+            group.awaitSameRows();
+            long confirmed = group.node(follower).store().applied().index();
+
+            group.kill(follower);
+            Files.move(home, root.resolve("replaced"));
+            Files.move(backup, home);
+            group.start(follower);
+
+            group.awaitSameRows();
+            assertThat(group.node(follower).store().applied().index()).isGreaterThanOrEqualTo(confirmed);
+        }
+    }
+
     private List<Path> closedSegments(Path except) throws IOException {
         try (Stream<Path> files = Files.walk(root)) {
             return files.filter(file -> file.getFileName().toString().matches("log_\\d+-\\d+"))
