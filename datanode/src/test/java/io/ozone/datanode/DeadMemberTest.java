@@ -196,6 +196,36 @@ class DeadMemberTest {
         }
     }
 
+    @Test
+    void aRestoredMemberLeavesWhenTheLeaderHasLostAChunkThatItLacks() throws IOException {
+        try (Datanodes nodes = new Datanodes(directory, 3, Map.of("ozone.datanode.snapshot.interval", "1h"))) {
+            Pipeline pipeline = nodes.pipeline();
+            int restored = (nodes.awaitLeader(pipeline) + 1) % 3;
+            writeAndReadAt(nodes, restored, pipeline, 1);
+            nodes.server(restored).close();
+            copy(nodes.homes.get(restored), directory.resolve("backup"));
+            nodes.restart(restored);
+            nodes.write(pipeline, 6, 2, Datanodes.data(1 << 20, 2));
+            // The replies to later entries tell the leader that every member has committed the chunk.
+            for (int local = 3; local < 12; local++) {
+                writeAndReadAt(nodes, local % 3, pipeline, local);
+            }
+            nodes.server(restored).close();
+            Files.move(nodes.homes.get(restored), directory.resolve("replaced"));
+            Files.move(directory.resolve("backup"), nodes.homes.get(restored));
+            for (int other : List.of((restored + 1) % 3, (restored + 2) % 3)) {
+                Files.write(ContainerLifeTest.find(nodes.homes.get(other), "6.data"), new byte[1 << 20]);
+            }
+
+            nodes.restart(restored);
+
+            String uuid = nodes.server(restored).uuid();
+            Datanodes.await()
+                    .untilAsserted(() -> assertThat(nodes.scm.failures(uuid).get(pipeline.getId()))
+                            .contains("the leader no longer has the bytes"));
+        }
+    }
+
     /** The two have forgotten the entry that they have acknowledged, and give its extent to another chunk. */
     @Test
     void membersThatAreRestoredFromBackupsOverwriteNothingOnTheThird() throws Exception {

@@ -8,7 +8,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
-import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.RaftLogIndex;
 import org.apache.ratis.util.DataQueue;
 import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
@@ -26,12 +26,13 @@ import org.slf4j.LoggerFactory;
 public class PausingAppender extends GrpcLogAppender {
     private static final Logger EVENTS = LoggerFactory.getLogger(PausingAppender.class);
     private static final Field BUFFER = RatisInternals.field("server.leader.LogAppenderBase", "buffer");
+    private static final Field MATCH_INDEX = RatisInternals.field("server.impl.FollowerInfoImpl", "matchIndex");
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private volatile long resumeNanos = System.nanoTime();
     private volatile @Nullable Doubt doubt;
 
-    /** The follower has confirmed the whole log up to {@code matchIndex}, but has then asked for earlier entries. */
+    /** The follower has confirmed the log up to {@code matchIndex}, but has then asked for earlier entries. */
     private record Doubt(long matchIndex, Timestamp since) {}
 
     protected PausingAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
@@ -62,22 +63,27 @@ public class PausingAppender extends GrpcLogAppender {
     }
 
     /**
-     * A follower that was restored from a backup lacks entries that it has confirmed. Ratis sends them again only when
-     * the follower refuses a new entry, so never in an idle group. A refused heartbeat counts as well here, if it was
-     * sent after the confirmation. The first refusal may be a late one from before.
+     * A follower that was restored from a backup lacks entries that it has confirmed, and Ratis would go on offering it
+     * only later ones. So the confirmation is withdrawn. One refusal is not enough for that, because it may be older
+     * than the confirmation. A match index that is too low only makes the leader send entries again.
      */
     @Override
     protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
-        long match = getFollower().getMatchIndex();
-        boolean idle = requestFirstIndex == RaftLog.INVALID_LOG_INDEX
-                && match + 1 == getRaftLog().getNextIndex();
-        if (idle && replyNextIndex <= match) {
+        FollowerInfo follower = getFollower();
+        long match = follower.getMatchIndex();
+        if (replyNextIndex <= match) {
             Doubt earlier = doubt;
             if (earlier == null || earlier.matchIndex() != match) {
                 doubt = new Doubt(match, Timestamp.currentTime());
-            } else if (getFollower().getLastRespondedAppendEntriesSendTime().compareTo(earlier.since()) > 0) {
+            } else if (follower.getLastRespondedAppendEntriesSendTime().compareTo(earlier.since()) > 0) {
                 doubt = null;
-                return replyNextIndex;
+                EVENTS.warn(
+                        "{} has confirmed entry {}, but now asks for entry {}",
+                        follower.getName(),
+                        match,
+                        replyNextIndex);
+                ((RaftLogIndex) RatisInternals.read(MATCH_INDEX, follower))
+                        .updateUnconditionally(index -> index == match ? replyNextIndex - 1 : index, change -> {});
             }
         }
         return super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);

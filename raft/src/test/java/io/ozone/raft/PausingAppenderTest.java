@@ -62,26 +62,71 @@ class PausingAppenderTest {
             group.ask("put old 1");
             group.awaitSameRows();
             String follower = group.follower();
-            Path home = group.raftDirectory(follower).getParent();
-            Path backup = root.resolve("backup");
             group.kill(follower);
-            try (Stream<Path> files = Files.walk(home)) {
-                for (Path file : files.toList()) {
-                    Files.copy(file, backup.resolve(home.relativize(file)));
-                }
+
+            assertCatchesUpTwice(group, follower);
+        }
+    }
+
+    @Test
+    void anOldCopyThatEndsWithADiscardedEntryCatchesUp() throws IOException {
+        try (TestGroup group = TestGroup.started(root, 3)) {
+            group.ask("put old 1");
+            group.awaitSameRows();
+            group.killAll();
+            // A new term gives p1 an entry without rows, which the others never have because p2 forgets it.
+            backUp("p2");
+            group.start("p1");
+            group.start("p2");
+            group.leader();
+            group.killAll();
+            Path term = meta("p2");
+            byte[] vote = Files.readAllBytes(term);
+            restore("p2");
+            Files.write(term, vote);
+            group.start("p2");
+            group.start("p3");
+            group.ask("put other 1");
+
+            assertCatchesUpTwice(group, "p1");
+        }
+    }
+
+    /** The stopped member catches up, returns to its present files, and catches up again. */
+    private void assertCatchesUpTwice(TestGroup group, String member) throws IOException {
+        backUp(member);
+        group.start(member);
+        for (int i = 0; i < 5; i++) {
+            group.ask("put new " + i);
+        }
+        group.awaitSameRows();
+        long confirmed = group.node(member).store().applied().index();
+        group.kill(member);
+        restore(member);
+
+        group.start(member);
+
+        group.awaitSameRows();
+        assertThat(group.node(member).store().applied().index()).isGreaterThanOrEqualTo(confirmed);
+    }
+
+    private void backUp(String member) throws IOException {
+        Path home = root.resolve(member);
+        try (Stream<Path> files = Files.walk(home)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, root.resolve(member + "-backup").resolve(home.relativize(file)));
             }
-            group.start(follower);
-            group.ask("put new 2");
-            group.awaitSameRows();
-            long confirmed = group.node(follower).store().applied().index();
+        }
+    }
 
-            group.kill(follower);
-            Files.move(home, root.resolve("replaced"));
-            Files.move(backup, home);
-            group.start(follower);
+    private void restore(String member) throws IOException {
+        Files.move(root.resolve(member), root.resolve(member + "-replaced"));
+        Files.move(root.resolve(member + "-backup"), root.resolve(member));
+    }
 
-            group.awaitSameRows();
-            assertThat(group.node(follower).store().applied().index()).isGreaterThanOrEqualTo(confirmed);
+    private Path meta(String member) throws IOException {
+        try (Stream<Path> files = Files.walk(root.resolve(member))) {
+            return files.filter(file -> file.endsWith("raft-meta")).findAny().orElseThrow();
         }
     }
 

@@ -39,6 +39,7 @@ final class LaneAppender extends PausingAppender {
     /** Longest time for which no entries are sent because the stream waits for the replies to those of Ratis. */
     private static final long TAKE_OVER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    private static final long NOTICE_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final Lanes lanes;
@@ -90,7 +91,12 @@ final class LaneAppender extends PausingAppender {
      */
     @Override
     public TermIndex shouldNotifyToInstallSnapshot() {
-        TermIndex first = super.shouldNotifyToInstallSnapshot();
+        if (super.shouldNotifyToInstallSnapshot() == null) {
+            return null;
+        }
+        // Ratis repeats the notice without a pause, until SCM has removed the pipeline.
+        LockSupport.parkNanos(NOTICE_PAUSE_NANOS);
+        TermIndex first = isRunning() ? super.shouldNotifyToInstallSnapshot() : null;
         return first == null ? null : TermIndex.valueOf(first.getTerm(), first.getIndex() + 1);
     }
 

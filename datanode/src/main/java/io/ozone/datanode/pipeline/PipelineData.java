@@ -81,6 +81,10 @@ final class PipelineData implements StateMachine.DataApi {
             return CompletableFuture.failedFuture(
                     new IOException("container " + container.id() + " is damaged on this member"));
         }
+        if (Placeholders.isOne(bytes.bytes(), chunk)) {
+            return CompletableFuture.failedFuture(new IOException("the leader no longer has the bytes of entry "
+                    + entry.getIndex() + ", which this member lacks in container " + container.id()));
+        }
         container.reserveUpTo(
                 chunk.getExtent().getPosition() + chunk.getExtent().getLength());
         return container
@@ -122,7 +126,7 @@ final class PipelineData implements StateMachine.DataApi {
         WriteChunk chunk = chunkOf(entry, context);
         Optional<Container> container = state.containerOf(chunk.getBlock().getContainerId());
         if (container.isEmpty()) {
-            return CompletableFuture.completedFuture(RaftBytes.of(zeros(chunk)));
+            return CompletableFuture.completedFuture(RaftBytes.of(Placeholders.of(chunk)));
         }
         return container
                 .get()
@@ -153,22 +157,17 @@ final class PipelineData implements StateMachine.DataApi {
 
     /**
      * A leader that does not know a follower's progress sends entries again that the follower has. Their blocks may
-     * have been deleted and their space freed. The follower ignores such entries, so zeros are sent in place of the
-     * bytes.
+     * have been deleted and their space freed. The follower ignores such entries, so it gets a placeholder.
      */
     private ByteBuffer readForFollower(Container container, WriteChunk chunk, long index) {
         try {
             return readWhole(container, chunk);
         } catch (OzoneException e) {
             if (index <= state.progress().committedEverywhere()) {
-                return zeros(chunk);
+                return Placeholders.of(chunk);
             }
             throw e;
         }
-    }
-
-    private static ByteBuffer zeros(WriteChunk chunk) {
-        return ByteBuffer.allocate(Math.toIntExact(chunk.getExtent().getLength()));
     }
 
     @Override
@@ -214,7 +213,10 @@ final class PipelineData implements StateMachine.DataApi {
     }
 
     private static ByteBuffer readWhole(Container container, WriteChunk chunk) {
-        return readWhole(container, chunk, zeros(chunk));
+        return readWhole(
+                container,
+                chunk,
+                ByteBuffer.allocate(Math.toIntExact(chunk.getExtent().getLength())));
     }
 
     private static ByteBuffer readWhole(Container container, WriteChunk chunk, ByteBuffer bytes) {

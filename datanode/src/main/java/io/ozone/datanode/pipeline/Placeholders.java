@@ -1,0 +1,35 @@
+package io.ozone.datanode.pipeline;
+
+import io.ozone.common.checksum.Checksums;
+import io.ozone.common.error.OzoneException;
+import io.ozone.wire.datanode.WriteChunk;
+import java.nio.ByteBuffer;
+
+/**
+ * What a leader sends for a large chunk whose bytes it no longer has, because Ratis sends no entry without data. A
+ * follower that has the entry ignores it. Any other follower must not store it.
+ */
+final class Placeholders {
+    private Placeholders() {}
+
+    /** It has the wrong length, which also shows for a chunk without checksums. */
+    static ByteBuffer of(WriteChunk chunk) {
+        return ByteBuffer.allocate(chunk.getExtent().getLength() == 1 ? 2 : 1);
+    }
+
+    static boolean isOne(ByteBuffer bytes, WriteChunk chunk) {
+        if (bytes.remaining() != chunk.getExtent().getLength()) {
+            return true;
+        }
+        if (!bytes.hasRemaining() || bytes.get(bytes.position()) != 0 || bytes.get(bytes.limit() - 1) != 0) {
+            return false;
+        }
+        // A leader of the release 3499422a sends zeros of the right length.
+        try {
+            Checksums.verify(chunk.getChecksum(), bytes.duplicate(), "a chunk from the leader");
+            return false;
+        } catch (OzoneException e) {
+            return true;
+        }
+    }
+}
