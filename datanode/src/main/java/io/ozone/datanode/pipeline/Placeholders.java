@@ -12,9 +12,16 @@ import java.nio.ByteBuffer;
 final class Placeholders {
     private Placeholders() {}
 
-    /** It has the wrong length, which also shows for a chunk without checksums. */
+    /**
+     * Zeros of the chunk's length, because a follower of the release 3499422a stores them, and takes a short data file
+     * for damage. Without checksums, only a wrong length can mark a placeholder.
+     */
     static ByteBuffer of(WriteChunk chunk) {
-        return ByteBuffer.allocate(chunk.getExtent().getLength() == 1 ? 2 : 1);
+        int length = Math.toIntExact(chunk.getExtent().getLength());
+        if (chunk.getChecksum().getValues().isEmpty()) {
+            return ByteBuffer.allocate(length == 1 ? 2 : 1);
+        }
+        return ByteBuffer.allocate(length);
     }
 
     static boolean isOne(ByteBuffer bytes, WriteChunk chunk) {
@@ -24,7 +31,6 @@ final class Placeholders {
         if (!bytes.hasRemaining() || bytes.get(bytes.position()) != 0 || bytes.get(bytes.limit() - 1) != 0) {
             return false;
         }
-        // A leader of the release 3499422a sends zeros of the right length.
         try {
             Checksums.verify(chunk.getChecksum(), bytes.duplicate(), "a chunk from the leader");
             return false;
