@@ -65,13 +65,15 @@ public class PausingAppender extends GrpcLogAppender {
     /**
      * A follower that was restored from a backup lacks entries that it has confirmed, and Ratis would go on offering it
      * only later ones. So the confirmation is withdrawn. One refusal is not enough for that, because it may be older
-     * than the confirmation. A match index that is too low only makes the leader send entries again.
+     * than the confirmation. A match index that is too low is safe, but delays a transfer of the leadership.
      */
     @Override
     protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
         FollowerInfo follower = getFollower();
         long match = follower.getMatchIndex();
-        if (replyNextIndex <= match) {
+        // A follower also refuses entries that it has already committed, and asks for later ones.
+        boolean asksForLater = requestFirstIndex >= 0 && replyNextIndex > requestFirstIndex;
+        if (replyNextIndex <= match && !asksForLater) {
             Doubt earlier = doubt;
             if (earlier == null || earlier.matchIndex() != match) {
                 doubt = new Doubt(match, Timestamp.currentTime());
