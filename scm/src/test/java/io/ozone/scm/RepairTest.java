@@ -566,6 +566,31 @@ class RepairTest {
                 .allMatch(node -> node.replicas.get(container).blocks.equals(Set.of(3L)));
     }
 
+    @Test
+    void aReplicaThatReturnsAfterTheLongestHoldKeepsItsBlocks() {
+        long container = closedContainer();
+        SimulatedDatanode away = holders(container).get(0);
+        scm.cluster.die(away);
+        away.replicas.get(container).blocks.add(3L);
+        scm.live(LONG.multipliedBy(2));
+        scm.delete(List.of(
+                BlockId.newBuilder().setContainerId(container).setLocalId(1).build()));
+        scm.live(LONG);
+        scm.clock.advance(Duration.ofDays(29));
+        scm.live(LONG);
+        assertThat(living(container)).hasSize(3);
+        scm.clock.advance(Duration.ofDays(1));
+        scm.live(LONG);
+        assertThat(living(container)).isEmpty();
+
+        scm.cluster.comeBack(away);
+        scm.live(LONG);
+
+        assertThat(holders(container))
+                .hasSize(3)
+                .allMatch(node -> node.replicas.get(container).blocks.contains(3L));
+    }
+
     /** A member that could not apply its log makes its replica only when it leaves the pipeline. */
     @Test
     void emptyReplicasAreKeptUntilTheirClosedPipelineIsGoneFromAllDatanodes() {
