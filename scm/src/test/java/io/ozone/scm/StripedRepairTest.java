@@ -365,6 +365,30 @@ class StripedRepairTest {
     }
 
     @Test
+    void anOpenReplicaFromABackupLearnsOfTheDeletionsThatItHasForgotten() {
+        BlockId deleted = write(10);
+        long container = deleted.getContainerId();
+        BlockId kept = deleted.toBuilder().setLocalId(deleted.getLocalId() + 1).build();
+        assertThat(scm.cluster.write(scm.locate(container).getPipeline(), container, kept.getLocalId(), 10))
+                .isTrue();
+        scm.delete(List.of(deleted));
+        scm.live(LONG);
+        assertThat(scm.deletions()).isEmpty();
+        assertThat(scm.container(container).getState()).isEqualTo(ContainerState.CONTAINER_OPEN);
+
+        SimulatedDatanode restored = holders(kept).get(0);
+        SimulatedDatanode.Replica replica = restored.replicas.get(container);
+        replica.blocks.add(deleted.getLocalId());
+        replica.deleted.clear();
+        replica.deletedTransaction = 0;
+        restored.registered = false;
+        scm.live(LONG);
+
+        assertThat(indexes(deleted)).isEmpty();
+        assertWhole(kept);
+    }
+
+    @Test
     void datanodesOfAnEarlierReleaseGetNoShards() {
         for (SimulatedDatanode node : scm.cluster.datanodes.subList(0, 4)) {
             node.identity = node.identity.toBuilder().clearErasureCoding().build();

@@ -35,8 +35,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Brings containers from open to closed.
  *
- * <p>OPEN becomes CLOSING when a replica is nearly full, when a datanode or an administrator asks for it, or when the
- * pipeline closes.
+ * <p>OPEN becomes CLOSING when a replica is nearly full or lacks a complete deletion, when a datanode or an
+ * administrator asks for it, or when the pipeline closes.
  *
  * <p>While the pipeline exists, its members close the container through its Raft log, so all replicas end with the same
  * blocks. The first replica that reports CLOSED closes the container.
@@ -159,7 +159,10 @@ public final class ContainerCloser {
     private void open(ContainerRow row, Collection<ContainerReport> replicas) {
         boolean full = replicas.stream().anyMatch(replica -> replica.getUsedBytes() >= fullBytes);
         boolean ended = replicas.stream().anyMatch(ContainerCloser::hasEnded);
-        if (full || ended) {
+        // A replica from a backup refuses all later deletions until a merge, and only closed replicas are merged.
+        boolean outdated =
+                replicas.stream().anyMatch(replica -> replica.getDeletedTransaction() < row.getDeletedTransaction());
+        if (full || ended || outdated) {
             startClosing(row);
         }
     }
