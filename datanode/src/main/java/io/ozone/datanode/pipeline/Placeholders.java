@@ -14,14 +14,12 @@ final class Placeholders {
 
     /**
      * Zeros of the chunk's length, because a follower of the release 3499422a stores them, and takes a short data file
-     * for damage. Without checksums, only a wrong length can mark a placeholder.
+     * for damage. If no checksum tells them from the chunk, a wrong length marks the placeholder.
      */
     static ByteBuffer of(WriteChunk chunk) {
         int length = Math.toIntExact(chunk.getExtent().getLength());
-        if (chunk.getChecksum().getValues().isEmpty()) {
-            return ByteBuffer.allocate(length == 1 ? 2 : 1);
-        }
-        return ByteBuffer.allocate(length);
+        ByteBuffer zeros = ByteBuffer.allocate(length);
+        return isOne(zeros, chunk) ? zeros : ByteBuffer.allocate(length == 1 ? 2 : 1);
     }
 
     static boolean isOne(ByteBuffer bytes, WriteChunk chunk) {

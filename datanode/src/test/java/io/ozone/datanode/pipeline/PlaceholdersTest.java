@@ -30,6 +30,15 @@ class PlaceholdersTest {
     }
 
     @Test
+    void aPlaceholderIsRecognizedWhenTheValuesOfItsChecksumAreNotChecked() {
+        WriteChunk.Builder chunk = chunkOf(ByteBuffer.allocate(3_000).put(2_000, (byte) 1)).toBuilder();
+        chunk.getChecksumBuilder().setType(ChecksumType.CHECKSUM_NONE);
+
+        assertThat(Placeholders.isOne(Placeholders.of(chunk.build()), chunk.build()))
+                .isTrue();
+    }
+
+    @Test
     void zerosAreDataOnlyIfTheClientHasWrittenThem() {
         ByteBuffer zeros = ByteBuffer.allocate(3_000);
         ByteBuffer other = ByteBuffer.allocate(3_000).put(2_000, (byte) 1);
