@@ -389,6 +389,24 @@ class StripedRepairTest {
     }
 
     @Test
+    void aContainerStaysOpenWhileAReplicaAppliesItsDeletionsAgainAfterEachCrash() {
+        BlockId block = write(10);
+        scm.delete(List.of(block));
+        scm.live(LONG);
+        SimulatedDatanode crashed = holders(block).get(0);
+        SimulatedDatanode.Replica replica = crashed.replicas.get(block.getContainerId());
+        long applied = replica.deletedTransaction;
+
+        for (long reported : new long[] {0, applied, 0, applied}) {
+            replica.deletedTransaction = reported;
+            crashed.registered = false;
+            scm.live(Duration.ofMinutes(2));
+        }
+
+        assertThat(scm.container(block.getContainerId()).getState()).isEqualTo(ContainerState.CONTAINER_OPEN);
+    }
+
+    @Test
     void datanodesOfAnEarlierReleaseGetNoShards() {
         for (SimulatedDatanode node : scm.cluster.datanodes.subList(0, 4)) {
             node.identity = node.identity.toBuilder().clearErasureCoding().build();

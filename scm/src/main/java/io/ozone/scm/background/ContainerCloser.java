@@ -18,6 +18,7 @@ import io.ozone.wire.scm.ContainerReport;
 import io.ozone.wire.scm.ContainerRow;
 import io.ozone.wire.scm.ContainerTransitionCommand;
 import io.ozone.wire.scm.PipelineRow;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -49,6 +50,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class ContainerCloser {
     private static final Logger LOG = LoggerFactory.getLogger(ContainerCloser.class);
+    /** After a crash, a replica lacks its last deletions until its datanode has applied the log again. */
+    private static final Duration LONGEST_REPLAY = Duration.ofMinutes(3);
 
     private final BlockSpace space;
     private final Nodes nodes;
@@ -62,6 +65,8 @@ public final class ContainerCloser {
     private final Queue<Long> closeRequests = new ConcurrentLinkedQueue<>();
     /** CLOSED containers with replicas that are not closed yet. */
     private final Set<Long> lagging = ConcurrentHashMap.newKeySet();
+    /** OPEN containers with a replica that lacks a complete deletion. */
+    private final Map<Long, Long> outdatedSinceNanos = new ConcurrentHashMap<>();
 
     /** @param fullBytes used bytes of a replica at which its container is closed */
     public ContainerCloser(
@@ -86,6 +91,7 @@ public final class ContainerCloser {
     /** Called when this SCM begins to lead: the next run checks all replicas that may have to be closed. */
     public void begin() {
         closeRequests.clear();
+        outdatedSinceNanos.clear();
         Roaring64Bitmap others = nodes.containers().copy();
         others.andNot(space.containers().filled().copy());
         changed.addAll(others);
@@ -115,6 +121,7 @@ public final class ContainerCloser {
         for (OptionalLong id = changed.poll(); id.isPresent(); id = changed.poll()) {
             check(id.getAsLong());
         }
+        outdatedSinceNanos.forEach(this::closeIfStillOutdated);
         List.copyOf(space.inTransition()).forEach(this::check);
         List.copyOf(lagging).forEach(this::check);
     }
@@ -159,11 +166,27 @@ public final class ContainerCloser {
     private void open(ContainerRow row, Collection<ContainerReport> replicas) {
         boolean full = replicas.stream().anyMatch(replica -> replica.getUsedBytes() >= fullBytes);
         boolean ended = replicas.stream().anyMatch(ContainerCloser::hasEnded);
-        // A replica from a backup refuses all later deletions until a merge, and only closed replicas are merged.
-        boolean outdated =
-                replicas.stream().anyMatch(replica -> replica.getDeletedTransaction() < row.getDeletedTransaction());
-        if (full || ended || outdated) {
+        if (full || ended) {
             startClosing(row);
+        } else if (hasOutdatedReplica(row)) {
+            outdatedSinceNanos.putIfAbsent(row.getId(), nodes.watchedNanos());
+        }
+    }
+
+    private boolean hasOutdatedReplica(ContainerRow row) {
+        return nodes.replicas(row.getId()).values().stream()
+                .anyMatch(replica -> replica.getDeletedTransaction() < row.getDeletedTransaction());
+    }
+
+    /** A replica from a backup refuses all later deletions until a merge, and only closed replicas are merged. */
+    private void closeIfStillOutdated(long id, long sinceNanos) {
+        Optional<ContainerRow> row =
+                space.container(id).filter(ContainerCloser::isOpen).filter(this::hasOutdatedReplica);
+        if (row.isEmpty()) {
+            outdatedSinceNanos.remove(id);
+        } else if (nodes.watchedNanos() - sinceNanos >= LONGEST_REPLAY.toNanos()) {
+            LOG.info("Container {} is being closed, because one of its replicas lacks a deletion", id);
+            startClosing(row.get());
         }
     }
 

@@ -207,7 +207,7 @@ public final class Nodes {
     }
 
     /** Monotonic time that stands still while this SCM is paused. */
-    long watchedNanos() {
+    public long watchedNanos() {
         return watched.nanos();
     }
 
