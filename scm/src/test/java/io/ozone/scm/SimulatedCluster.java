@@ -227,6 +227,7 @@ final class SimulatedCluster {
                 .addAllPipelines(pipelineReports(node))
                 .addAllDeletedTransactions(node.unacknowledged.keySet());
         node.replicas.keySet().forEach(id -> heartbeat.addContainers(node.report(id)));
+        node.unfinishedLogs.forEach(id -> heartbeat.addFailedPipelinesBuilder().setPipelineId(id));
         node.unacknowledged.clear();
         return heartbeat.build();
     }

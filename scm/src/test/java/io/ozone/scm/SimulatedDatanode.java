@@ -108,6 +108,8 @@ final class SimulatedDatanode {
 
     final Set<String> pipelines = new TreeSet<>();
     final Map<Long, Boolean> unacknowledged = new HashMap<>();
+    /** Ended pipelines whose logs it still applies. */
+    final Set<String> unfinishedLogs = new TreeSet<>();
     /** Copies that it was told to make. */
     final Map<Long, CopyContainerCommand> copying = new TreeMap<>();
 

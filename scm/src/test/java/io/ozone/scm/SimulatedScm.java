@@ -136,11 +136,15 @@ final class SimulatedScm implements AutoCloseable {
         return call(observer -> components.adminService.adoptContainers(request.build(), observer));
     }
 
+    void register(SimulatedDatanode node) {
+        SimulatedScm.<RegisterReply>call(observer ->
+                components.datanodeService.register(cluster.registration(node, version.clusterId()), observer));
+        node.registered = true;
+    }
+
     void beat(SimulatedDatanode node) {
         if (!node.registered) {
-            SimulatedScm.<RegisterReply>call(observer ->
-                    components.datanodeService.register(cluster.registration(node, version.clusterId()), observer));
-            node.registered = true;
+            register(node);
         }
         components.datanodeService.sendHeartbeat(
                 cluster.heartbeat(node), new Recorder<>(reply -> obey(node, reply), new AtomicReference<>()));

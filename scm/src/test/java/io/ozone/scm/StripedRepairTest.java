@@ -221,6 +221,53 @@ class StripedRepairTest {
         assertWhole(block);
     }
 
+    /** SCM looks at a moment when the members have registered, and have not yet reported their logs. */
+    @Test
+    void aContainerWithOnlyAFailedWriteIsDeletedAlthoughItsMembersRestart() {
+        BlockId block = write(10);
+        List<SimulatedDatanode> unreached = leaveOnTwoMembers(block);
+
+        for (int second = 0; second < LONG.toSeconds(); second++) {
+            unreached.forEach(scm::register);
+            scm.run();
+            scm.live(Duration.ofSeconds(1));
+        }
+
+        assertThatContainerGoesWith(block);
+    }
+
+    @Test
+    void aContainerWithOnlyAFailedWriteIsDeletedAlthoughAMemberFinishesItsLogLate() {
+        BlockId block = write(10);
+        SimulatedDatanode slow = leaveOnTwoMembers(block).get(0);
+
+        slow.unfinishedLogs.add(scm.container(block.getContainerId()).getPipelineId());
+        scm.live(LONG);
+        slow.unfinishedLogs.clear();
+
+        assertThatContainerGoesWith(block);
+    }
+
+    /** Returns the other three members, which come back without the pipeline and without a replica. */
+    private List<SimulatedDatanode> leaveOnTwoMembers(BlockId block) {
+        List<SimulatedDatanode> unreached = holders(block).stream()
+                .filter(node -> node.replicas.get(block.getContainerId()).index > 2)
+                .toList();
+        unreached.forEach(scm.cluster::die);
+        scm.live(LONG);
+        unreached.forEach(SimulatedDatanode::wipe);
+        unreached.forEach(scm.cluster::comeBack);
+        return unreached;
+    }
+
+    private void assertThatContainerGoesWith(BlockId block) {
+        scm.delete(List.of(block));
+        scm.live(LONG);
+        assertThat(scm.container(block.getContainerId()).getState())
+                .as("%s", scm.inspect(block.getContainerId()))
+                .isEqualTo(ContainerState.CONTAINER_DELETED);
+    }
+
     /** All datanodes run without their disks for a while, and report no replica of the open container. */
     @Test
     void shardsThatReturnRestoreAContainerThatWasTakenForEmpty() {

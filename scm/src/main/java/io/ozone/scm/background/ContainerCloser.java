@@ -232,15 +232,19 @@ public final class ContainerCloser {
         List<String> members =
                 pipeline.getMembersList().stream().map(Datanode::getUuid).toList();
         boolean ended = pipeline.getState() == PipelineState.PIPELINE_CLOSED;
-        boolean unwritten = ended
-                && members.stream()
-                                .filter(uuid -> !replicas.containsKey(uuid)
-                                        && watch.reportsAll(pipeline.getId(), row.getId(), uuid))
-                                .count()
-                        > members.size() / 2;
+        List<String> without =
+                members.stream().filter(uuid -> !replicas.containsKey(uuid)).toList();
+        int half = members.size() / 2;
         boolean allHeard = ended
                 && !lagging.contains(row.getId())
-                && members.stream().allMatch(uuid -> watch.lacks(pipeline.getId(), uuid));
+                && members.stream().allMatch(uuid -> watch.lacks(pipeline.getId(), uuid))
+                && (without.size() <= half || without.stream().noneMatch(uuid -> mayProveSoon(pipeline, uuid)));
+        // This comes last, so that it sees each heartbeat that has counted above.
+        boolean unwritten = ended
+                && without.stream()
+                                .filter(uuid -> watch.reportsAll(pipeline.getId(), row.getId(), uuid))
+                                .count()
+                        > half;
         if (done.size() >= row.getReplication().getCode().getData() || unwritten || allHeard) {
             ContainerReport largest = done.stream()
                     .max(Comparator.comparingLong(ContainerReport::getUsedBytes))
@@ -253,6 +257,14 @@ public final class ContainerCloser {
                             .clearLogTerm()
                             .build());
         }
+    }
+
+    /**
+     * Whether a member is about to show that it has never had a replica. After the close that would not count, and the
+     * rest of a failed write would stay a missing container. A failed disk may be replaced, and then proves nothing.
+     */
+    private boolean mayProveSoon(PipelineRow pipeline, String uuid) {
+        return nodes.mayBeApplyingLog(uuid, pipeline.getId()) && !nodes.hasFailedDisk(uuid);
     }
 
     private boolean isThere(PipelineRow pipeline, Datanode member) {
