@@ -248,6 +248,17 @@ class StripedRepairTest {
         assertThatContainerGoesWith(block);
     }
 
+    @Test
+    void aMemberThatNeverFinishesItsLogHidesNoLoss() {
+        BlockId block = write(10);
+        SimulatedDatanode stuck = leaveOnTwoMembers(block).get(0);
+
+        stuck.unfinishedLogs.add(scm.container(block.getContainerId()).getPipelineId());
+        scm.live(Duration.ofMinutes(11));
+
+        assertThat(scm.inspect(block.getContainerId()).getHealth()).isEqualTo(ContainerHealth.CONTAINER_MISSING);
+    }
+
     /** Returns the other three members, which come back without the pipeline and without a replica. */
     private List<SimulatedDatanode> leaveOnTwoMembers(BlockId block) {
         List<SimulatedDatanode> unreached = holders(block).stream()

@@ -235,10 +235,12 @@ public final class ContainerCloser {
         List<String> without =
                 members.stream().filter(uuid -> !replicas.containsKey(uuid)).toList();
         int half = members.size() / 2;
+        // After the close, nothing can prove that the container has only a failed write. It would stay missing.
         boolean allHeard = ended
                 && !lagging.contains(row.getId())
                 && members.stream().allMatch(uuid -> watch.lacks(pipeline.getId(), uuid))
-                && (without.size() <= half || without.stream().noneMatch(uuid -> mayProveSoon(pipeline, uuid)));
+                && (without.size() <= half
+                        || without.stream().noneMatch(uuid -> watch.mayReportAllSoon(pipeline.getId(), uuid)));
         // This comes last, so that it sees each heartbeat that has counted above.
         boolean unwritten = ended
                 && without.stream()
@@ -257,14 +259,6 @@ public final class ContainerCloser {
                             .clearLogTerm()
                             .build());
         }
-    }
-
-    /**
-     * Whether a member is about to show that it has never had a replica. After the close that would not count, and the
-     * rest of a failed write would stay a missing container. A failed disk may be replaced, and then proves nothing.
-     */
-    private boolean mayProveSoon(PipelineRow pipeline, String uuid) {
-        return nodes.mayBeApplyingLog(uuid, pipeline.getId()) && !nodes.hasFailedDisk(uuid);
     }
 
     private boolean isThere(PipelineRow pipeline, Datanode member) {

@@ -386,16 +386,18 @@ public final class Nodes {
         return node == null ? Set.of() : node.keptLogs;
     }
 
+    boolean hasReportedLogs(String uuid) {
+        Node node = nodes.get(uuid);
+        return node != null && node.logsReported;
+    }
+
     /** Whether the datanode has a log of this pipeline that it has not applied completely. */
     boolean hasUnappliedLog(String uuid, String pipelineId) {
         Node node = nodes.get(uuid);
-        return mayBeApplyingLog(uuid, pipelineId) || (node != null && node.keptLogs.contains(pipelineId));
-    }
-
-    /** Whether the datanode still works on its log of an ended pipeline, or has not reported its logs yet. */
-    public boolean mayBeApplyingLog(String uuid, String pipelineId) {
-        Node node = nodes.get(uuid);
-        return node != null && (!node.logsReported || node.failedPipelines.containsKey(pipelineId));
+        return node != null
+                && (!node.logsReported
+                        || node.failedPipelines.containsKey(pipelineId)
+                        || node.keptLogs.contains(pipelineId));
     }
 
     /** Notes that the members which report this new pipeline as failed could not create it. */

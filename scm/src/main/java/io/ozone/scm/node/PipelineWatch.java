@@ -57,6 +57,9 @@ public final class PipelineWatch {
 
     private record Membership(String pipelineId, String uuid) {}
 
+    /** A datanode that needs longer to apply the log of an ended pipeline is stuck. */
+    private static final Duration LONGEST_FINISH = Duration.ofMinutes(10);
+
     private final Nodes nodes;
     private final long registrationNanos;
     private final long missingNanos;
@@ -152,6 +155,19 @@ public final class PipelineWatch {
                 && !nodes.hasFailedDisk(uuid)
                 && !nodes.hasUnappliedLog(uuid, pipelineId)
                 && !nodes.keepsUnusedReplica(uuid, containerId);
+    }
+
+    /**
+     * Whether only the logs of a member that {@link #lacks} the pipeline keep it from {@link #reportsAll}, and that
+     * should pass. A failed disk or a kept log may be thrown away, and then the member proves nothing.
+     */
+    public boolean mayReportAllSoon(String pipelineId, String uuid) {
+        long now = nodes.watchedNanos();
+        long since = missingSince.getOrDefault(new Membership(pipelineId, uuid), now);
+        return !nodes.hasFailedDisk(uuid)
+                && !nodes.keptLogs(uuid).contains(pipelineId)
+                && nodes.hasUnappliedLog(uuid, pipelineId)
+                && (!nodes.hasReportedLogs(uuid) || now - since < LONGEST_FINISH.toNanos());
     }
 
     private static boolean sameRaftAddress(Datanode a, Datanode b) {
