@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -36,6 +37,7 @@ final class FakeDatanode implements AutoCloseable {
     private final Set<Long> deletedTransactions = new HashSet<>();
     private final List<Long> closeRequests = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
+    private final Set<String> registeredAt = ConcurrentHashMap.newKeySet();
     private volatile boolean stopped;
     private volatile String clusterId = "";
     private long highestTerm;
@@ -63,6 +65,10 @@ final class FakeDatanode implements AutoCloseable {
             thread.start();
         }
         return this;
+    }
+
+    boolean hasRegisteredAt(String address) {
+        return registeredAt.contains(address);
     }
 
     String uuid() {
@@ -136,6 +142,7 @@ final class FakeDatanode implements AutoCloseable {
                 if (!registered) {
                     clusterId = register(address, clusterId).getClusterId();
                     registered = true;
+                    registeredAt.add(address);
                 }
                 registered = !beat(address).getRegisterAgain();
             } catch (RuntimeException e) {

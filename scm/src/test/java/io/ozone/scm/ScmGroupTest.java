@@ -99,6 +99,11 @@ class ScmGroupTest {
         for (int i = 1; i <= 3; i++) {
             datanodes.add(new FakeDatanode(addresses, i).start());
         }
+        // An SCM that has run for a while without datanodes refuses blocks at once, and the call is not repeated.
+        for (FakeDatanode datanode : datanodes) {
+            await().atMost(TIMEOUT)
+                    .until(() -> running().mapToObj(addresses::get).allMatch(datanode::hasRegisteredAt));
+        }
     }
 
     private int leader() {
