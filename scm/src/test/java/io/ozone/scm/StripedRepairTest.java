@@ -259,6 +259,38 @@ class StripedRepairTest {
         assertThat(scm.inspect(block.getContainerId()).getHealth()).isEqualTo(ContainerHealth.CONTAINER_MISSING);
     }
 
+    /** The dead member keeps the container from closing. */
+    @Test
+    void twoWipedMembersAndADeadOneAreALossUntilItReturns() {
+        BlockId block = write(10);
+        List<SimulatedDatanode> members = holders(block);
+
+        members.subList(0, 2).forEach(SimulatedDatanode::wipe);
+        scm.cluster.die(members.get(2));
+        scm.live(LONG);
+        assertThat(scm.inspect(block.getContainerId()).getHealth()).isEqualTo(ContainerHealth.CONTAINER_MISSING);
+
+        scm.cluster.comeBack(members.get(2));
+        scm.live(LONG);
+        assertWhole(block);
+    }
+
+    @Test
+    void aReplicaThatNeverClosesHidesNoLoss() {
+        BlockId block = write(10);
+        List<SimulatedDatanode> members = holders(block);
+
+        members.subList(0, 2).forEach(SimulatedDatanode::wipe);
+        members.get(2).slowToClose = true;
+        scm.live(LONG);
+        assertThat(scm.inspect(block.getContainerId()).getHealth())
+                .isEqualTo(ContainerHealth.CONTAINER_OPEN_WITHOUT_PIPELINE);
+
+        members.get(3).replicas.get(block.getContainerId()).state = ContainerState.CONTAINER_UNHEALTHY;
+        scm.live(LONG);
+        assertThat(scm.inspect(block.getContainerId()).getHealth()).isEqualTo(ContainerHealth.CONTAINER_MISSING);
+    }
+
     /** Returns the other three members, which come back without the pipeline and without a replica. */
     private List<SimulatedDatanode> leaveOnTwoMembers(BlockId block) {
         List<SimulatedDatanode> unreached = holders(block).stream()

@@ -234,19 +234,14 @@ public final class ContainerCloser {
         boolean ended = pipeline.getState() == PipelineState.PIPELINE_CLOSED;
         List<String> without =
                 members.stream().filter(uuid -> !replicas.containsKey(uuid)).toList();
-        int half = members.size() / 2;
         // After the close, nothing can prove that the container has only a failed write. It would stay missing.
         boolean allHeard = ended
                 && !lagging.contains(row.getId())
                 && members.stream().allMatch(uuid -> watch.lacks(pipeline.getId(), uuid))
-                && (without.size() <= half
+                && (without.size() <= members.size() / 2
                         || without.stream().noneMatch(uuid -> watch.mayReportAllSoon(pipeline.getId(), uuid)));
         // This comes last, so that it sees each heartbeat that has counted above.
-        boolean unwritten = ended
-                && without.stream()
-                                .filter(uuid -> watch.reportsAll(pipeline.getId(), row.getId(), uuid))
-                                .count()
-                        > half;
+        boolean unwritten = ended && watch.provesUnwritten(pipeline, row.getId(), without);
         if (done.size() >= row.getReplication().getCode().getData() || unwritten || allHeard) {
             ContainerReport largest = done.stream()
                     .max(Comparator.comparingLong(ContainerReport::getUsedBytes))
@@ -268,21 +263,17 @@ public final class ContainerCloser {
 
     private void withoutPipeline(ContainerRow row, PipelineRow pipeline, Map<String, ContainerReport> replicas) {
         Optional<ContainerReport> quasiClosed = furthest(replicas.values(), ContainerState.CONTAINER_QUASI_CLOSED);
-        List<Datanode> empty = pipeline.getMembersList().stream()
-                .filter(member -> !replicas.containsKey(member.getUuid()))
+        List<String> empty = pipeline.getMembersList().stream()
+                .map(Datanode::getUuid)
+                .filter(uuid -> !replicas.containsKey(uuid))
                 .toList();
-        long without = empty.stream()
-                .filter(member -> watch.reportsAll(pipeline.getId(), row.getId(), member.getUuid()))
-                .count();
-        if (without > pipeline.getMembersCount() / 2) {
-            // A majority has no replica, so no write was ever acknowledged: any replica is complete.
+        if (watch.provesUnwritten(pipeline, row.getId(), empty)) {
+            // Without an acknowledged write, any replica is complete.
             apply(row.getId(), ContainerEvent.CLOSE, quasiClosed.orElse(ContainerReport.getDefaultInstance()));
             space.container(row.getId()).ifPresent(closed -> closed(closed, replicas));
             return;
         }
-        boolean awaited = empty.stream()
-                .map(Datanode::getUuid)
-                .anyMatch(uuid -> nodes.healthy(uuid) && !watch.lacks(pipeline.getId(), uuid));
+        boolean awaited = empty.stream().anyMatch(uuid -> nodes.healthy(uuid) && !watch.lacks(pipeline.getId(), uuid));
         if (quasiClosed.isPresent() && !awaited) {
             apply(row.getId(), ContainerEvent.QUASI_CLOSE, ContainerReport.getDefaultInstance());
             space.container(row.getId()).ifPresent(quasi -> quasiClosed(quasi, nodes.replicas(row.getId())));

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Judges containers by their rows, their replicas, the state of their datanodes and the placement policy. */
 public final class HealthCheck {
@@ -111,20 +112,7 @@ public final class HealthCheck {
                     "SCM closes the container");
         }
         if (Schemes.isStriped(row.getReplication())) {
-            List<Replica> lost = replicas.stream()
-                    .filter(replica -> !replica.isReachable() || replica.state() == ContainerState.CONTAINER_UNHEALTHY)
-                    .toList();
-            return lost.size() > row.getReplication().getCode().getParity()
-                    ? Verdict.of(
-                            ContainerHealth.CONTAINER_MISSING,
-                            "more of its replicas than it has parity are damaged or on dead datanodes: " + names(lost),
-                            "Start these datanodes with their disks")
-                    : lost.isEmpty()
-                            ? judgeMembers(row, served)
-                            : Verdict.of(
-                                    ContainerHealth.CONTAINER_OPEN_UNHEALTHY,
-                                    "the replica at " + names(lost) + " is lost",
-                                    "SCM closes the container, and then has it computed");
+            return writableStriped(row, replicas, served);
         }
         if (!served && areAllDamaged(replicas)) {
             return ClosedCheck.lost(row, replicas);
@@ -136,6 +124,50 @@ public final class HealthCheck {
                         ContainerHealth.CONTAINER_OPEN_UNHEALTHY,
                         "the replica at " + names(damaged) + " is damaged",
                         "SCM closes the container, and then has it copied");
+    }
+
+    private Verdict writableStriped(ContainerRow row, List<Replica> replicas, boolean served) {
+        List<Replica> lost = replicas.stream()
+                .filter(replica -> !replica.isReachable() || replica.state() == ContainerState.CONTAINER_UNHEALTHY)
+                .toList();
+        // With a dead member or a replica that does not close, the container never gets to StripedCheck.
+        List<String> emptied = served || replicas.isEmpty() ? List.of() : emptiedMembers(row, replicas);
+        if (lost.size() + emptied.size() > row.getReplication().getCode().getParity()) {
+            return Verdict.of(
+                    ContainerHealth.CONTAINER_MISSING,
+                    "more of its replicas than it has parity are damaged, absent or on dead datanodes: "
+                            + Stream.concat(
+                                            lost.stream().map(Replica::describe),
+                                            emptied.stream().map(nodes::name))
+                                    .collect(Collectors.joining(", ")),
+                    "Start these datanodes with their disks. If they are lost, Recon shows whether keys are affected");
+        }
+        return lost.isEmpty()
+                ? judgeMembers(row, served)
+                : Verdict.of(
+                        ContainerHealth.CONTAINER_OPEN_UNHEALTHY,
+                        "the replica at " + names(lost) + " is lost",
+                        "SCM closes the container, and then has it computed");
+    }
+
+    /** Members that have ended the pipeline without a replica, unless so many have that nothing was acknowledged. */
+    private List<String> emptiedMembers(ContainerRow row, List<Replica> replicas) {
+        String pipelineId = row.getPipelineId();
+        List<String> emptied = membersWithoutReplica(row, replicas)
+                .filter(uuid -> watch.lacks(pipelineId, uuid) && !watch.mayReportAllSoon(pipelineId, uuid))
+                .toList();
+        boolean unwritten = space.pipeline(pipelineId)
+                .filter(pipeline -> watch.provesUnwritten(pipeline, row.getId(), emptied))
+                .isPresent();
+        return unwritten ? List.of() : emptied;
+    }
+
+    private Stream<String> membersWithoutReplica(ContainerRow row, List<Replica> replicas) {
+        return space.pipeline(row.getPipelineId()).stream()
+                .flatMap(pipeline -> pipeline.getMembersList().stream())
+                .map(Datanode::getUuid)
+                .filter(uuid ->
+                        replicas.stream().noneMatch(replica -> replica.uuid().equals(uuid)));
     }
 
     /** Also without any replica: the next write gets too few, and a later loss would hide whether there was one. */
@@ -156,11 +188,7 @@ public final class HealthCheck {
 
     /** Members of the container's pipeline that have reported no replica, and may have one. */
     private List<String> unheardMembers(ContainerRow row, List<Replica> replicas) {
-        return space.pipeline(row.getPipelineId()).stream()
-                .flatMap(pipeline -> pipeline.getMembersList().stream())
-                .map(Datanode::getUuid)
-                .filter(uuid ->
-                        replicas.stream().noneMatch(replica -> replica.uuid().equals(uuid)))
+        return membersWithoutReplica(row, replicas)
                 .filter(uuid -> nodes.health(uuid).orElse(NodeHealth.DEAD) == NodeHealth.DEAD
                         || nodes.hasFailedDisk(uuid)
                         || nodes.keptLogs(uuid).contains(row.getPipelineId()))

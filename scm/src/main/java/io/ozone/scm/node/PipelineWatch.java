@@ -157,6 +157,14 @@ public final class PipelineWatch {
                 && !nodes.keepsUnusedReplica(uuid, containerId);
     }
 
+    /** Whether most members are known to have no replica, so that no write to the container was acknowledged. */
+    public boolean provesUnwritten(PipelineRow pipeline, long containerId, List<String> membersWithoutReplica) {
+        long proven = membersWithoutReplica.stream()
+                .filter(uuid -> reportsAll(pipeline.getId(), containerId, uuid))
+                .count();
+        return proven > pipeline.getMembersCount() / 2;
+    }
+
     /**
      * Whether only the logs of a member that {@link #lacks} the pipeline keep it from {@link #reportsAll}, and that
      * should pass. A failed disk or a kept log may be thrown away, and then the member proves nothing.
