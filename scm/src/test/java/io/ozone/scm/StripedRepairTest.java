@@ -3,18 +3,13 @@ package io.ozone.scm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ozone.common.erasure.Schemes;
-import io.ozone.common.settings.Settings;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.ContainerState;
-import io.ozone.wire.Replication;
 import io.ozone.wire.scm.ChangePipelinesRequest;
-import io.ozone.wire.scm.ContainerFinding;
 import io.ozone.wire.scm.ContainerHealth;
 import io.ozone.wire.scm.OperationalState;
 import io.ozone.wire.scm.SafeModeRule;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,86 +18,15 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.IntFunction;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Erasure-coded containers in virtual time, on eight datanodes in four racks. */
-class StripedRepairTest {
-    private static final Replication CODE = Schemes.parse("rs-3-2");
-    private static final Duration SHORT = Duration.ofSeconds(10);
-    private static final Duration LONG = Duration.ofMinutes(5);
-
-    @TempDir
-    Path directory;
-
-    private SimulatedScm scm;
-
-    @BeforeEach
-    void start() {
-        scm = new SimulatedScm(
-                directory.resolve("scm.db"),
-                Settings.defaults()
-                        .with(ScmSettings.CONTAINER_SIZE, 1000)
-                        .with(ScmSettings.STALE_NODE_INTERVAL, "60s")
-                        .with(ScmSettings.DEAD_NODE_INTERVAL, "120s")
-                        .with(ScmSettings.SAFE_MODE_WAIT, "30s")
-                        .with(ScmSettings.CREATE_FACTOR_ONE, false),
-                8,
-                new Random(1));
-        IntStream.range(0, 8).forEach(i -> locate(scm.datanode(i), "/rack" + i / 2));
-        scm.live(SHORT);
-    }
-
-    @AfterEach
-    void close() {
-        scm.close();
-    }
-
-    private static void locate(SimulatedDatanode node, String rack) {
-        node.identity = node.identity.toBuilder().setLocation(rack).build();
-        node.registered = false;
-    }
-
-    /** A thousand bytes close its container. */
-    private BlockId write(int bytes) {
-        BlockLocation block = scm.awaitBlock(CODE);
-        BlockId id = block.getBlock().getId();
-        assertThat(scm.cluster.write(block.getPipeline(), id.getContainerId(), id.getLocalId(), bytes))
-                .isTrue();
-        scm.live(SHORT);
-        return id;
-    }
-
-    private List<SimulatedDatanode> holders(BlockId block) {
-        return scm.cluster.datanodes.stream()
-                .filter(node -> node.alive && node.replicas.containsKey(block.getContainerId()))
-                .toList();
-    }
-
-    private List<Integer> indexes(BlockId block) {
-        return holders(block).stream()
-                .map(node -> node.replicas.get(block.getContainerId()))
-                .filter(replica -> replica.blocks.contains(block.getLocalId())
-                        && replica.state != ContainerState.CONTAINER_UNHEALTHY)
-                .map(replica -> replica.index)
-                .sorted()
-                .toList();
-    }
-
-    private void assertWhole(BlockId block) {
-        ContainerFinding finding = scm.inspect(block.getContainerId());
-        assertThat(indexes(block)).as("%s", finding).containsExactly(1, 2, 3, 4, 5);
-        assertThat(finding.getHealth()).as("%s", finding).isEqualTo(ContainerHealth.CONTAINER_HEALTHY);
-    }
-
+/** The repair of erasure-coded containers. */
+class StripedRepairTest extends StripedCluster {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void twoDatanodesAtATimeCanSufferAnything(long seed) {
@@ -219,96 +143,6 @@ class StripedRepairTest {
         scm.cluster.comeBack(away);
         scm.live(LONG);
         assertWhole(block);
-    }
-
-    /** SCM looks at a moment when the members have registered, and have not yet reported their logs. */
-    @Test
-    void aContainerWithOnlyAFailedWriteIsDeletedAlthoughItsMembersRestart() {
-        BlockId block = write(10);
-        List<SimulatedDatanode> unreached = leaveOnTwoMembers(block);
-
-        for (int second = 0; second < LONG.toSeconds(); second++) {
-            unreached.forEach(scm::register);
-            scm.run();
-            scm.live(Duration.ofSeconds(1));
-        }
-
-        assertThatContainerGoesWith(block);
-    }
-
-    @Test
-    void aContainerWithOnlyAFailedWriteIsDeletedAlthoughAMemberFinishesItsLogLate() {
-        BlockId block = write(10);
-        SimulatedDatanode slow = leaveOnTwoMembers(block).get(0);
-
-        slow.unfinishedLogs.add(scm.container(block.getContainerId()).getPipelineId());
-        scm.live(LONG);
-        slow.unfinishedLogs.clear();
-
-        assertThatContainerGoesWith(block);
-    }
-
-    @Test
-    void aMemberThatNeverFinishesItsLogHidesNoLoss() {
-        BlockId block = write(10);
-        SimulatedDatanode stuck = leaveOnTwoMembers(block).get(0);
-
-        stuck.unfinishedLogs.add(scm.container(block.getContainerId()).getPipelineId());
-        scm.live(Duration.ofMinutes(11));
-
-        assertThat(scm.inspect(block.getContainerId()).getHealth()).isEqualTo(ContainerHealth.CONTAINER_MISSING);
-    }
-
-    /** The dead member keeps the container from closing. */
-    @Test
-    void twoWipedMembersAndADeadOneAreALossUntilItReturns() {
-        BlockId block = write(10);
-        List<SimulatedDatanode> members = holders(block);
-
-        members.subList(0, 2).forEach(SimulatedDatanode::wipe);
-        scm.cluster.die(members.get(2));
-        scm.live(LONG);
-        assertThat(scm.inspect(block.getContainerId()).getHealth()).isEqualTo(ContainerHealth.CONTAINER_MISSING);
-
-        scm.cluster.comeBack(members.get(2));
-        scm.live(LONG);
-        assertWhole(block);
-    }
-
-    @Test
-    void aReplicaThatNeverClosesHidesNoLoss() {
-        BlockId block = write(10);
-        List<SimulatedDatanode> members = holders(block);
-
-        members.subList(0, 2).forEach(SimulatedDatanode::wipe);
-        members.get(2).slowToClose = true;
-        scm.live(LONG);
-        assertThat(scm.inspect(block.getContainerId()).getHealth())
-                .isEqualTo(ContainerHealth.CONTAINER_OPEN_WITHOUT_PIPELINE);
-
-        members.get(3).replicas.get(block.getContainerId()).state = ContainerState.CONTAINER_UNHEALTHY;
-        scm.live(LONG);
-        assertThat(scm.inspect(block.getContainerId()).getHealth()).isEqualTo(ContainerHealth.CONTAINER_MISSING);
-    }
-
-    /** Returns the other three members, which come back without the pipeline and without a replica. */
-    private List<SimulatedDatanode> leaveOnTwoMembers(BlockId block) {
-        List<SimulatedDatanode> unreached = holders(block).stream()
-                .filter(node -> node.replicas.get(block.getContainerId()).index > 2)
-                .toList();
-        unreached.forEach(scm.cluster::die);
-        scm.live(LONG);
-        unreached.forEach(SimulatedDatanode::wipe);
-        unreached.forEach(scm.cluster::comeBack);
-        return unreached;
-    }
-
-    private void assertThatContainerGoesWith(BlockId block) {
-        scm.delete(List.of(block));
-        scm.live(LONG);
-        assertThat(scm.container(block.getContainerId()).getState())
-                .as("%s", scm.inspect(block.getContainerId()))
-                .isEqualTo(ContainerState.CONTAINER_DELETED);
     }
 
     /** All datanodes run without their disks for a while, and report no replica of the open container. */

@@ -242,7 +242,8 @@ public final class ContainerCloser {
                         || without.stream().noneMatch(uuid -> watch.mayReportAllSoon(pipeline.getId(), uuid)));
         // This comes last, so that it sees each heartbeat that has counted above.
         boolean unwritten = ended && watch.provesUnwritten(pipeline, row.getId(), without);
-        if (done.size() >= row.getReplication().getCode().getData() || unwritten || allHeard) {
+        int needed = row.getReplication().getCode().getData();
+        if (done.size() >= needed || unwritten || allHeard || (ended && canBeRepaired(replicas, needed))) {
             ContainerReport largest = done.stream()
                     .max(Comparator.comparingLong(ContainerReport::getUsedBytes))
                     .orElse(ContainerReport.getDefaultInstance());
@@ -254,6 +255,23 @@ public final class ContainerCloser {
                             .clearLogTerm()
                             .build());
         }
+    }
+
+    /** Damaged and incomplete replicas are sources too. Repair must not wait for a member that may never return. */
+    private boolean canBeRepaired(Map<String, ContainerReport> replicas, int needed) {
+        List<ContainerReport> live = replicas.entrySet().stream()
+                .filter(replica -> nodes.healthy(replica.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
+        long settled = live.stream()
+                .filter(ContainerCloser::hasEnded)
+                .filter(replica ->
+                        replica.getState() != ContainerState.CONTAINER_QUASI_CLOSED || replica.getIncomplete())
+                .count();
+        // The row takes its size from a whole replica, if there will be one.
+        return settled >= needed
+                && (settled == live.size()
+                        || furthest(live, ContainerState.CONTAINER_CLOSED).isPresent());
     }
 
     private boolean isThere(PipelineRow pipeline, Datanode member) {

@@ -78,7 +78,8 @@ public final class ClosingProof {
                 .filter(pipeline -> !pipeline.isEmpty())
                 .findFirst()
                 .map(pipeline -> row.getOriginsList().stream()
-                        .filter(member -> !writers.contains(member) && watch.reportsAll(pipeline, row.getId(), member))
+                        .filter(member ->
+                                !writers.contains(member) && watch.wroteNothing(pipeline, row.getId(), member))
                         .toList())
                 .orElse(List.of());
     }

@@ -89,7 +89,7 @@ public final class HealthCheck {
                 .filter(pipeline -> pipeline.getState() != PipelineState.PIPELINE_CLOSED)
                 .isPresent();
         List<String> unheard = unheardMembers(row, replicas);
-        if (mayHaveOnlyCopies(row, replicas, unheard)) {
+        if (mayHaveOnlyCopies(row, replicas, unheard, served)) {
             return Verdict.of(
                     ContainerHealth.CONTAINER_MISSING,
                     "it can't be read, and may have been written on datanodes that are dead or have a failed disk"
@@ -154,12 +154,13 @@ public final class HealthCheck {
     private List<String> emptiedMembers(ContainerRow row, List<Replica> replicas) {
         String pipelineId = row.getPipelineId();
         List<String> emptied = membersWithoutReplica(row, replicas)
-                .filter(uuid -> watch.lacks(pipelineId, uuid) && !watch.mayReportAllSoon(pipelineId, uuid))
+                .filter(uuid -> watch.lacks(pipelineId, uuid))
                 .toList();
         boolean unwritten = space.pipeline(pipelineId)
                 .filter(pipeline -> watch.provesUnwritten(pipeline, row.getId(), emptied))
                 .isPresent();
-        return unwritten ? List.of() : emptied;
+        boolean awaited = emptied.stream().anyMatch(uuid -> watch.mayReportAllSoon(pipelineId, uuid));
+        return unwritten || awaited ? List.of() : emptied;
     }
 
     private Stream<String> membersWithoutReplica(ContainerRow row, List<Replica> replicas) {
@@ -191,7 +192,8 @@ public final class HealthCheck {
         return membersWithoutReplica(row, replicas)
                 .filter(uuid -> nodes.health(uuid).orElse(NodeHealth.DEAD) == NodeHealth.DEAD
                         || nodes.hasFailedDisk(uuid)
-                        || nodes.keptLogs(uuid).contains(row.getPipelineId()))
+                        || nodes.keptLogs(uuid).contains(row.getPipelineId())
+                        || watch.isStuckInLog(row.getPipelineId(), uuid))
                 .toList();
     }
 
@@ -199,7 +201,8 @@ public final class HealthCheck {
      * Containers are created in advance, so many are never written. A write is acknowledged only by a majority of the
      * members, or by all of an erasure code; when fewer may have a replica, nothing is missing.
      */
-    private static boolean mayHaveOnlyCopies(ContainerRow row, List<Replica> replicas, List<String> unheard) {
+    private static boolean mayHaveOnlyCopies(
+            ContainerRow row, List<Replica> replicas, List<String> unheard, boolean served) {
         int factor = row.getReplication().getFactor();
         int holders = replicas.size() + unheard.size();
         if (unheard.isEmpty()) {
@@ -211,7 +214,9 @@ public final class HealthCheck {
         long readable = replicas.stream()
                 .filter(replica -> replica.isReachable() && !replica.isDamaged())
                 .count();
-        return readable < row.getReplication().getCode().getData() && (holders >= factor || !replicas.isEmpty());
+        // As in ContainerCloser, only a majority without a replica proves it: a few may have lost their disks.
+        boolean mayBeWritten = !replicas.isEmpty() || holders >= factor || (!served && factor - holders <= factor / 2);
+        return readable < row.getReplication().getCode().getData() && mayBeWritten;
     }
 
     /** Or on dead datanodes. Such a container never closes. */

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -389,6 +390,17 @@ public final class Nodes {
     boolean hasReportedLogs(String uuid) {
         Node node = nodes.get(uuid);
         return node != null && node.logsReported;
+    }
+
+    /** Tests a condition on one state of a datanode, and not on parts of two heartbeats. */
+    boolean holdsBetweenReports(String uuid, BooleanSupplier condition) {
+        Node node = nodes.get(uuid);
+        if (node == null) {
+            return false;
+        }
+        synchronized (node) {
+            return condition.getAsBoolean() && node.equals(nodes.get(uuid));
+        }
     }
 
     /** Whether the datanode has a log of this pipeline that it has not applied completely. */

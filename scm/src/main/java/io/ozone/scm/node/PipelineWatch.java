@@ -2,6 +2,7 @@ package io.ozone.scm.node;
 
 import io.ozone.common.erasure.Schemes;
 import io.ozone.wire.Datanode;
+import io.ozone.wire.scm.ContainerReport;
 import io.ozone.wire.scm.OperationalState;
 import io.ozone.wire.scm.PipelineRow;
 import java.time.Duration;
@@ -146,27 +147,37 @@ public final class PipelineWatch {
     }
 
     /**
-     * Whether a member has ended the pipeline and reports all that it wrote there. With a failed disk it may have
-     * replicas that it can't report, and with an unfinished log replicas that it has not made yet. Its own replica may
-     * also be unused beside a copy of another member's.
+     * Whether a member has ended the pipeline without writing a replica. With a failed disk it may have replicas that it
+     * can't report, and with an unfinished log replicas that it has not made yet. Its own replica may also be unused
+     * beside a copy of another member's.
      */
-    public boolean reportsAll(String pipelineId, long containerId, String uuid) {
+    public boolean wroteNothing(String pipelineId, long containerId, String uuid) {
+        // One heartbeat can bring back a disk and its replicas, after the caller has listed the replicas.
         return lacks(pipelineId, uuid)
-                && !nodes.hasFailedDisk(uuid)
-                && !nodes.hasUnappliedLog(uuid, pipelineId)
-                && !nodes.keepsUnusedReplica(uuid, containerId);
+                && nodes.holdsBetweenReports(
+                        uuid,
+                        () -> !hasOwnReplica(containerId, uuid)
+                                && !nodes.hasFailedDisk(uuid)
+                                && !nodes.hasUnappliedLog(uuid, pipelineId)
+                                && !nodes.keepsUnusedReplica(uuid, containerId));
+    }
+
+    private boolean hasOwnReplica(long containerId, String uuid) {
+        ContainerReport replica = nodes.replicas(containerId).get(uuid);
+        return replica != null
+                && (replica.getOrigin().isEmpty() || replica.getOrigin().equals(uuid));
     }
 
     /** Whether most members are known to have no replica, so that no write to the container was acknowledged. */
     public boolean provesUnwritten(PipelineRow pipeline, long containerId, List<String> membersWithoutReplica) {
         long proven = membersWithoutReplica.stream()
-                .filter(uuid -> reportsAll(pipeline.getId(), containerId, uuid))
+                .filter(uuid -> wroteNothing(pipeline.getId(), containerId, uuid))
                 .count();
         return proven > pipeline.getMembersCount() / 2;
     }
 
     /**
-     * Whether only the logs of a member that {@link #lacks} the pipeline keep it from {@link #reportsAll}, and that
+     * Whether only the logs of a member that {@link #lacks} the pipeline keep it from {@link #wroteNothing}, and that
      * should pass. A failed disk or a kept log may be thrown away, and then the member proves nothing.
      */
     public boolean mayReportAllSoon(String pipelineId, String uuid) {
@@ -176,6 +187,13 @@ public final class PipelineWatch {
                 && !nodes.keptLogs(uuid).contains(pipelineId)
                 && nodes.hasUnappliedLog(uuid, pipelineId)
                 && (!nodes.hasReportedLogs(uuid) || now - since < LONGEST_FINISH.toNanos());
+    }
+
+    /** Whether a member has ended the pipeline, and is no longer expected to apply the rest of its log. */
+    public boolean isStuckInLog(String pipelineId, String uuid) {
+        return nodes.hasUnappliedLog(uuid, pipelineId)
+                && lacks(pipelineId, uuid)
+                && !mayReportAllSoon(pipelineId, uuid);
     }
 
     private static boolean sameRaftAddress(Datanode a, Datanode b) {

@@ -52,6 +52,24 @@ class NodesTest {
         assertThat(nodes.reportedMillis("dn2", 1)).isZero();
     }
 
+    /** A heartbeat can arrive after the caller has listed the members without a replica. */
+    @Test
+    void aMemberThatReportsItsOwnReplicaHasWrittenIt() {
+        PipelineWatch watch = new PipelineWatch(nodes, Duration.ZERO, Duration.ZERO);
+        nodes.register(RegisterRequest.newBuilder()
+                .setDatanode(Datanode.newBuilder().setUuid("dn1"))
+                .build());
+        nodes.heartbeat(Heartbeat.newBuilder()
+                .setDatanodeUuid("dn1")
+                .addContainers(report(1))
+                .addContainers(ContainerReport.newBuilder().setContainerId(2).setOrigin("dn2"))
+                .build());
+
+        assertThat(watch.wroteNothing("ended", 1, "dn1")).isFalse();
+        assertThat(watch.wroteNothing("ended", 2, "dn1")).as("a copy").isTrue();
+        assertThat(watch.wroteNothing("ended", 3, "dn1")).isTrue();
+    }
+
     /** A call that has timed out can still arrive, after later ones. */
     @Test
     void aLateReportDoesNotBringADeletedReplicaBack() {
