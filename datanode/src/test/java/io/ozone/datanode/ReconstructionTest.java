@@ -61,6 +61,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The last of six datanodes computes the second index of a container. Tests restart it, so they run in turn. */
 @Execution(ExecutionMode.SAME_THREAD)
@@ -497,6 +499,38 @@ class ReconstructionTest {
                 .ignoreExceptions()
                 .until(() -> read(INDEX - 1, 3)
                         .equals(shards(3, LENGTHS.get(2), false).get(INDEX - 1).getData()));
+    }
+
+    /** A mended index would be taken for a witness that the block was never acknowledged. */
+    @ParameterizedTest
+    @CsvSource({"2, CONTAINER_CLOSED", "3, CONTAINER_UNHEALTHY"})
+    void anIndexThatLacksABlockIsMendedOnlyIfAnIntactIndexLacksItToo(int damaged, ContainerState expected)
+            throws IOException {
+        List<WriteRequest> shards = shards(8, 900_000, false);
+        write(List.of(shards.get(0), shards.get(2)));
+        fillAndClose();
+        for (int i = 0; i < damaged; i++) {
+            int index = List.of(INDEX, 4, 5).get(i);
+            damage(index, 3 - i);
+            nodes.scm.send(
+                    nodes.server(index - 1).uuid(),
+                    DatanodeCommand.newBuilder()
+                            .setReconcileContainer(ReconcileContainerCommand.newBuilder()
+                                    .setContainerId(container)
+                                    .setCode(CODE.getCode()))
+                            .build());
+            ContainerLifeTest.awaitState(nodes, index - 1, container, ContainerState.CONTAINER_UNHEALTHY);
+        }
+
+        // A command is dropped while the one before it still runs. Each ends with a report.
+        String uuid = nodes.server(INDEX - 1).uuid();
+        long reports = nodes.scm.reports(uuid, container);
+        Datanodes.await().until(() -> {
+            reconcile(INDEX - 1, false);
+            return nodes.scm.reports(uuid, container) > reports + 2;
+        });
+
+        ContainerLifeTest.awaitState(nodes, INDEX - 1, container, expected);
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.ozone.wire.BlockId;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.scm.ContainerHealth;
+import io.ozone.wire.scm.OperationalState;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -105,14 +106,48 @@ class EndedPipelineTest extends StripedCluster {
         List<SimulatedDatanode> members = holders(block);
 
         scm.cluster.die(members.get(0));
-        for (SimulatedDatanode member : members.subList(1, 3)) {
-            SimulatedDatanode.Replica replica = member.replicas.get(block.getContainerId());
-            replica.state = ContainerState.CONTAINER_QUASI_CLOSED;
-            replica.incomplete = true;
-        }
+        members.subList(1, 3).forEach(member -> endWithoutLog(member, block));
         scm.live(LONG.multipliedBy(2));
 
         assertWhole(block);
+    }
+
+    @Test
+    void withOnlyIncompleteReplicasAContainerIsAtRiskAndWaitsForAWholeOne() {
+        BlockId block = write(10);
+        List<SimulatedDatanode> members = holders(block);
+        members.subList(0, 2).forEach(scm.cluster::die);
+        members.subList(2, 5).forEach(member -> endWithoutLog(member, block));
+        scm.live(LONG);
+        assertThat(scm.inspect(block.getContainerId()).getHealth()).isEqualTo(ContainerHealth.CONTAINER_UNHEALTHY);
+
+        members.subList(0, 2).forEach(scm.cluster::comeBack);
+        scm.live(LONG);
+
+        assertThat(scm.container(block.getContainerId()).getUsedBytes()).isPositive();
+    }
+
+    @Test
+    void aDatanodeStaysWhileTheLogOfItsEmptyReplicaMayHaveALostShard() {
+        BlockId block = write(1000);
+        List<SimulatedDatanode> members = holders(block);
+        members.forEach(member -> endWithoutLog(member, block));
+        members.forEach(member -> member.stalled = true);
+        members.subList(0, 3)
+                .forEach(member ->
+                        member.replicas.get(block.getContainerId()).blocks.clear());
+        scm.live(SHORT);
+
+        scm.setState(members.get(0), OperationalState.DECOMMISSIONING);
+        scm.live(LONG);
+
+        assertThat(scm.datanodes()).anyMatch(info -> info.getOperationalState() == OperationalState.DECOMMISSIONING);
+    }
+
+    private static void endWithoutLog(SimulatedDatanode member, BlockId block) {
+        SimulatedDatanode.Replica replica = member.replicas.get(block.getContainerId());
+        replica.state = ContainerState.CONTAINER_QUASI_CLOSED;
+        replica.incomplete = true;
     }
 
     @Test

@@ -90,7 +90,8 @@ final class Merge {
                         own.hasNext() && own.peek().localId() == localId
                                 ? Optional.of(own.peek().block())
                                 : Optional.empty(),
-                        having);
+                        having,
+                        lists);
                 for (BlockList list : having) {
                     if (!peers.advance(list)) {
                         lists.remove(list);
@@ -124,8 +125,8 @@ final class Merge {
         return vouched ? Outcome.LIKE_INTACT : complete ? Outcome.LIKE_PEERS : Outcome.INCOMPLETE;
     }
 
-    private void merge(long localId, Optional<BlockRow> own, List<BlockList> listing) throws IOException {
-
+    private void merge(long localId, Optional<BlockRow> own, List<BlockList> listing, List<BlockList> all)
+            throws IOException {
         boolean contested = own.filter(BlockRow::getContested).isPresent() || BlockList.isContested(listing);
         List<BlockList> having = listing.stream()
                 .filter(list ->
@@ -147,7 +148,6 @@ final class Merge {
             }
         } else if (contested || !DeletedBlocks.contains(container, localId)) {
             List<ShardSource> holders = having.stream().map(BlockList::source).toList();
-            // With fewer shards the block is the rest of a failed write, unless a peer knows that it is lost.
             Optional<BlockRow> row = Optional.empty();
             if (peers.suffice(holders)) {
                 detach();
@@ -162,6 +162,9 @@ final class Merge {
             if (row.isEmpty() && listing.stream().anyMatch(list -> list.entry().getLost())) {
                 detach();
                 complete &= BlockChanges.markLost(container, localId);
+            } else if (row.isEmpty() && !holders.isEmpty() && container.isDamaged()) {
+                // Only an intact index without the block shows that it is the rest of a failed write.
+                complete &= all.stream().anyMatch(list -> list.isIntact() && !listing.contains(list));
             }
         }
     }

@@ -259,19 +259,14 @@ public final class ContainerCloser {
 
     /** Damaged and incomplete replicas are sources too. Repair must not wait for a member that may never return. */
     private boolean canBeRepaired(Map<String, ContainerReport> replicas, int needed) {
-        List<ContainerReport> live = replicas.entrySet().stream()
+        long sources = replicas.entrySet().stream()
                 .filter(replica -> nodes.healthy(replica.getKey()))
                 .map(Map.Entry::getValue)
-                .toList();
-        long settled = live.stream()
-                .filter(ContainerCloser::hasEnded)
-                .filter(replica ->
-                        replica.getState() != ContainerState.CONTAINER_QUASI_CLOSED || replica.getIncomplete())
+                .filter(replica -> hasEnded(replica) && !replica.getDiskFailed())
                 .count();
-        // The row takes its size from a whole replica, if there will be one.
-        return settled >= needed
-                && (settled == live.size()
-                        || furthest(live, ContainerState.CONTAINER_CLOSED).isPresent());
+        // The row takes its size from a whole replica, and no repair starts without one.
+        return sources >= needed
+                && furthest(replicas.values(), ContainerState.CONTAINER_CLOSED).isPresent();
     }
 
     private boolean isThere(PipelineRow pipeline, Datanode member) {

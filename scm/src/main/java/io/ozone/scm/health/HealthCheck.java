@@ -142,6 +142,16 @@ public final class HealthCheck {
                                     .collect(Collectors.joining(", ")),
                     "Start these datanodes with their disks. If they are lost, Recon shows whether keys are affected");
         }
+        List<Replica> online = replicas.stream().filter(Replica::isOnline).toList();
+        if (!served
+                && online.size() >= row.getReplication().getCode().getData()
+                && online.stream()
+                        .noneMatch(one -> one.isClosing() || one.state() == ContainerState.CONTAINER_CLOSED)) {
+            return Verdict.of(
+                    ContainerHealth.CONTAINER_UNHEALTHY,
+                    "none of its replicas is whole",
+                    "Start dead datanodes, and mount failed disks again. Restore the keys that still can't be read from a backup");
+        }
         return lost.isEmpty()
                 ? judgeMembers(row, served)
                 : Verdict.of(

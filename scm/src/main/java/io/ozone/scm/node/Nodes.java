@@ -38,7 +38,7 @@ import org.roaringbitmap.longlong.Roaring64Bitmap;
  * The datanodes that have registered since this SCM started: their health, replicas and pipelines.
  *
  * <p>Health is derived from the age of the last heartbeat, without the time during which this SCM was paused. Reports
- * of one datanode are applied one at a time. Readers never block, so they can see a report half applied.
+ * of one datanode are applied one at a time. Most readers take no lock, so they can see a report half applied.
  */
 public final class Nodes {
     /** While a cluster starts, its datanodes register within this time of each other. */

@@ -342,8 +342,12 @@ final class ReleaseCheck {
                                 .anyMatch(replica -> replica.uuid().equals(datanode.getUuid())));
     }
 
+    /** The log of an open or incomplete replica may have blocks that its report does not count. */
     private static boolean mayHaveBlocks(Replica replica) {
-        return replica.report().getKeyCount() > 0 || replica.isDamaged();
+        return replica.report().getKeyCount() > 0
+                || replica.isDamaged()
+                || replica.isWritable()
+                || replica.report().getIncomplete();
     }
 
     private static Optional<ContainerFinding> finding(
