@@ -501,11 +501,10 @@ class ReconstructionTest {
                         .equals(shards(3, LENGTHS.get(2), false).get(INDEX - 1).getData()));
     }
 
-    /** A mended index would be taken for a witness that the block was never acknowledged. */
+    /** Without the mark, it would be taken for a witness that the block was never acknowledged. */
     @ParameterizedTest
-    @CsvSource({"2, CONTAINER_CLOSED", "3, CONTAINER_UNHEALTHY"})
-    void anIndexThatLacksABlockIsMendedOnlyIfAnIntactIndexLacksItToo(int damaged, ContainerState expected)
-            throws IOException {
+    @CsvSource({"2, 0", "3, 1"})
+    void aMendedIndexReportsABlockAsLostUnlessAnIntactIndexLacksItToo(int damaged, int lost) throws IOException {
         List<WriteRequest> shards = shards(8, 900_000, false);
         write(List.of(shards.get(0), shards.get(2)));
         fillAndClose();
@@ -522,15 +521,13 @@ class ReconstructionTest {
             ContainerLifeTest.awaitState(nodes, index - 1, container, ContainerState.CONTAINER_UNHEALTHY);
         }
 
-        // A command is dropped while the one before it still runs. Each ends with a report.
-        String uuid = nodes.server(INDEX - 1).uuid();
-        long reports = nodes.scm.reports(uuid, container);
+        // A command is dropped while the one before it still runs.
         Datanodes.await().until(() -> {
             reconcile(INDEX - 1, false);
-            return nodes.scm.reports(uuid, container) > reports + 2;
+            return report(INDEX).getState() == ContainerState.CONTAINER_CLOSED;
         });
 
-        ContainerLifeTest.awaitState(nodes, INDEX - 1, container, expected);
+        assertThat(report(INDEX).getLostBlocksList()).hasSize(lost);
     }
 
     @Test

@@ -125,6 +125,7 @@ class EndedPipelineTest extends StripedCluster {
         scm.live(LONG);
 
         assertThat(scm.container(block.getContainerId()).getUsedBytes()).isPositive();
+        assertWhole(block);
     }
 
     @Test

@@ -162,10 +162,23 @@ final class Merge {
             if (row.isEmpty() && listing.stream().anyMatch(list -> list.entry().getLost())) {
                 detach();
                 complete &= BlockChanges.markLost(container, localId);
-            } else if (row.isEmpty() && !holders.isEmpty() && container.isDamaged()) {
-                // Only an intact index without the block shows that it is the rest of a failed write.
-                complete &= all.stream().anyMatch(list -> list.isIntact() && !listing.contains(list));
+            } else if (container.isDamaged() && !holders.isEmpty() && !peers.suffice(holders)) {
+                judgeRemains(localId, listing, all);
             }
+        }
+    }
+
+    /** Too few shards are the rest of a failed write only if an intact index lacks the block. */
+    private void judgeRemains(long localId, List<BlockList> listing, List<BlockList> all) throws IOException {
+        if (all.stream().anyMatch(list -> list.isIntact() && !listing.contains(list))) {
+            return;
+        }
+        if (all.size() == peers.count()
+                && peers.suffice(all.stream().map(BlockList::source).toList())) {
+            detach();
+            complete &= BlockChanges.markLost(container, localId);
+        } else {
+            complete = false;
         }
     }
 

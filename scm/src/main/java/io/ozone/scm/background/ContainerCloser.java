@@ -264,7 +264,7 @@ public final class ContainerCloser {
                 .map(Map.Entry::getValue)
                 .filter(replica -> hasEnded(replica) && !replica.getDiskFailed())
                 .count();
-        // The row takes its size from a whole replica, and no repair starts without one.
+        // Only a whole replica tells the container's size, and which blocks the others must have.
         return sources >= needed
                 && furthest(replicas.values(), ContainerState.CONTAINER_CLOSED).isPresent();
     }
