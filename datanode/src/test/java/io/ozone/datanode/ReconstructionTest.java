@@ -503,8 +503,8 @@ class ReconstructionTest {
 
     /** Without the mark, it would be taken for a witness that the block was never acknowledged. */
     @ParameterizedTest
-    @CsvSource({"2, 0", "3, 1"})
-    void aMendedIndexReportsABlockAsLostUnlessAnIntactIndexLacksItToo(int damaged, int lost) throws IOException {
+    @CsvSource({"2, false", "3, true"})
+    void aMendedIndexReportsABlockAsLostUnlessAnIntactIndexLacksItToo(int damaged, boolean lost) throws IOException {
         List<WriteRequest> shards = shards(8, 900_000, false);
         write(List.of(shards.get(0), shards.get(2)));
         fillAndClose();
@@ -527,7 +527,7 @@ class ReconstructionTest {
             return report(INDEX).getState() == ContainerState.CONTAINER_CLOSED;
         });
 
-        assertThat(report(INDEX).getLostBlocksList()).hasSize(lost);
+        assertThat(report(INDEX).getLostBlocksList()).isEqualTo(lost ? List.of(8L) : List.of());
     }
 
     @Test
