@@ -52,6 +52,7 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
     private final LeaderEvents leaderEvents;
     private final ShutdownState shutdown;
     private final SilentPeers silentPeers = new SilentPeers();
+    private final CacheEviction eviction = new CacheEviction();
     private volatile LogMarker marker;
     private volatile Runnable beforePurge = () -> {};
     private volatile Runnable afterCommands = () -> {};
@@ -79,6 +80,7 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
     public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage) throws IOException {
         super.initialize(server, group, storage);
         DurableVotes.install(storage, this);
+        eviction.attach(server, group);
         directory = storage.getStorageDir().getRoot().toPath();
         showApplied();
         lifeCycleState = LifeCycle.State.RUNNING;
@@ -327,6 +329,7 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
     @Override
     public void close() {
         lifeCycleState = LifeCycle.State.CLOSED;
+        eviction.stop();
         leaderEvents.lost();
         shutdown.closedByRatis();
         try {

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.StringValue;
+import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.RaftLogBase;
+import org.apache.ratis.util.AwaitToRun;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -46,6 +49,34 @@ class StopTest {
             assertThat(group.read("n")).contains(Integer.toString(2_000 * (round + 1)));
         }
         group.close();
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aCloseEndsAlthoughACacheEvictionNeedsTheLockOfTheLog() {
+        TestGroup group = TestGroup.started(root, 1);
+        RaftLogBase log = (RaftLogBase) group.leader().division().getRaftLog();
+        CompletableFuture<Void> begun = new CompletableFuture<>();
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        AwaitToRun late = new AwaitToRun("late-eviction", () -> {
+            begun.complete(null);
+            while (log.isOpened()) {
+                Thread.onSpinWait();
+            }
+            log.writeLock().close();
+            ended.complete(null);
+        });
+        Field eviction = RatisInternals.field("server.raftlog.segmented.SegmentedRaftLog", "cacheEviction");
+        ((AwaitToRun) RatisInternals.read(eviction, log)).close();
+        RatisInternals.write(eviction, log, late.start());
+        await().until(() -> {
+            late.signal();
+            return begun.isDone();
+        });
+
+        group.close();
+
+        await().until(ended::isDone);
     }
 
     private static CompletableFuture<StringValue> repeat(TestGroup group, int client, int call) {

@@ -5,6 +5,7 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.volume.Volumes;
+import io.ozone.raft.CacheEviction;
 import io.ozone.raft.DurableVotes;
 import io.ozone.server.DaemonThreads;
 import io.ozone.wire.datanode.AppliedIndex;
@@ -95,6 +96,7 @@ final class PipelineStateMachine extends BaseStateMachine {
     private final PipelineLogs logs;
     private final LogFinisher finisher;
     private final AtomicReference<Proposer> proposer = new AtomicReference<>();
+    private final CacheEviction eviction = new CacheEviction();
 
     private RaftServer server;
     private RaftGroupId groupId;
@@ -142,11 +144,17 @@ final class PipelineStateMachine extends BaseStateMachine {
     public void initialize(RaftServer raftServer, RaftGroupId id, RaftStorage raftStorage) throws IOException {
         super.initialize(raftServer, id, raftStorage);
         DurableVotes.install(raftStorage, this);
+        eviction.attach(raftServer, id);
         server = raftServer;
         groupId = id;
         progress = new MemberProgress(raftServer, id);
         open(raftStorage);
         getLifeCycle().startAndTransition(() -> {});
+    }
+
+    @Override
+    public void close() {
+        eviction.stop();
     }
 
     private void open(RaftStorage raftStorage) {
