@@ -28,7 +28,7 @@ public final class CacheEviction {
 
     /**
      * Tells the thread to end, and keeps Ratis from waiting for it. Every state machine calls this in its {@code close},
-     * which comes before that of the log. A late eviction finds an empty cache.
+     * which Ratis awaits before it closes the log. A late eviction touches no file.
      */
     public void stop() {
         RaftServer.Division attached = division;

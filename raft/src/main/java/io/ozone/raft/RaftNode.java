@@ -529,7 +529,8 @@ public final class RaftNode<C extends MessageLite, R extends MessageLite> implem
     }
 
     private void closeAll() {
-        try {
+        ClosingWatch watch = new ClosingWatch(List.of(division));
+        try (watch) {
             server.close();
             marker.close();
             shutdown.awaitStoreClosed();

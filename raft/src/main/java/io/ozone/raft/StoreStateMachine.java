@@ -329,7 +329,6 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
     @Override
     public void close() {
         lifeCycleState = LifeCycle.State.CLOSED;
-        eviction.stop();
         leaderEvents.lost();
         shutdown.closedByRatis();
         try {
@@ -340,6 +339,7 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
             }
         } finally {
             shutdown.storeClosed();
+            eviction.stop();
         }
     }
 }

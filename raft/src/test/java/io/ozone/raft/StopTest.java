@@ -10,6 +10,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.util.AwaitToRun;
@@ -77,6 +79,29 @@ class StopTest {
         group.close();
 
         await().until(ended::isDone);
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aCloseEndsAlthoughRatisFailsBeforeItHasAppliedAllEntries() throws InterruptedException {
+        TestGroup group = TestGroup.started(root, 1);
+        group.leader().submit(StringValue.of("add n 1")).join();
+        Object updater = ClosingWatch.updaterOf(group.leader().division()).get();
+        String type = "server.impl.StateMachineUpdater";
+        // As with a backlog of committed entries.
+        RatisInternals.write(RatisInternals.field(type, "stopIndex"), updater, new AtomicReference<>(Long.MAX_VALUE));
+        Thread closing = new Thread(group::close);
+        closing.start();
+        await().until(() -> Thread.getAllStackTraces().values().stream()
+                .flatMap(Stream::of)
+                .anyMatch(frame -> frame.getMethodName().equals("stopAndJoin")));
+
+        ((Thread) RatisInternals.read(RatisInternals.field(type, "updater"), updater)).interrupt();
+
+        closing.join();
+        group.start("p1");
+        await().until(() -> group.read("n").orElse("0").equals("1"));
+        group.close();
     }
 
     private static CompletableFuture<StringValue> repeat(TestGroup group, int client, int call) {

@@ -15,6 +15,7 @@ import io.ozone.common.version.ClusterVersion;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.volume.Volumes;
+import io.ozone.raft.ClosingWatch;
 import io.ozone.raft.DurableReplies;
 import io.ozone.raft.PeerAddresses;
 import io.ozone.server.ServerSettings;
@@ -214,8 +215,11 @@ public final class Pipelines implements AutoCloseable {
         Optional<RaftServer.Division> division = division(pipelineId);
         if (division.isPresent()) {
             stateMachine.ending(division.get().getRaftLog());
-            request(GroupManagementRequest.newRemove(
-                    clientId, server.getId(), callIds.incrementAndGet(), groupId(pipelineId), false, false));
+            ClosingWatch watch = new ClosingWatch(List.of(division.get()));
+            try (watch) {
+                request(GroupManagementRequest.newRemove(
+                        clientId, server.getId(), callIds.incrementAndGet(), groupId(pipelineId), false, false));
+            }
         } else {
             stateMachine.notifyGroupRemove();
         }
@@ -519,7 +523,10 @@ public final class Pipelines implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
+        ClosingWatch watch = new ClosingWatch(stateMachines.keySet().stream()
+                .flatMap(id -> division(id).stream())
+                .toList());
+        try (watch) {
             server.close();
         } catch (IOException e) {
             LOG.warn("The Raft server did not stop cleanly", e);
