@@ -27,7 +27,7 @@ public final class CacheEviction {
     }
 
     /**
-     * Tells the thread to end, and keeps Ratis from waiting for it. Every state machine calls this in its {@code close},
+     * Tells the thread to end, and keeps Ratis from waiting for it. Every state machine calls this in {@code close},
      * which Ratis awaits before it closes the log. A late eviction touches no file.
      */
     public void stop() {

@@ -42,7 +42,7 @@ import org.apache.ratis.util.LifeCycle;
  *
  * <p><b>Failure.</b> An exception from the replica stops it: no further entry is applied ({@link
  * ShutdownState#halted}), and the node closes. The exception is not thrown to Ratis. When Ratis' updater fails while
- * another thread closes the server, the updater spins forever, and the close waits for it forever. An application
+ * another thread closes the server, the updater spins until a {@link ClosingWatch} releases it. An application
  * error is a reply, not an exception.
  */
 final class StoreStateMachine<C extends MessageLite, R extends MessageLite> extends BaseStateMachine {

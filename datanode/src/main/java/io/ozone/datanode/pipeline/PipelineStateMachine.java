@@ -68,8 +68,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p><b>Failure.</b> When an entry can't be applied for a reason that other members don't share, this member stops
  * and reports the pipeline as failed: it must not acknowledge data that it does not have. The exception is not thrown
- * to Ratis. When Ratis' updater fails while another thread closes the server, the updater spins forever, and the
- * close waits for it forever.
+ * to Ratis. When Ratis' updater fails while another thread closes the server, the updater spins until a
+ * {@code ClosingWatch} releases it.
  */
 final class PipelineStateMachine extends BaseStateMachine {
     private static final Logger LOG = LoggerFactory.getLogger(PipelineStateMachine.class);

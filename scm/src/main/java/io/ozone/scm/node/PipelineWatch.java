@@ -147,8 +147,8 @@ public final class PipelineWatch {
     }
 
     /**
-     * Whether a member has ended the pipeline without writing a replica. With a failed disk it may have replicas that it
-     * can't report, and with an unfinished log replicas that it has not made yet. Its own replica may also be unused
+     * Whether a member has ended the pipeline without writing a replica. With a failed disk it may have replicas that
+     * it can't report, and with an unfinished log replicas that it has not made yet. Its own replica may also be unused
      * beside a copy of another member's.
      */
     public boolean wroteNothing(String pipelineId, long containerId, String uuid) {
