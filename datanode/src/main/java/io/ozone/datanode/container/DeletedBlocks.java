@@ -1,6 +1,7 @@
 package io.ozone.datanode.container;
 
 import io.ozone.common.block.Segments;
+import io.ozone.common.error.ErrorCode;
 import io.ozone.datanode.volume.RowKey;
 import io.ozone.datanode.volume.VolumeTables;
 import io.ozone.kv.Batch;
@@ -36,6 +37,19 @@ public final class DeletedBlocks {
                 RowKey.of(containerId, localId - Segments.numberOf(localId)),
                 RowKey.of(containerId, localId + 1))) {
             return rows.next();
+        }
+    }
+
+    /**
+     * For the leader, before it proposes a block's first chunk. A late repetition would store the block again, and no
+     * deletion would follow. Members can't refuse the entry itself, because those of earlier releases apply it.
+     */
+    public static void requireNotDeleted(Container container, long blockId) {
+        if (container.stats().getDeletedTransaction() > 0
+                && contains(container, blockId)
+                && container.row(blockId).isEmpty()) {
+            throw ErrorCode.BLOCK_ALREADY_COMMITTED.failure(
+                    "Block %d/%d is deleted: write another block", container.id(), blockId);
         }
     }
 

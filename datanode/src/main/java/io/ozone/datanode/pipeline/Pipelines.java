@@ -14,6 +14,7 @@ import io.ozone.common.tls.Role;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
+import io.ozone.datanode.container.DeletedBlocks;
 import io.ozone.datanode.volume.Volumes;
 import io.ozone.raft.ClosingWatch;
 import io.ozone.raft.DurableReplies;
@@ -353,6 +354,8 @@ public final class Pipelines implements AutoCloseable {
                     Math.max(containers.clusterVersion(), container.volume().recordedVersion());
             if (request.getSegment() > 0) {
                 ClusterVersion.requireActive("A growing block", ClusterVersion.GROWING_BLOCKS, version);
+            } else if (request.getOffset() == 0) {
+                DeletedBlocks.requireNotDeleted(container, request.getBlock().getLocalId());
             }
             container.volume().requireSpace(data.length());
             return stateMachine(request.getPipelineId())
