@@ -22,6 +22,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -69,7 +70,7 @@ final class Recovery {
         await("all restores of snapshots have finished", snapshots::findUnfinishedRestore);
         await("all keys can be read", this::findUnreadableKey);
         for (Replication replication : cluster.plan.replications()) {
-            await("the cluster takes writes", () -> write(replication));
+            await("the cluster takes writes", () -> writeOrSuppress(replication, this::isStriped));
         }
         if (destruction.isUnrepaired()) {
             // Only closed containers are scanned for damage.
@@ -110,24 +111,35 @@ final class Recovery {
         await("the restored keys can be read after that", this::findUnreadableKey);
 
         for (Replication replication : cluster.plan.replications()) {
-            await("the restored cluster takes writes", () -> {
-                Optional<String> failure = write(replication);
-                failure.ifPresent(any -> suppressMissing());
-                return failure;
-            });
+            await("the restored cluster takes writes", () -> writeOrSuppress(replication, id -> true));
         }
         Scheduler.delay(Duration.ofMinutes(4));
         await("the restored keys can still be read", this::findUnreadableKey);
     }
 
-    /** A restored SCM waits for containers that were deleted or suppressed after its backup. */
-    private void suppressMissing() {
+    /**
+     * Safe mode also waits for missing containers without keys: those with only a failed erasure-coded write, and after
+     * a restore of SCM those that were deleted or suppressed since its backup.
+     */
+    private Optional<String> writeOrSuppress(Replication replication, Predicate<Long> mayBeMissing) {
+        Optional<String> failure = write(replication);
+        failure.ifPresent(any -> suppressMissing(mayBeMissing));
+        return failure;
+    }
+
+    private boolean isStriped(long containerId) {
+        return cluster.containers().stream()
+                .anyMatch(info -> info.getRow().getId() == containerId
+                        && Schemes.isStriped(info.getRow().getReplication()));
+    }
+
+    private void suppressMissing(Predicate<Long> mayBeMissing) {
         Set<Long> used = ledger.usedContainers();
         operator.suppress(
                 cluster.findings().stream()
                         .filter(one -> one.getHealth() == ContainerHealth.CONTAINER_MISSING)
                         .map(ContainerFinding::getContainerId)
-                        .filter(id -> !used.contains(id))
+                        .filter(id -> !used.contains(id) && mayBeMissing.test(id))
                         .toList(),
                 true);
     }
