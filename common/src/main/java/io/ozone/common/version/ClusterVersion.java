@@ -25,6 +25,9 @@ public final class ClusterVersion {
     /** The same version adds users, groups, roles and policies. */
     public static final int IDENTITIES = BACKUPS;
 
+    /** The same version lets all members of a pipeline refuse the first chunk of a deleted block. */
+    public static final int FINAL_DELETIONS = BACKUPS;
+
     public static final int LATEST = BACKUPS;
 
     private static final VersionRange UNREPORTED = VersionRange.newBuilder()

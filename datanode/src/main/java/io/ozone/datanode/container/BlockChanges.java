@@ -128,6 +128,9 @@ public final class BlockChanges {
             Batch batch,
             ContainerStats.Builder stats) {
         BlockId block = chunk.getBlock();
+        if (chunk.getUnlessDeleted()) {
+            DeletedBlocks.requireNotDeleted(container, block.getLocalId());
+        }
         RowKey key = RowKey.of(container.id(), block.getLocalId());
         OpenBlocks open = container.openBlocks();
         ChunkRow row = ChunkRow.newBuilder()

@@ -40,10 +40,7 @@ public final class DeletedBlocks {
         }
     }
 
-    /**
-     * For the leader, before it proposes a block's first chunk. A late repetition would store the block again, and no
-     * deletion would follow. Members can't refuse the entry itself, because those of earlier releases apply it.
-     */
+    /** For a block's first chunk. A late repetition would store the block again, and no deletion would follow. */
     public static void requireNotDeleted(Container container, long blockId) {
         if (container.stats().getDeletedTransaction() > 0
                 && contains(container, blockId)

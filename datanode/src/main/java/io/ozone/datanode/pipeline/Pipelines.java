@@ -355,13 +355,15 @@ public final class Pipelines implements AutoCloseable {
             if (request.getSegment() > 0) {
                 ClusterVersion.requireActive("A growing block", ClusterVersion.GROWING_BLOCKS, version);
             } else if (request.getOffset() == 0) {
+                // A member that runs an earlier release, or ran one at the deletion, would apply the entry.
                 DeletedBlocks.requireNotDeleted(container, request.getBlock().getLocalId());
             }
             container.volume().requireSpace(data.length());
             return stateMachine(request.getPipelineId())
                     .proposer(division)
                     .write(
-                            Proposal.chunk(request, data, container, options.smallLimitBytes(), clock.millis()),
+                            Proposal.chunk(
+                                    request, data, container, options.smallLimitBytes(), version, clock.millis()),
                             version);
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);

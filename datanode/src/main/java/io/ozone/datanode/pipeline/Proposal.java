@@ -2,6 +2,7 @@ package io.ozone.datanode.pipeline;
 
 import io.ozone.common.block.Segments;
 import io.ozone.common.lane.SharedBuffer;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.datanode.container.Container;
 import io.ozone.wire.datanode.BarrierEntry;
 import io.ozone.wire.datanode.CloseContainerEntry;
@@ -43,13 +44,19 @@ final class Proposal implements Message {
     }
 
     static Proposal chunk(
-            WriteRequest request, SharedBuffer data, Container container, long smallLimit, long timeMillis) {
-
+            WriteRequest request,
+            SharedBuffer data,
+            Container container,
+            long smallLimit,
+            int clusterVersion,
+            long timeMillis) {
         boolean small = data.length() <= smallLimit;
+        boolean first = request.getSegment() == 0 && request.getOffset() == 0;
         WriteChunk.Builder chunk = WriteChunk.newBuilder()
                 .setBlock(Segments.id(request.getBlock(), request.getSegment()))
                 .setSegmentStart(request.getSegmentStart())
                 .setOffset(request.getOffset())
+                .setUnlessDeleted(first && clusterVersion >= ClusterVersion.FINAL_DELETIONS)
                 .setChecksum(request.getChecksum())
                 .setEndOfBlock(request.getEndOfBlock());
         if (request.hasStripes()) {

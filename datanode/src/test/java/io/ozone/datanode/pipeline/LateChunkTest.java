@@ -3,26 +3,66 @@ package io.ozone.datanode.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.wire.datanode.DeleteBlocksEntry;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LateChunkTest extends OneMemberPipeline {
-    @Test
-    void aChunkThatArrivesAgainAfterTheDeletionDoesNotBringItsBlockBack() {
-        pipelines
-                .delete(
-                        id,
-                        DeleteBlocksEntry.newBuilder()
-                                .setContainerId(1)
-                                .setTransactionId(1)
-                                .addLocalIds(SMALL)
-                                .build())
-                .join();
+    @ParameterizedTest
+    @ValueSource(ints = {SMALL, LARGE})
+    void aChunkThatArrivesAgainAfterTheDeletionDoesNotBringItsBlockBack(int length) {
+        startDeletion(length).join();
 
-        assertThatThrownBy(() -> write(SMALL)).hasMessageContaining("is deleted");
+        assertThatThrownBy(() -> write(length)).hasMessageContaining("is deleted");
 
         assertThat(container().report().getKeyCount()).isEqualTo(1);
-        write(SMALL + 1);
+        write(length + 1);
         assertThat(container().report().getKeyCount()).isEqualTo(2);
+    }
+
+    @Test
+    void aChunkThatArrivesAgainDuringTheDeletionDoesNotBringItsBlockBack() {
+        volumes.raiseVersion(ClusterVersion.FINAL_DELETIONS);
+
+        assertThatThrownBy(repeatDuringDeletion()::join).hasMessageContaining("is deleted");
+        assertThat(container().stats().getUsedBytes()).isEqualTo(LARGE);
+
+        kill();
+        start("a");
+        await().until(() -> pipelines.leads(id));
+        assertThat(container().report().getKeyCount()).isEqualTo(1);
+        assertThat(container().stats().getUsedBytes()).isEqualTo(LARGE);
+    }
+
+    @Test
+    void beforeTheUpgradeIsFinalizedAMemberAppliesTheEntryAsTheEarlierReleaseDoes() {
+        repeatDuringDeletion().join();
+
+        assertThat(container().report().getKeyCount()).isEqualTo(2);
+    }
+
+    private CompletableFuture<Long> repeatDuringDeletion() {
+        CompletableFuture<Long> deletion;
+        CompletableFuture<Long> repetition;
+        // The deletion needs this lock to be applied.
+        synchronized (container()) {
+            deletion = startDeletion(SMALL);
+            repetition = startWrite(block(SMALL), 0, SMALL, true);
+        }
+        deletion.join();
+        return repetition;
+    }
+
+    private CompletableFuture<Long> startDeletion(long localId) {
+        return pipelines.delete(
+                id,
+                DeleteBlocksEntry.newBuilder()
+                        .setContainerId(1)
+                        .setTransactionId(1)
+                        .addLocalIds(localId)
+                        .build());
     }
 }
