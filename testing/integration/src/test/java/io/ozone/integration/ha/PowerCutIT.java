@@ -45,7 +45,7 @@ final class PowerCutIT {
     private static final String CONTAINERS = "containers";
     private static final int WRITERS = 8;
     private static final int KEYS_OF_EACH_KIND = 10;
-    /** Before one cut. It bounds the images' size when one kind of key is never acknowledged. */
+    /** After so many keys before one cut, only small ones follow. That limits the images' size when a write hangs. */
     private static final int MOST_KEYS = 1_200;
 
     /** Chunks in the Raft log, one chunk in the data file, several chunks, and more than one stripe. */
@@ -53,9 +53,13 @@ final class PowerCutIT {
             new Kind("3", 100),
             new Kind("3", 4096),
             new Kind("3", 60_000),
-            new Kind("3", 300_000),
+            new Kind("3", 70_000),
             new Kind("3", 5_000_000),
             new Kind("xor-2-1", 2_500_000));
+
+    /** Larger keys cause so many background syncs that these would hide a missing sync before an acknowledgement. */
+    private static final List<Kind> SMALL_KINDS =
+            KINDS.stream().filter(kind -> kind.bytes() < 100_000).toList();
 
     private record Kind(String scheme, int bytes) {}
 
@@ -77,12 +81,14 @@ final class PowerCutIT {
     Path directory;
 
     private final AtomicInteger begun = new AtomicInteger();
+    private final Queue<Key> running = new ConcurrentLinkedQueue<>();
     private final Queue<Key> acknowledged = new ConcurrentLinkedQueue<>();
+    private volatile List<Kind> load = KINDS;
 
-    /** The second cut hits a cluster that has just recovered from the first. */
+    /** The later cuts hit a cluster that has just recovered from one. */
     @Test
-    void acknowledgedKeysSurviveTwoPowerCuts() throws Exception {
-        survive(2);
+    void acknowledgedKeysSurviveThreePowerCuts() throws Exception {
+        survive(3);
     }
 
     @Test
@@ -107,7 +113,7 @@ final class PowerCutIT {
                         readBack(local, done);
                     }
                     if (done < cuts) {
-                        cutUnderLoad(local, disks);
+                        cutUnderLoad(local, disks, done % 2 == 0 ? SMALL_KINDS : KINDS);
                         disks.restorePower();
                     }
                 }
@@ -135,8 +141,9 @@ final class PowerCutIT {
         }
     }
 
-    private void cutUnderLoad(LocalProcess local, LoopDisks disks) throws Exception {
+    private void cutUnderLoad(LocalProcess local, LoopDisks disks, List<Kind> lastLoad) throws Exception {
         int first = begun.get();
+        load = KINDS;
         AtomicBoolean stop = new AtomicBoolean();
         ExecutorService threads = Executors.newFixedThreadPool(WRITERS);
         List<Future<?>> writers = new ArrayList<>();
@@ -145,9 +152,15 @@ final class PowerCutIT {
             for (int i = 0; i < WRITERS; i++) {
                 writers.add(threads.submit(() -> write(bucket, stop, first + MOST_KEYS)));
             }
-            Awaitility.await("acknowledged keys of each kind")
-                    .atMost(Duration.ofMinutes(3))
-                    .until(() -> KINDS.stream().allMatch(kind -> acknowledgedSince(first, kind) >= KEYS_OF_EACH_KIND));
+            awaitKeysSince(first);
+            if (!load.equals(lastLoad)) {
+                load = lastLoad;
+                int firstOfLastLoad = begun.get();
+                Awaitility.await("the end of the earlier writes")
+                        .atMost(Duration.ofMinutes(3))
+                        .until(() -> running.stream().allMatch(key -> key.number() >= firstOfLastLoad));
+                awaitKeysSince(begun.get());
+            }
             disks.cutPower();
             stop.set(true);
             local.kill();
@@ -160,6 +173,12 @@ final class PowerCutIT {
         }
     }
 
+    private void awaitKeysSince(int first) {
+        Awaitility.await("acknowledged keys of each kind")
+                .atMost(Duration.ofMinutes(3))
+                .until(() -> load.stream().allMatch(kind -> acknowledgedSince(first, kind) >= KEYS_OF_EACH_KIND));
+    }
+
     private long acknowledgedSince(int first, Kind kind) {
         return acknowledged.stream()
                 .filter(key -> key.number() >= first && key.kind().equals(kind))
@@ -167,11 +186,14 @@ final class PowerCutIT {
     }
 
     private void write(OzoneBucket bucket, AtomicBoolean stop, int last) {
-        while (!stop.get() && begun.get() < last) {
+        while (!stop.get()) {
             Key key = new Key(begun.getAndIncrement());
-            if (tryPut(bucket, key)) {
+            boolean wanted = SMALL_KINDS.contains(key.kind()) || (load.contains(key.kind()) && key.number() < last);
+            running.add(key);
+            if (wanted && tryPut(bucket, key)) {
                 acknowledged.add(key);
             }
+            running.remove(key);
         }
     }
 
