@@ -31,6 +31,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,8 +46,8 @@ final class PowerCutIT {
     private static final String CONTAINERS = "containers";
     private static final int WRITERS = 8;
     private static final int KEYS_OF_EACH_KIND = 10;
-    /** After so many keys before one cut, only small ones follow. That limits the images' size when a write hangs. */
-    private static final int MOST_KEYS = 1_200;
+    /** Before one cut. It bounds the images' size when one kind of key is never acknowledged. */
+    private static final long MOST_BYTES = 1_500_000_000;
 
     /** Chunks in the Raft log, one chunk in the data file, several chunks, and more than one stripe. */
     private static final List<Kind> KINDS = List.of(
@@ -58,8 +59,7 @@ final class PowerCutIT {
             new Kind("xor-2-1", 2_500_000));
 
     /** Larger keys cause so many background syncs that these would hide a missing sync before an acknowledgement. */
-    private static final List<Kind> SMALL_KINDS =
-            KINDS.stream().filter(kind -> kind.bytes() < 100_000).toList();
+    private static final List<Kind> SMALL_KINDS = List.of(new Kind("3", 100), new Kind("3", 70_000));
 
     private record Kind(String scheme, int bytes) {}
 
@@ -144,13 +144,14 @@ final class PowerCutIT {
     private void cutUnderLoad(LocalProcess local, LoopDisks disks, List<Kind> lastLoad) throws Exception {
         int first = begun.get();
         load = KINDS;
+        AtomicLong written = new AtomicLong();
         AtomicBoolean stop = new AtomicBoolean();
         ExecutorService threads = Executors.newFixedThreadPool(WRITERS);
         List<Future<?>> writers = new ArrayList<>();
         try (OzoneClient client = local.client()) {
             OzoneBucket bucket = client.bucket("v1", "b1");
             for (int i = 0; i < WRITERS; i++) {
-                writers.add(threads.submit(() -> write(bucket, stop, first + MOST_KEYS)));
+                writers.add(threads.submit(() -> write(bucket, stop, written)));
             }
             awaitKeysSince(first);
             if (!load.equals(lastLoad)) {
@@ -185,15 +186,18 @@ final class PowerCutIT {
                 .count();
     }
 
-    private void write(OzoneBucket bucket, AtomicBoolean stop, int last) {
-        while (!stop.get()) {
+    private void write(OzoneBucket bucket, AtomicBoolean stop, AtomicLong written) {
+        while (!stop.get() && written.get() < MOST_BYTES) {
             Key key = new Key(begun.getAndIncrement());
-            boolean wanted = SMALL_KINDS.contains(key.kind()) || (load.contains(key.kind()) && key.number() < last);
             running.add(key);
-            if (wanted && tryPut(bucket, key)) {
-                acknowledged.add(key);
+            try {
+                if (load.contains(key.kind()) && tryPut(bucket, key)) {
+                    acknowledged.add(key);
+                    written.addAndGet(key.kind().bytes());
+                }
+            } finally {
+                running.remove(key);
             }
-            running.remove(key);
         }
     }
 
