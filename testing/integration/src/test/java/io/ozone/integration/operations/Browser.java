@@ -18,6 +18,7 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.NoSuchElementException;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.StaleElementReferenceException;
+import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
@@ -65,8 +66,24 @@ final class Browser implements AutoCloseable {
         return driver;
     }
 
+    /**
+     * Returns when the page is loaded. ChromeDriver sometimes returns while the browser still changes documents, and
+     * Chromium may never finish a navigation that begins at that moment.
+     */
     void open(String address) {
+        boolean sameDocument = address.startsWith(driver.getCurrentUrl().split("#", 2)[0] + "#");
+        if (sameDocument) {
+            driver.get(address);
+            return;
+        }
+        driver.executeScript("document.isPrevious = true");
         driver.get(address);
+        Awaitility.await("the load of " + address)
+                .atMost(Duration.ofMinutes(1))
+                .pollDelay(Duration.ZERO)
+                .ignoreExceptionsInstanceOf(WebDriverException.class)
+                .until(() -> Boolean.TRUE.equals(
+                        driver.executeScript("return !document.isPrevious && document.readyState === 'complete'")));
     }
 
     void screen(int width, String scheme) {

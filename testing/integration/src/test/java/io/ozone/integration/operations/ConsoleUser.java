@@ -47,9 +47,9 @@ final class ConsoleUser implements AutoCloseable {
     }
 
     void signIn(AwsBasicCredentials key) {
-        driver.get("about:blank");
+        browser.open("about:blank");
         driver.executeCdpCommand("Network.clearBrowserCookies", Map.of());
-        driver.get(home);
+        browser.open(home);
         type("accessKey", key.accessKeyId());
         type("secretKey", key.secretAccessKey() + Keys.ENTER);
         sees("A bucket holds objects");
@@ -57,7 +57,7 @@ final class ConsoleUser implements AutoCloseable {
 
     /** @param page such as {@code objects?bucket=photos} */
     void open(String page) {
-        driver.get(home + "#/" + page);
+        browser.open(home + "#/" + page);
     }
 
     /** Clicks the first link, button or label with this text or accessible name. */
