@@ -206,7 +206,7 @@ final class RequestHandler extends Handler.Abstract {
             exchange.abort(e);
         } catch (IOException e) {
             fail(exchange, S3Exception.of(e));
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             errors.send(
                     exchange,
                     S3Error.INTERNAL_ERROR.failure(

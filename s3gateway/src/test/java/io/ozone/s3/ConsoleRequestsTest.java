@@ -24,6 +24,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import software.amazon.awssdk.core.sync.RequestBody;
 import tools.jackson.databind.JsonNode;
 
@@ -64,6 +65,20 @@ final class ConsoleRequestsTest extends GatewayTest {
                         .sdkHttpResponse()
                         .firstMatchingHeader("X-Ozone-Erasure-Code"))
                 .isEmpty();
+    }
+
+    @Test
+    @Timeout(60)
+    void aRequestThatFailsWithAJavaErrorIsAnswered() {
+        owner.send("PUT", "s3?" + object(bucket, "key"), "text");
+        gateway.store.beforeNextLookup(() -> {
+            throw new NoClassDefFoundError("of a jar that was replaced");
+        });
+
+        HttpResponse<String> response = owner.get("s3?" + object(bucket, "key"));
+
+        assertThat(response.statusCode()).isEqualTo(500);
+        assertThat(response.body()).contains("InternalError", "its log has request");
     }
 
     @Test

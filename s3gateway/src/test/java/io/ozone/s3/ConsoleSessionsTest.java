@@ -283,6 +283,33 @@ final class ConsoleSessionsTest {
         }
     }
 
+    @Test
+    void aSignInThatIsNotUtf8IsABadRequest() throws IOException {
+        assertThat(signInAsLatin1("Connection: close\r\nContent-Length: 3\r\n\r\n{é}"))
+                .startsWith("HTTP/1.1 400")
+                .contains("InvalidRequest");
+    }
+
+    @Test
+    void aRefusalBeforeTheBodyAnnouncesTheEndOfTheConnection() throws IOException {
+        assertThat(signInAsLatin1("Content-Length: 100000\r\n\r\n"))
+                .startsWith("HTTP/1.1 400")
+                .contains("Connection: close");
+    }
+
+    /** Returns all that arrives until the connection ends. @param rest more headers, and the body */
+    private String signInAsLatin1(String rest) throws IOException {
+        URI console = URI.create(browser.origin);
+        StringBuilder head =
+                new StringBuilder("POST /console/session HTTP/1.1\r\nHost: " + console.getAuthority() + "\r\n");
+        browser.headers.forEach((name, value) -> head.append(name + ": " + value + "\r\n"));
+        try (Socket socket = new Socket(console.getHost(), console.getPort())) {
+            socket.setSoTimeout(60_000);
+            socket.getOutputStream().write((head + rest).getBytes(StandardCharsets.ISO_8859_1));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
     /** The gateway reads a form in one thread, and there are more such senders than the console port has threads. */
     @Test
     void stalledRequestsDoNotStarveTheHealthChecks() throws IOException {

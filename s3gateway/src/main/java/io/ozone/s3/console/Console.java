@@ -21,8 +21,6 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.util.Callback;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Serves everything below {@code /console/}: the pages, signing in and out, and the requests that are forwarded to the
@@ -34,7 +32,6 @@ import org.slf4j.LoggerFactory;
 public final class Console implements Request.Handler {
     public static final String PATH = "/console";
 
-    private static final Logger LOG = LoggerFactory.getLogger(Console.class);
     private static final String PAGE_POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
             + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
@@ -99,13 +96,8 @@ public final class Console implements Request.Handler {
             SameOrigin.requireForChange(request);
             routes.getOrDefault(request.getMethod() + " " + Request.getPathInContext(request), this::file)
                     .handle(request, response, callback);
-        } catch (S3Exception e) {
-            Replies.error(response, callback, e);
-        } catch (OzoneException e) {
-            Replies.error(response, callback, S3Exception.of(e));
-        } catch (Exception e) {
-            LOG.warn("The console's page {} failed", Request.getPathInContext(request), e);
-            Replies.error(response, callback, S3Error.INTERNAL_ERROR.failure("The console failed; see its log"));
+        } catch (Exception | Error e) {
+            Replies.failure(response, callback, e);
         }
     }
 
@@ -115,9 +107,7 @@ public final class Console implements Request.Handler {
         }
         String path = Request.getPathInContext(request).substring(PATH.length());
         if (path.isEmpty()) {
-            response.setStatus(302);
-            response.getHeaders().put(HttpHeader.LOCATION, "console/");
-            callback.succeeded();
+            Replies.redirect(response, callback, "console/");
             return true;
         }
         WebFiles.File file = files.find(path)

@@ -1,6 +1,5 @@
 package io.ozone.s3.console;
 
-import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.auth.Authenticator;
 import io.ozone.s3.auth.Identity;
@@ -8,6 +7,7 @@ import io.ozone.s3.auth.SessionTokens;
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.error.S3Exception;
 import io.ozone.s3.policy.Json;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
@@ -54,24 +54,25 @@ public final class KeySignIn implements Request.Handler {
         }
         Duration delay = attempts.delay(Request.getRemoteAddr(request));
         Executor later = CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS, threads);
-        Content.Source.asString(
+        // For invalid UTF-8, Jetty's asString throws and never completes its promise.
+        Content.Source.asByteBuffer(
                 request,
-                StandardCharsets.UTF_8,
-                Promise.from(body -> later.execute(() -> answer(body, request, response, callback)), callback::failed));
+                Promise.from(
+                        body -> later.execute(() -> answer(body, request, response, callback)),
+                        unreadable -> Replies.error(
+                                response,
+                                callback,
+                                S3Error.INVALID_REQUEST.failure("The body of the sign-in was cut off"))));
         return true;
     }
 
-    private void answer(String body, Request request, Response response, Callback callback) {
+    private void answer(ByteBuffer body, Request request, Response response, Callback callback) {
         try {
-            Identity user = verify(parse(body), request);
+            Identity user = verify(parse(StandardCharsets.UTF_8.decode(body).toString()), request);
             sessions.begin(request, response, tokens.issueForConsole(user, sessions.duration()));
             Replies.json(response, callback, Map.of());
-        } catch (S3Exception e) {
-            Replies.error(response, callback, e);
-        } catch (OzoneException e) {
-            Replies.error(response, callback, S3Exception.of(e));
-        } catch (RuntimeException e) {
-            callback.failed(e);
+        } catch (RuntimeException | Error e) {
+            Replies.failure(response, callback, e);
         }
     }
 

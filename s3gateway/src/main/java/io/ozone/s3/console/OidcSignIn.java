@@ -75,9 +75,7 @@ public final class OidcSignIn {
                     .with("console", "true")
                     .with("issuer", client.issuer());
             try {
-                response.getHeaders().put(HttpHeader.LOCATION, step.run(request, response, line));
-                response.setStatus(302);
-                callback.succeeded();
+                Replies.redirect(response, callback, step.run(request, response, line));
             } catch (S3Exception e) {
                 refuse(request, response, callback, line, e);
             } catch (OzoneException e) {

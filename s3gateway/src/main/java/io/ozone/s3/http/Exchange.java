@@ -24,6 +24,8 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Blocker;
 import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.Callback;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One HTTP request and its response.
@@ -34,6 +36,7 @@ import org.eclipse.jetty.util.Callback;
  * {@link #finish}, {@link #complete} and {@link #abort}.
  */
 public final class Exchange {
+    private static final Logger LOG = LoggerFactory.getLogger(Exchange.class);
     private static final String ATTRIBUTE = Exchange.class.getName();
 
     private static final String XML = "application/xml";
@@ -111,7 +114,17 @@ public final class Exchange {
      */
     public void run(Step first, Consumer<Step> runner) {
         stepRunner = runner;
-        stepRunner.accept(first);
+        runOrAbort(first);
+    }
+
+    /** Jetty sees no failure of a resumed step, so its client would wait without end. */
+    private void runOrAbort(Step step) {
+        try {
+            stepRunner.accept(step);
+        } catch (RuntimeException | Error e) {
+            LOG.warn("Request {} failed, and gets no error response", context.requestId(), e);
+            abort(e);
+        }
     }
 
     public String method() {
@@ -213,7 +226,7 @@ public final class Exchange {
                                 Duration.ofNanos(nanos));
             } else {
                 pauseContinues = longestNanos <= 0;
-                components.getExecutor().execute(() -> stepRunner.accept(next));
+                components.getExecutor().execute(() -> runOrAbort(next));
             }
         } catch (RejectedExecutionException stopping) {
             abort(stopping);
@@ -444,8 +457,17 @@ public final class Exchange {
 
     /** Ends the exchange by closing the connection, so that the client notices an incomplete response. */
     public void abort(Throwable reason) {
-        beforeAnswer.run();
-        releaseBuffers();
-        callback.failed(reason);
+        try {
+            // For the logs and metrics. A status that was sent stays.
+            response.setStatus(500);
+            if (context.errorCode().isEmpty()) {
+                context.failed("InternalError");
+            }
+            beforeAnswer.run();
+            releaseBuffers();
+        } finally {
+            // For any other exception, Jetty would send its own error page.
+            callback.failed(new Request.Handler.AbortException(reason));
+        }
     }
 }

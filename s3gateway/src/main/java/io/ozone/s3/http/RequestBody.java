@@ -80,7 +80,8 @@ public final class RequestBody {
             } else if (throttle.mustPause() && received != length()) {
                 return NONE_YET;
             }
-            Content.Chunk next = request.read();
+            // The demand of a read that timed out is still open, and Jetty allows only one.
+            Content.Chunk next = arrival.isDone() ? request.read() : null;
             if (next == null) {
                 if (!arrivesWithin(timeout)) {
                     return NONE_YET;
@@ -124,10 +125,12 @@ public final class RequestBody {
     }
 
     private boolean arrivesWithin(Duration timeout) throws IOException {
-        CompletableFuture<Void> next = new CompletableFuture<>();
-        arrival = next;
-        request.demand(Invocable.from(Invocable.InvocationType.NON_BLOCKING, () -> next.complete(null)));
-        return Moments.isDone(next, timeout);
+        if (arrival.isDone()) {
+            CompletableFuture<Void> next = new CompletableFuture<>();
+            arrival = next;
+            request.demand(Invocable.from(Invocable.InvocationType.NON_BLOCKING, () -> next.complete(null)));
+        }
+        return Moments.isDone(arrival, timeout);
     }
 
     CompletableFuture<Void> arrival() {

@@ -67,8 +67,8 @@ final class Browser implements AutoCloseable {
     }
 
     /**
-     * Returns when the page is loaded. ChromeDriver sometimes returns while the browser still changes documents, and
-     * Chromium may never finish a navigation that begins at that moment.
+     * Returns when the document is loaded. ChromeDriver sometimes returns while the browser still changes documents,
+     * and Chromium may never finish a navigation that begins at that moment.
      */
     void open(String address) {
         boolean sameDocument = address.startsWith(driver.getCurrentUrl().split("#", 2)[0] + "#");

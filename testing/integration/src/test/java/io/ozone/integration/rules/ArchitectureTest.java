@@ -112,6 +112,22 @@ class ArchitectureTest {
                 .check(CLASSES);
     }
 
+    /** See "Every response ends with a write or an abort" in docs/design/s3-gateway.md. */
+    @Test
+    void theGatewayEndsEveryResponseWithAWriteOrAnAbort() {
+        noClasses()
+                .that(resideInAPackage("io.ozone.s3.."))
+                .and()
+                .doNotHaveFullyQualifiedName("io.ozone.s3.http.Exchange")
+                .should()
+                .accessTargetWhere(DescribedPredicate.describe(
+                        "Jetty's callback completes",
+                        access -> access.getTarget()
+                                .getFullName()
+                                .matches("org\\.eclipse\\.jetty\\.util\\.Callback\\.(succeeded|failed)\\(.*")))
+                .check(CLASSES);
+    }
+
     @Test
     void hadoopIsOnlyInTheFileSystem() {
         noClasses()
