@@ -7,6 +7,7 @@ import io.ozone.client.OzoneClient;
 import io.ozone.cluster.EmbeddedCluster;
 import io.ozone.harness.cluster.NamedHosts;
 import io.ozone.harness.cluster.NamedHosts.NamedHost;
+import io.ozone.harness.cluster.ProcessCluster;
 import io.ozone.harness.network.NamespaceNetwork;
 import io.ozone.harness.process.JavaCommand;
 import java.net.URI;
@@ -17,6 +18,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
@@ -27,6 +29,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 
 /** The examples of "Test an application" in local-cluster.md. The first request must succeed without a retry. */
 @Timeout(600)
+@ResourceLock(ProcessCluster.MACHINE)
 final class ApplicationTestsIT {
     @TempDir
     Path directory;

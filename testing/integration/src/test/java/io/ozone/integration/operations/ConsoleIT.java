@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ozone.client.BucketChange;
 import io.ozone.client.BucketInfo;
 import io.ozone.common.erasure.Schemes;
+import io.ozone.harness.cluster.ProcessCluster;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.openqa.selenium.Keys;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -42,6 +44,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** The console in Chromium, checked through S3. Pictures of all pages stay in {@code target/proof/console}. */
 @Timeout(600)
+@ResourceLock(ProcessCluster.MACHINE)
 final class ConsoleIT {
     private static final String ODD_NAME = "<img src=x onerror=alert(1)> #1&a=100%?+.html";
     private static final String PAGE = "<script>window.stolen = true</script>";

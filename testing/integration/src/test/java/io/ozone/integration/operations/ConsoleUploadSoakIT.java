@@ -2,6 +2,7 @@ package io.ozone.integration.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ozone.harness.cluster.ProcessCluster;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -14,9 +15,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 @Tag("soak")
 @Timeout(1200)
+@ResourceLock(ProcessCluster.MACHINE)
 final class ConsoleUploadSoakIT {
     private static final int MEGABYTES = 1024;
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
+import io.ozone.harness.cluster.ProcessCluster;
 import io.ozone.s3.MemoryGateway;
 import io.ozone.s3.MemoryObjectStore;
 import io.ozone.s3.S3Gateway;
@@ -23,6 +24,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
@@ -40,6 +42,7 @@ import software.amazon.awssdk.services.sts.model.InvalidIdentityTokenException;
 
 /** A person signs in to the console through a real OpenID Connect server, and a program uses that server's tokens. */
 @Timeout(300)
+@ResourceLock(ProcessCluster.MACHINE)
 final class SingleSignOnIT {
     private static final String TRUST = """
             {"Version": "2012-10-17", "Statement": [{

@@ -101,6 +101,17 @@ class SourceRulesTest {
         assertThat(matching("src/test", SLEEP)).isEmpty();
     }
 
+    /** Chromium cancels its requests when a network interface of the host changes. */
+    @Test
+    void noBrowserRunsBesideATestThatChangesTheNetwork() throws IOException {
+        Pattern users = Pattern.compile("new (Browser|ConsoleUser|NamespaceNetwork|Machines|NamedHosts)[(]");
+
+        assertThat(matching("src/test", users))
+                .filteredOn(file -> file.toString().endsWith("IT.java"))
+                .isNotEmpty()
+                .allMatch(file -> read(file).contains("@ResourceLock(ProcessCluster.MACHINE)"));
+    }
+
     /** In Turkish the lower case of I has no dot, and in Arabic 12 is written with other digits. */
     @Test
     void textIsTheSameInEveryLocale() throws IOException {
