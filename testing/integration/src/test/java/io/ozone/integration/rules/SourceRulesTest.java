@@ -104,7 +104,8 @@ class SourceRulesTest {
     /** Chromium cancels its requests when a network interface of the host changes. */
     @Test
     void noBrowserRunsBesideATestThatChangesTheNetwork() throws IOException {
-        Pattern users = Pattern.compile("new (Browser|ConsoleUser|NamespaceNetwork|Machines|NamedHosts)[(]");
+        Pattern users =
+                Pattern.compile("new (Browser|ConsoleUser)[(]|import .*[.](NamespaceNetwork|Machines|NamedHosts);");
 
         assertThat(matching("src/test", users))
                 .filteredOn(file -> file.toString().endsWith("IT.java"))
