@@ -54,6 +54,7 @@ public class DurableReplies implements InvocationHandler {
 
     private static final Executor RETRY_DELAY = CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS);
 
+    private final ElectionTimers elections = new ElectionTimers();
     private RaftServer server;
 
     /** {@link #parameters(Credentials, Role)} of a cluster without security. */
@@ -124,9 +125,11 @@ public class DurableReplies implements InvocationHandler {
     }
 
     public CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
+        RaftServer.Division division = division(request.getServerRequest());
+        elections.heardLeader(division);
         return request.getEntriesCount() == 0
                 ? server.appendEntriesAsync(request)
-                : append(request, division(request.getServerRequest()), System.nanoTime() + TIMEOUT_NANOS);
+                : append(request, division, System.nanoTime() + TIMEOUT_NANOS);
     }
 
     private RaftServer.Division division(RaftRpcRequestProto request) throws IOException {

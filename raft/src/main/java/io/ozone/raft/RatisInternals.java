@@ -1,8 +1,11 @@
 package io.ozone.raft;
 
+import com.google.common.base.Throwables;
 import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 
-/** Access to private fields of Ratis. Look a field up when a class loads, so that a release without it fails early. */
+/** Access to private members of Ratis. Look a member up when a class loads, so that its absence fails early. */
 final class RatisInternals {
     private RatisInternals() {}
 
@@ -14,6 +17,27 @@ final class RatisInternals {
             return field;
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("This version of Ratis has no field %s.%s".formatted(type, name), e);
+        }
+    }
+
+    static Method method(String type, String name, Class<?>... parameters) {
+        try {
+            Method method = Class.forName("org.apache.ratis." + type).getDeclaredMethod(name, parameters);
+            method.setAccessible(true);
+            return method;
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("This version of Ratis has no method %s.%s".formatted(type, name), e);
+        }
+    }
+
+    static Object call(Method method, Object owner, Object... arguments) {
+        try {
+            return method.invoke(owner, arguments);
+        } catch (InvocationTargetException e) {
+            Throwables.throwIfUnchecked(e.getCause());
+            throw new IllegalStateException(e);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(e);
         }
     }
 

@@ -2,7 +2,6 @@ package io.ozone.raft;
 
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
-import java.lang.reflect.Method;
 import java.util.Optional;
 import org.apache.ratis.server.RaftServer;
 
@@ -12,7 +11,6 @@ import org.apache.ratis.server.RaftServer;
  * them fails at the start.
  */
 final class ReadLease {
-    private static final String PACKAGE = "org.apache.ratis.server.impl.";
     private static final MethodHandle ROLE = method("RaftServerImpl", "getRole");
     private static final MethodHandle LEADER = method("RoleInfo", "getLeaderState");
     private static final MethodHandle HAS_LEASE = method("LeaderStateImpl", "hasLease");
@@ -25,12 +23,10 @@ final class ReadLease {
 
     private static MethodHandle method(String type, String name) {
         try {
-            Method method = Class.forName(PACKAGE + type).getDeclaredMethod(name);
-            method.setAccessible(true);
-            MethodHandle handle = MethodHandles.lookup().unreflect(method);
+            MethodHandle handle = MethodHandles.lookup().unreflect(RatisInternals.method("server.impl." + type, name));
             return handle.asType(handle.type().changeParameterType(0, Object.class));
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("this release of Ratis has no %s.%s".formatted(type, name), e);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(e);
         }
     }
 
