@@ -1,35 +1,44 @@
 package io.ozone.benchmarks.figures;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ozone.client.BucketOptions;
 import io.ozone.client.OzoneBucket;
 import io.ozone.client.OzoneClient;
 import io.ozone.client.PutOptions;
 import io.ozone.client.VolumeOptions;
+import io.ozone.common.erasure.Schemes;
+import io.ozone.harness.cluster.BlockSpace;
 import io.ozone.harness.cluster.Daemon;
 import io.ozone.harness.cluster.Groups;
 import io.ozone.harness.cluster.ProcessCluster;
 import io.ozone.harness.cluster.Role;
 import io.ozone.harness.cluster.Shape;
 import io.ozone.harness.cluster.StoredKeys;
+import io.ozone.harness.network.LoopbackNetwork;
+import io.ozone.harness.network.NamespaceNetwork;
 import io.ozone.harness.process.JavaCommand;
+import io.ozone.wire.Datanode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * How long clients wait when a leader dies, and what it costs to bring a member back: measured, on daemons as operators
@@ -47,6 +56,7 @@ final class HaFiguresIT {
     private static final int ROWS = Integer.getInteger("figures.rows", 1_000_000);
     private static final Duration WARM_UP = Duration.ofSeconds(Integer.getInteger("figures.warmup.seconds", 45));
     private static final Duration AFTERWARDS = Duration.ofSeconds(6);
+    private static final Duration LATER = Duration.ofSeconds(2);
     private static final Duration PHASE = Duration.ofSeconds(15);
     private static final byte[] CONTENT = new byte[1024];
 
@@ -58,13 +68,23 @@ final class HaFiguresIT {
     private OzoneClient client;
     private OzoneBucket bucket;
 
-    @BeforeEach
-    void start() {
+    /** Ways in which a daemon stops answering while its connections stay open. */
+    enum Silence {
+        FROZEN,
+        PACKETS_DROPPED
+    }
+
+    private void start() {
+        start(new Shape(3, 3, 3, 0), Silence.FROZEN);
+    }
+
+    private void start(Shape shape, Silence silence) {
+        assumeTrue(silence == Silence.FROZEN || NamespaceNetwork.unavailable().isEmpty(), "needs network namespaces");
         cluster = ProcessCluster.in(directory)
-                .shape(new Shape(3, 3, 3, 0))
+                .shape(shape)
+                .network(silence == Silence.FROZEN ? new LoopbackNetwork() : new NamespaceNetwork())
                 .jvm(JavaCommand.production(directory))
-                .with("ozone.om.ratis.minimum.timeout", "1500ms")
-                .with("ozone.scm.ha.ratis.leader.election.timeout", "1500ms")
+                .defaultTiming()
                 .start();
         groups = new Groups(cluster);
         client = cluster.client();
@@ -76,6 +96,9 @@ final class HaFiguresIT {
 
     @AfterEach
     void end() {
+        if (client == null) {
+            return;
+        }
         client.close();
         groups.close();
         cluster.close();
@@ -83,6 +106,7 @@ final class HaFiguresIT {
 
     @Test
     void waitsOfClientsWhenTheLeaderIsKilled() throws Exception {
+        start();
         measureWaits(
                 "kill -9 of the leading %s",
                 role -> {
@@ -95,23 +119,91 @@ final class HaFiguresIT {
                 });
     }
 
-    /** Both leaders at once, as when they share a host that loses its power: connections stay, and nobody answers. */
-    @Test
-    void waitsOfClientsWhenLeadersArePaused() throws Exception {
+    /** All three leaders at once, as when they share a machine that loses its power. */
+    @ParameterizedTest
+    @EnumSource
+    void waitsOfClientsWhenLeadersGoSilent(Silence silence) throws Exception {
+        start(new Shape(3, 3, 3, 0), silence);
         measureWaits(
-                "the leaders of OM and SCM paused, once for %s",
-                role -> {
-                    groups.awaitWhole(Role.SCM);
-                    List<Daemon> leaders = Stream.of(Role.OM, Role.SCM)
-                            .map(group -> groups.leader(group).orElseThrow())
-                            .toList();
-                    leaders.forEach(Daemon::pause);
-                    return () -> leaders.forEach(Daemon::resume);
+                "the leaders of OM, SCM and a pipeline " + silence,
+                number -> put("write", number),
+                number -> get("read-0"),
+                () -> silence(
+                        silence, List.of(groups.awaitLeader(Role.OM), groups.awaitLeader(Role.SCM), pipelineLeader())));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void waitsOfErasureCodingWhenADatanodeGoesSilent(Silence silence) throws Exception {
+        start(new Shape(1, 1, 6, 0), silence);
+        PutOptions striped = PutOptions.DEFAULT.withReplication(Schemes.parse("rs-3-2-1024k"));
+        byte[] stripe = new byte[3 << 20];
+        bucket.put("striped", ByteBuffer.wrap(stripe), striped);
+        Daemon holder;
+        try (BlockSpace space = new BlockSpace(groups)) {
+            holder = Awaitility.await("the first shard is reported")
+                    .atMost(Duration.ofMinutes(2))
+                    .until(
+                            () -> space.containers().stream()
+                                    .flatMap(container -> container.getReplicasList().stream())
+                                    .filter(replica -> replica.getReport().getReplicaIndex() == 1)
+                                    .map(replica -> daemon(replica.getDatanode()))
+                                    .findFirst(),
+                            Optional::isPresent)
+                    .orElseThrow();
+        }
+        measureWaits(
+                "a datanode of rs-3-2 " + silence,
+                number -> {
+                    bucket.put("write-" + number, ByteBuffer.wrap(stripe), striped);
+                    // Writes at full speed would fill the disk.
+                    Figures.pass(Duration.ofMillis(200));
+                },
+                number -> {
+                    try (var in = bucket.get("striped")) {
+                        assertThat(in.readAllBytes()).hasSize(stripe.length);
+                    }
+                },
+                () -> {
+                    // Readers and SCM avoid a datanode for up to half a minute after its last failure.
+                    Figures.pass(Duration.ofSeconds(35));
+                    return silence(silence, List.of(holder));
                 });
+    }
+
+    /** Returns the action that ends the silence. */
+    private Runnable silence(Silence how, List<Daemon> daemons) {
+        if (how == Silence.FROZEN) {
+            daemons.forEach(Daemon::pause);
+            return () -> daemons.forEach(Daemon::resume);
+        }
+        daemons.forEach(daemon -> cluster.network().isolate(daemon.host().name()));
+        return () ->
+                daemons.forEach(daemon -> cluster.network().heal(daemon.host().name()));
+    }
+
+    private Daemon pipelineLeader() {
+        try (BlockSpace space = new BlockSpace(groups)) {
+            return space.pipelines().stream()
+                    .filter(pipeline -> pipeline.getMembersCount() == 3)
+                    .flatMap(pipeline -> pipeline.getMembersList().stream()
+                            .filter(member -> member.getUuid().equals(pipeline.getLeader())))
+                    .map(this::daemon)
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+
+    private Daemon daemon(Datanode datanode) {
+        return cluster.all(Role.DATANODE).stream()
+                .filter(daemon -> daemon.host().address().equals(datanode.getHost()))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test
     void waitsOfClientsWhenLeadershipIsHandedOver() throws Exception {
+        start();
         measureWaits(
                 "leadership of %s handed over",
                 role -> {
@@ -120,32 +212,43 @@ final class HaFiguresIT {
                 });
     }
 
-    /** @param change of who leads; returns what makes the group whole again */
     private void measureWaits(String what, Function<Role, Runnable> change) throws Exception {
-        try (Load writes = Load.of(2, number -> put("write", number));
-                Load reads = Load.of(2, number -> get("read-0"))) {
+        for (Role role : LEADERS) {
+            measureWaits(
+                    what.formatted(role),
+                    number -> put("write", number),
+                    number -> get("read-0"),
+                    () -> change.apply(role));
+        }
+    }
+
+    /** @param event returns the action that repairs the cluster */
+    private void measureWaits(String what, Load.Work write, Load.Work read, Supplier<Runnable> event) throws Exception {
+        try (Load writes = Load.of(2, write);
+                Load reads = Load.of(2, read)) {
             Figures.pass(WARM_UP);
-            for (Role role : LEADERS) {
-                List<Duration> writeWaits = new ArrayList<>();
-                List<Duration> readWaits = new ArrayList<>();
-                for (int i = 0; i < KILLS; i++) {
-                    groups.awaitWhole(role);
-                    long before = System.nanoTime();
-                    Runnable repair = change.apply(role);
-                    Figures.pass(AFTERWARDS);
-                    Awaitility.await("calls after the change")
-                            .atMost(Duration.ofSeconds(60))
-                            .until(() -> writes.answeredSince(before) && reads.answeredSince(before));
-                    writeWaits.add(writes.longestSince(before));
-                    readWaits.add(reads.longestSince(before));
-                    repair.run();
-                }
-                Figures.note(
-                        what + ": longest wait of a write %s, of a read %s",
-                        role,
-                        Figures.seconds(writeWaits),
-                        Figures.seconds(readWaits));
+            List<Duration> writeWaits = new ArrayList<>();
+            List<Duration> readWaits = new ArrayList<>();
+            List<Duration> laterWaits = new ArrayList<>();
+            for (int i = 0; i < KILLS; i++) {
+                groups.awaitWhole(Role.OM);
+                groups.awaitWhole(Role.SCM);
+                long before = System.nanoTime();
+                Runnable repair = event.get();
+                Figures.pass(AFTERWARDS);
+                long later = System.nanoTime();
+                Figures.pass(LATER);
+                writes.awaitRunning();
+                reads.awaitRunning();
+                writeWaits.add(writes.longestSince(before));
+                readWaits.add(reads.longestSince(before));
+                laterWaits.add(Collections.max(List.of(writes.longestSince(later), reads.longestSince(later))));
+                repair.run();
+                Figures.pass(AFTERWARDS);
             }
+            Figures.note(
+                    "%s: longest wait of a write %s, of a read %s, of a later request %s",
+                    what, Figures.seconds(writeWaits), Figures.seconds(readWaits), Figures.seconds(laterWaits));
             assertThat(writes.failures()).isEmpty();
             assertThat(reads.failures()).isEmpty();
         }
@@ -153,6 +256,7 @@ final class HaFiguresIT {
 
     @Test
     void replayAfterAKillUnderFullLoad() throws Exception {
+        start();
         List<Duration> one = new ArrayList<>();
         List<Duration> all = new ArrayList<>();
         try (Load writes = Load.of(64, number -> create("empty", number))) {
@@ -192,6 +296,7 @@ final class HaFiguresIT {
 
     @Test
     void aWipedFollowerWithManyKeys() throws Exception {
+        start();
         fill();
         groups.awaitWhole(Role.OM);
         try (Load writes = Load.of(8, number -> create("empty", number))) {

@@ -5,11 +5,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.awaitility.Awaitility;
 
 /** Threads that call the same thing again and again, and how long each call took; on {@link System#nanoTime}. */
 final class Load implements AutoCloseable {
@@ -17,6 +20,7 @@ final class Load implements AutoCloseable {
     private final Queue<Exception> failures = new ConcurrentLinkedQueue<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final AtomicLong number = new AtomicLong();
+    private final Set<Long> running = ConcurrentHashMap.newKeySet();
     private volatile boolean ended;
 
     private record Call(long start, long end) {}
@@ -39,13 +43,24 @@ final class Load implements AutoCloseable {
     private void repeat(Work work) {
         while (!ended) {
             long start = System.nanoTime();
+            long own = number.getAndIncrement();
+            running.add(own);
             try {
-                work.run(number.getAndIncrement());
+                work.run(own);
             } catch (Exception e) {
                 failures.add(e);
             }
             calls.add(new Call(start, System.nanoTime()));
+            running.remove(own);
         }
+    }
+
+    /** Waits for the calls that are under way, so that a stuck call is in the figures. */
+    void awaitRunning() {
+        long next = number.get();
+        Awaitility.await("running calls")
+                .atMost(Duration.ofMinutes(3))
+                .until(() -> running.stream().allMatch(call -> call >= next));
     }
 
     /** The longest call that was under way at any time from then on. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.StatusRuntimeException;
 import io.ozone.common.rpc.Channels;
+import io.ozone.wire.Pipeline;
 import io.ozone.wire.scm.BalancerRequest;
 import io.ozone.wire.scm.BalancerStatus;
 import io.ozone.wire.scm.ContainerHealth;
@@ -16,6 +17,7 @@ import io.ozone.wire.scm.DatanodeInfo;
 import io.ozone.wire.scm.ListContainersReply;
 import io.ozone.wire.scm.ListContainersRequest;
 import io.ozone.wire.scm.ListDatanodesRequest;
+import io.ozone.wire.scm.ListPipelinesRequest;
 import io.ozone.wire.scm.OperationalState;
 import io.ozone.wire.scm.ReplicaInfo;
 import io.ozone.wire.scm.ReplicationManagerReply;
@@ -88,6 +90,11 @@ public final class BlockSpace implements AutoCloseable {
         return scm().controlBalancer(BalancerRequest.newBuilder()
                 .setAction(ReplicationManagerRequest.Action.STATUS)
                 .build());
+    }
+
+    public List<Pipeline> pipelines() {
+        return ask(() -> scm().listPipelines(ListPipelinesRequest.getDefaultInstance()))
+                .getPipelinesList();
     }
 
     public List<ContainerInfo> containers() {
