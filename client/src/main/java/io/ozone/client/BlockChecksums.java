@@ -127,10 +127,12 @@ final class BlockChecksums {
         long container = block.getBlock().getId().getContainerId();
         long local = block.getBlock().getId().getLocalId();
         OzoneException failure = ErrorCode.BLOCK_NOT_FOUND.failure("Block %d/%d has no replicas", container, local);
-        for (Datanode replica : datanodes.readOrder(block, index)) {
+        List<Datanode> replicas = datanodes.readOrder(block, index);
+        for (Datanode replica : replicas) {
+            boolean mayLeave = index > 0 || replicas.indexOf(replica) < replicas.size() - 1;
             String address = Datanodes.address(replica);
             try {
-                BlockRow row = DatanodeDataGrpc.newBlockingStub(datanodes.channel(address))
+                BlockRow row = DatanodeDataGrpc.newBlockingStub(datanodes.channel(address, mayLeave))
                         .withDeadlineAfter(datanodes.readOptions().timeout().toNanos(), TimeUnit.NANOSECONDS)
                         .getBlock(GetBlockRequest.newBuilder()
                                 .setBlock(block.getBlock())

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Used by one thread at a time.
  */
-final class BlockReader {
+final class BlockReader implements ReadRetries {
     private static final Logger LOG = LoggerFactory.getLogger(BlockReader.class);
     /**
      * How long replicas that are catching up are asked again. After a restart of the whole cluster, datanodes apply up
@@ -76,8 +76,8 @@ final class BlockReader {
             try {
                 if (reader == null) {
                     reader = Schemes.isStriped(location.getPipeline().getReplication())
-                            ? new StripeReader(datanodes, location, position, end, this::notice, this::refresh)
-                            : new ReplicaReader(datanodes, location, 0, position, end, this::notice);
+                            ? new StripeReader(datanodes, location, position, end, this, this::refresh)
+                            : new ReplicaReader(datanodes, location, 0, position, end, this);
                 }
                 ByteBuffer bytes = reader.next();
                 position += bytes.remaining();
@@ -97,7 +97,14 @@ final class BlockReader {
         }
     }
 
-    private void notice(OzoneException failure) {
+    @Override
+    public boolean hasAnotherRound() {
+        return timesLocated <= options.maxRetries()
+                || (catchingUp && System.nanoTime() - stuckSinceNanos < CATCH_UP_NANOS);
+    }
+
+    @Override
+    public void failed(OzoneException failure) {
         datanodes.notices().waiting(Duration.ofNanos(System.nanoTime() - stuckSinceNanos), failure);
         // A member of a pipeline has no replica until it applies the container's first entry, perhaps after an
         // election.
@@ -120,11 +127,10 @@ final class BlockReader {
 
     private void locateAgain(OzoneException failure) {
         close();
-        notice(failure);
-        boolean patient = catchingUp && System.nanoTime() - stuckSinceNanos < CATCH_UP_NANOS;
+        failed(failure);
         if (Thread.currentThread().isInterrupted()
                 || failure.code() == ErrorCode.PERMISSION_DENIED
-                || timesLocated > options.maxRetries() && !patient) {
+                || !hasAnotherRound()) {
             throw failure;
         }
         catchingUp = false;

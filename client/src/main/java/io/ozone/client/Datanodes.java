@@ -3,7 +3,7 @@ package io.ozone.client;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.google.protobuf.Message;
-import io.grpc.ManagedChannel;
+import io.grpc.Channel;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.batch.CallBatcher;
@@ -14,6 +14,7 @@ import io.ozone.common.lane.Lanes;
 import io.ozone.common.lane.LocalLanes;
 import io.ozone.common.lane.SharedBuffer;
 import io.ozone.common.rpc.Channels;
+import io.ozone.common.rpc.Liveness;
 import io.ozone.common.rpc.WaitNotices;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.Units;
@@ -34,10 +35,15 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * What this client knows of the datanodes: which one leads a pipeline, which did not answer, which have a bad replica.
  * These are hints that expire; correctness does not depend on them.
+ *
+ * <p>A call fails with UNREACHABLE when its datanode is {@linkplain Liveness silent} and its {@code mayLeave} says that
+ * the caller has an alternative. Otherwise the call waits for its timeout.
  */
 final class Datanodes {
     private static final int MAX_HINTS = 10_000;
@@ -47,6 +53,7 @@ final class Datanodes {
     /** Rank of a datanode that has not answered, or of which SCM says that it is silent or has a damaged replica. */
     private static final int DOUBTFUL = 2;
 
+    private final Channels channels;
     private final Lanes lanes;
     private final WaitNotices notices;
     private final Nearness nearness;
@@ -83,6 +90,7 @@ final class Datanodes {
     }
 
     Datanodes(Channels channels, Settings settings, WaitNotices notices, Nearness nearness) {
+        this.channels = channels;
         this.lanes = new Lanes(channels);
         this.notices = notices;
         this.nearness = nearness;
@@ -129,63 +137,82 @@ final class Datanodes {
         return memory;
     }
 
-    ManagedChannel channel(String address) {
-        return lanes.grpc(address);
+    Channel channel(String address, boolean mayLeave) {
+        return mayLeave ? channels.unlessSilent(address) : channels.to(address);
+    }
+
+    boolean isSilent(String address) {
+        return channels.liveness(address).isSilent();
+    }
+
+    void leaveIfSilent(String address, BooleanSupplier mayLeave) {
+        if (isSilent(address) && mayLeave.getAsBoolean()) {
+            channels.liveness(address).requireNotSilent("Datanode");
+        }
     }
 
     /** @param whole whether the call has just one chunk, of so many bytes */
-    DataCall<WriteRequest, WriteReply> write(String address, boolean whole, long bytes) {
+    DataCall<WriteRequest, WriteReply> write(String address, boolean whole, long bytes, BooleanSupplier mayLeave) {
         return write(
                 address,
                 whole ? DatanodeDataGrpc.getWriteMethod() : DatanodeDataGrpc.getWriteStreamMethod(),
-                whole ? bytes : writeOptions.window());
+                whole ? bytes : writeOptions.window(),
+                mayLeave);
     }
 
     private <Q extends Message, A extends Message> DataCall<Q, A> write(
-            String address, MethodDescriptor<Q, A> method, long window) {
-        return call(address, method, window, writeOptions.timeout(), "has not acknowledged the data yet");
+            String address, MethodDescriptor<Q, A> method, long window, BooleanSupplier mayLeave) {
+        return call(address, method, window, writeOptions.timeout(), "has not acknowledged the data yet", mayLeave);
     }
 
     /** Writes a block of one small chunk. Concurrent writes to a pipeline share messages. */
-    WriteReply writeSmall(String address, WriteRequest request, SharedBuffer data) {
+    WriteReply writeSmall(String address, WriteRequest request, SharedBuffer data, BooleanSupplier mayLeave) {
+        Supplier<WriteReply> alone =
+                () -> write(address, true, data.length(), mayLeave).exchange(request, data);
+        if (!mayLeave.getAsBoolean()) {
+            return alone.get();
+        }
         return batchers.get(List.of(address, request.getPipelineId()), any -> newBatcher(address))
-                .call(
-                        () -> request.toBuilder().setData(data.lasting()).build(),
-                        writeOptions.timeout(),
-                        () -> write(address, true, data.length()).exchange(request, data));
+                .call(() -> request.toBuilder().setData(data.lasting()).build(), writeOptions.timeout(), alone);
     }
 
     private CallBatcher<WriteReply> newBatcher(String address) {
         return new CallBatcher<>("Datanode " + address, WriteReply.parser(), (batch, timeout, replies) -> {
-            replies.onNext(write(address, DatanodeDataGrpc.getWriteBatchMethod(), batch.getSerializedSize())
+            replies.onNext(write(address, DatanodeDataGrpc.getWriteBatchMethod(), batch.getSerializedSize(), () -> true)
                     .exchange(batch, SharedBuffer.EMPTY));
             replies.onCompleted();
         });
     }
 
-    DataCall<ReadRequest, ReadReply> read(String address, long bytes) {
+    DataCall<ReadRequest, ReadReply> read(String address, long bytes, BooleanSupplier mayLeave) {
         return call(
                 address,
                 DatanodeDataGrpc.getReadMethod(),
                 Math.min(readOptions.readAhead(), bytes),
                 readOptions.timeout(),
-                "has sent nothing yet");
+                "has sent nothing yet",
+                mayLeave);
     }
 
     /**
      * @param window about how many bytes of the call will be under way at a time
      * @param timeout longest time without progress
-     * @param lack for notices: what a silent datanode has not done
+     * @param lack for notices: what a slow datanode has not done
      */
     private <Q extends Message, A extends Message> DataCall<Q, A> call(
-            String address, MethodDescriptor<Q, A> method, long window, Duration timeout, String lack) {
-        return lanes.call(
-                address,
-                method,
-                window,
-                new IdleTimeout(
-                        timeout,
-                        waited -> notices.waiting(waited, ErrorCode.TIMEOUT.failure("Datanode %s %s", address, lack))));
+            String address,
+            MethodDescriptor<Q, A> method,
+            long window,
+            Duration timeout,
+            String lack,
+            BooleanSupplier mayLeave) {
+        leaveIfSilent(address, mayLeave);
+        return lanes.call(address, method, window, new IdleTimeout(timeout, Liveness.POLL, waited -> {
+            if (channels.liveness(address).hasStalled(waited)) {
+                leaveIfSilent(address, mayLeave);
+            }
+            notices.waiting(waited, ErrorCode.TIMEOUT.failure("Datanode %s %s", address, lack));
+        }));
     }
 
     /** host:port of the datanode's data service. */
@@ -245,7 +272,7 @@ final class Datanodes {
             return DOUBTFUL + 1;
         }
         String address = address(member);
-        if (unreachable.getIfPresent(address) != null) {
+        if (unreachable.getIfPresent(address) != null || isSilent(address)) {
             return DOUBTFUL;
         }
         boolean leads = leader == null ? member.getUuid().equals(pipeline.getLeader()) : address.equals(leader);
@@ -298,7 +325,7 @@ final class Datanodes {
 
     /** Has the datanode verify its replica. Nothing waits for the answer, and an older datanode refuses. */
     void reportDamage(Datanode datanode, BlockLocation block) {
-        DatanodeDataGrpc.newStub(channel(address(datanode)))
+        DatanodeDataGrpc.newStub(channels.to(address(datanode)))
                 .withDeadlineAfter(REPORT_SECONDS, TimeUnit.SECONDS)
                 .reportDamage(
                         DamageReport.newBuilder()

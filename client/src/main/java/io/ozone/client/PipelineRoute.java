@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /**
  * Finds a pipeline's leader: chooses the member to try next, and decides when to stop trying. A leader hint is followed
@@ -26,6 +27,11 @@ final class PipelineRoute {
     private final long timeoutNanos;
 
     private final Set<String> unresponsive = new HashSet<>();
+    private final boolean mayMove;
+
+    /** The members that were left for their silence. */
+    private final Set<String> left = new HashSet<>();
+
     private String next;
     private boolean working;
     private boolean failing;
@@ -34,7 +40,9 @@ final class PipelineRoute {
     private long pauseMillis = FIRST_PAUSE_MILLIS;
     private boolean pause;
 
-    PipelineRoute(Datanodes datanodes, Pipeline pipeline, Duration timeout) {
+    /** @param mayMove whether the writer would rather take another pipeline than wait for this pipeline */
+    PipelineRoute(Datanodes datanodes, Pipeline pipeline, Duration timeout, boolean mayMove) {
+        this.mayMove = mayMove;
         this.datanodes = datanodes;
         this.pipelineId = pipeline.getId();
         this.members = datanodes.writeOrder(pipeline);
@@ -53,6 +61,23 @@ final class PipelineRoute {
             pause = false;
         }
         return next;
+    }
+
+    /**
+     * Tells an attempt at the member that {@link #next} returned whether to leave when the member is silent. A member
+     * that has come back is not left again, so a link that is too congested for probes gets the data at most twice.
+     */
+    BooleanSupplier mayLeave() {
+        String member = next;
+        boolean returns = left.contains(member) && !datanodes.isSilent(member);
+        return () -> !returns && (mayMove || hasMajorityWithout(member));
+    }
+
+    private boolean hasMajorityWithout(String member) {
+        long others = members.stream()
+                .filter(other -> !other.equals(member) && !datanodes.isSilent(other))
+                .count();
+        return others > members.size() / 2;
     }
 
     /** The member that {@link #next} returned has acknowledged data. */
@@ -79,6 +104,9 @@ final class PipelineRoute {
         if (failure.code() == ErrorCode.UNREACHABLE || failure.code() == ErrorCode.TIMEOUT) {
             unresponsive.add(member);
             datanodes.markUnreachable(member);
+        }
+        if (datanodes.isSilent(member)) {
+            left.add(member);
         }
         if (unresponsive.size() > members.size() / 2 || now - failingSinceNanos > timeoutNanos) {
             return false;

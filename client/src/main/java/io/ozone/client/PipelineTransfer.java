@@ -41,12 +41,12 @@ final class PipelineTransfer implements SegmentTransfer {
 
     private long bcsid;
 
-    PipelineTransfer(KeySession session, Datanodes datanodes, Segment segment) {
+    PipelineTransfer(KeySession session, Datanodes datanodes, Segment segment, boolean mayMove) {
         this.session = session;
         this.datanodes = datanodes;
         this.options = datanodes.writeOptions();
         this.segment = segment;
-        this.route = new PipelineRoute(datanodes, segment.location().getPipeline(), options.leaderTimeout());
+        this.route = new PipelineRoute(datanodes, segment.location().getPipeline(), options.leaderTimeout(), mayMove);
     }
 
     @Override
@@ -54,7 +54,7 @@ final class PipelineTransfer implements SegmentTransfer {
         Chunk newest = chunks.get(chunks.size() - 1);
         if (sent == 0 && isSmallBlock(newest)) {
             address = route.next();
-            accept(newest, datanodes.writeSmall(address, request(newest), newest.data()));
+            accept(newest, datanodes.writeSmall(address, request(newest), newest.data(), route.mayLeave()));
             sent++;
         }
         while (sent < chunks.size()) {
@@ -83,7 +83,7 @@ final class PipelineTransfer implements SegmentTransfer {
 
     private void open(Chunk newest) {
         address = route.next();
-        attempt = datanodes.write(address, newest.offset() == 0 && newest.last(), newest.end());
+        attempt = datanodes.write(address, newest.offset() == 0 && newest.last(), newest.end(), route.mayLeave());
     }
 
     private void send(Chunk chunk) {

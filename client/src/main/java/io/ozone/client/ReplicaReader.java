@@ -12,7 +12,6 @@ import io.ozone.wire.datanode.ReadRequest;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Queue;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,7 +23,7 @@ final class ReplicaReader implements RangeReader {
     private final BlockLocation location;
     private final int index;
     private final long end;
-    private final Consumer<OzoneException> failures;
+    private final ReadRetries retries;
     private final Queue<Datanode> untried;
 
     /** Null between two attempts. */
@@ -42,21 +41,14 @@ final class ReplicaReader implements RangeReader {
      * Asks the first replica at once.
      *
      * @param index of the shard that the range is in; 0 = the block is not erasure-coded
-     * @param failures is told of each
      */
-    ReplicaReader(
-            Datanodes datanodes,
-            BlockLocation location,
-            int index,
-            long start,
-            long end,
-            Consumer<OzoneException> failures) {
+    ReplicaReader(Datanodes datanodes, BlockLocation location, int index, long start, long end, ReadRetries retries) {
         this.datanodes = datanodes;
         this.location = location;
         this.index = index;
         this.position = start;
         this.end = end;
-        this.failures = failures;
+        this.retries = retries;
         this.untried = new ArrayDeque<>(datanodes.readOrder(location, index));
         open();
     }
@@ -71,7 +63,7 @@ final class ReplicaReader implements RangeReader {
     private void open() {
         while (attempt == null && !untried.isEmpty()) {
             try {
-                attempt = datanodes.read(address(), end - position);
+                attempt = datanodes.read(address(), end - position, retries::hasAnotherRound);
                 attempt.send(ReadRequest.newBuilder()
                         .setBlock(location.getBlock())
                         .setOffset(position)
@@ -135,7 +127,7 @@ final class ReplicaReader implements RangeReader {
     private void failed(OzoneException cause) {
         close();
         failure = Thread.currentThread().isInterrupted() ? cause : new DatanodeException(address(), cause);
-        failures.accept(failure);
+        retries.failed(failure);
         if (concernsAll(cause)) {
             untried.clear();
             return;

@@ -30,6 +30,9 @@ final class SegmentWriter {
 
     private static final long LONGEST_PAUSE_MILLIS = 2_000;
 
+    /** After so many blocks, silence is unlikely to be the fault of single datanodes, and the writer waits it out. */
+    private static final int MOST_MOVES_FOR_SILENCE = 3;
+
     private final KeySession session;
     private final Datanodes datanodes;
     private final WriteOptions options;
@@ -142,7 +145,7 @@ final class SegmentWriter {
     }
 
     private void retryOnNewBlock(OzoneException failure) {
-        if (blocksTried > (segment.isStriped() ? options.maxStripeRetries() : options.maxRetries())) {
+        if (blocksTried > maxRetries()) {
             throw failure;
         }
         LOG.info(
@@ -156,6 +159,10 @@ final class SegmentWriter {
         }
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMillis));
         begin(Segment.firstOf(nextBlock(failure)));
+    }
+
+    private int maxRetries() {
+        return segment.isStriped() ? options.maxStripeRetries() : options.maxRetries();
     }
 
     private BlockLocation nextBlock(OzoneException failure) {
@@ -176,9 +183,10 @@ final class SegmentWriter {
 
     private void begin(Segment place) {
         segment = place;
+        boolean mayMove = blocksTried < Math.min(MOST_MOVES_FOR_SILENCE, maxRetries());
         transfer = place.isStriped()
-                ? new StripeTransfer(session, datanodes, place)
-                : new PipelineTransfer(session, datanodes, place);
+                ? new StripeTransfer(session, datanodes, place, mayMove)
+                : new PipelineTransfer(session, datanodes, place, mayMove);
         // The container of a continued block may have closed long ago, which must not use up a retry.
         blocksTried += place.number() == 0 ? 1 : 0;
     }

@@ -1,9 +1,7 @@
 package io.ozone.client;
 
-import io.ozone.common.error.OzoneException;
 import io.ozone.wire.BlockLocation;
 import java.nio.ByteBuffer;
-import java.util.function.Consumer;
 
 /** Reads ranges of one shard. Ranges that follow each other take one call. */
 final class ShardReader {
@@ -12,7 +10,7 @@ final class ShardReader {
     private final Datanodes datanodes;
     private final BlockLocation location;
     private final int index;
-    private final Consumer<OzoneException> failures;
+    private final ReadRetries retries;
 
     /** Null before the first range. */
     private ReplicaReader reader;
@@ -21,11 +19,11 @@ final class ShardReader {
     private long position;
     private long end;
 
-    ShardReader(Datanodes datanodes, BlockLocation location, int index, Consumer<OzoneException> failures) {
+    ShardReader(Datanodes datanodes, BlockLocation location, int index, ReadRetries retries) {
         this.datanodes = datanodes;
         this.location = location;
         this.index = index;
-        this.failures = failures;
+        this.retries = retries;
     }
 
     int index() {
@@ -42,7 +40,7 @@ final class ShardReader {
     void expect(long from, long to) {
         if (from < to && (reader == null || position != from || end < to)) {
             close();
-            reader = new ReplicaReader(datanodes, location, index, from, to, failures);
+            reader = new ReplicaReader(datanodes, location, index, from, to, retries);
             position = from;
             end = to;
         }

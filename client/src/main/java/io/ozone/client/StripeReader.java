@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -50,7 +49,7 @@ final class StripeReader implements RangeReader {
             BlockLocation location,
             long start,
             long end,
-            Consumer<OzoneException> failures,
+            ReadRetries retries,
             Runnable onDegraded) {
         this.location = location;
         this.layout = new StripeLayout(
@@ -60,7 +59,7 @@ final class StripeReader implements RangeReader {
         this.end = end;
         this.onDegraded = onDegraded;
         this.shards = IntStream.rangeClosed(1, layout.indexes())
-                .mapToObj(index -> new ShardReader(datanodes, location, index, failures))
+                .mapToObj(index -> new ShardReader(datanodes, location, index, retries))
                 .toList();
         Map<Boolean, List<ShardReader>> doubtful = shards.stream()
                 .collect(Collectors.partitioningBy(

@@ -40,6 +40,7 @@ final class StripeTransfer implements SegmentTransfer {
     private final Segment segment;
     private final ErasureCode code;
     private final Coder coder;
+    private final boolean mayMove;
 
     /** In the order of their replica indexes. */
     private final List<Shard> shards = new ArrayList<>();
@@ -65,11 +66,12 @@ final class StripeTransfer implements SegmentTransfer {
         }
     }
 
-    StripeTransfer(KeySession session, Datanodes datanodes, Segment segment) {
+    StripeTransfer(KeySession session, Datanodes datanodes, Segment segment, boolean mayMove) {
         this.session = session;
         this.datanodes = datanodes;
         this.options = datanodes.writeOptions();
         this.segment = segment;
+        this.mayMove = mayMove;
         Pipeline pipeline = segment.location().getPipeline();
         this.code = pipeline.getReplication().getCode();
         List<Integer> indexes = IntStream.rangeClosed(1, code.getData() + code.getParity())
@@ -84,6 +86,13 @@ final class StripeTransfer implements SegmentTransfer {
 
     @Override
     public void send(List<Chunk> chunks) {
+        if (sentStripes == 0) {
+            // No datanode should store a shard of a block that can't be completed.
+            for (Shard shard : shards) {
+                current = shard;
+                datanodes.leaveIfSilent(address(), () -> mayMove);
+            }
+        }
         Chunk newest = chunks.get(chunks.size() - 1);
         StripeLayout layout = new StripeLayout(code, newest.end());
         long complete = newest.last() ? layout.stripes() : layout.stripeAt(newest.end());
@@ -135,7 +144,7 @@ final class StripeTransfer implements SegmentTransfer {
             current = shard;
             SharedBuffer cell = data.get(shard.index - 1);
             if (shard.call == null) {
-                shard.call = datanodes.write(address(), last, cell.length());
+                shard.call = datanodes.write(address(), last, cell.length(), () -> mayMove);
             }
             shard.call.send(
                     request.setReplicaIndex(shard.index)

@@ -1,7 +1,9 @@
 package io.ozone.client;
 
 import com.google.protobuf.ByteString;
+import io.grpc.HandlerRegistry;
 import io.grpc.Server;
+import io.grpc.ServerMethodDefinition;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -29,8 +31,11 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A datanode's data service over a real socket, with faults to switch on. */
@@ -58,6 +63,11 @@ final class FakeDatanode extends DatanodeDataGrpc.DatanodeDataImplBase implement
     /** Chunks taken before the process dies; the last of them is applied but not answered. */
     final AtomicInteger chunksBeforeDeath = new AtomicInteger(Integer.MAX_VALUE);
 
+    final AtomicInteger probes = new AtomicInteger();
+
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private volatile CompletableFuture<Void> awake = CompletableFuture.completedFuture(null);
+
     volatile boolean hintsLeader = true;
     volatile boolean corrupts;
     volatile boolean hasNoBlocks;
@@ -69,6 +79,16 @@ final class FakeDatanode extends DatanodeDataGrpc.DatanodeDataImplBase implement
             server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                     .maxInboundMessageSize(Channels.MAX_MESSAGE_BYTES)
                     .addService(this)
+                    .executor(task -> {
+                        var unused = awake.thenRunAsync(task, threads);
+                    })
+                    .fallbackHandlerRegistry(new HandlerRegistry() {
+                        @Override
+                        public ServerMethodDefinition<?, ?> lookupMethod(String method, String authority) {
+                            probes.addAndGet(method.endsWith("/Probe") ? 1 : 0);
+                            return null;
+                        }
+                    })
                     .build()
                     .start();
         } catch (IOException e) {
@@ -93,6 +113,15 @@ final class FakeDatanode extends DatanodeDataGrpc.DatanodeDataImplBase implement
         return "127.0.0.1:" + port;
     }
 
+    /** The connections stay open, and no call is answered. */
+    void freeze() {
+        awake = new CompletableFuture<>();
+    }
+
+    void thaw() {
+        awake.complete(null);
+    }
+
     void kill() {
         server.shutdownNow();
     }
@@ -100,6 +129,7 @@ final class FakeDatanode extends DatanodeDataGrpc.DatanodeDataImplBase implement
     @Override
     public void close() {
         server.shutdownNow();
+        threads.shutdown();
     }
 
     @Override

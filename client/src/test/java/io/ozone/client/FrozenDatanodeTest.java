@@ -71,7 +71,9 @@ class FrozenDatanodeTest {
 
     private void start(String writeMemory) throws IOException {
         frozen = new ServerSocket(0, 100, InetAddress.getLoopbackAddress());
+        // Writers that may not retry keep waiting for a silent datanode.
         cluster = new FakeCluster(Settings.defaults()
+                .with(ClientSettings.MAX_STRIPE_RETRIES, 0)
                 .with(ClientSettings.WRITE_MEMORY, writeMemory)
                 .with(ClientSettings.WRITE_TIMEOUT, "10m"));
         Datanode member = Datanode.newBuilder()

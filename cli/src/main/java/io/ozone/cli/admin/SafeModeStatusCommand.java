@@ -1,9 +1,9 @@
 package io.ozone.cli.admin;
 
+import io.ozone.cli.MemberReply;
 import io.ozone.cli.Output;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
-import io.ozone.common.rpc.Rpc;
 import io.ozone.wire.scm.SafeModeRequest;
 import io.ozone.wire.scm.SafeModeRule;
 import io.ozone.wire.scm.SafeModeStatus;
@@ -41,13 +41,13 @@ final class SafeModeStatusCommand extends ScmAction {
     private void showEach(Calls scm) {
         int answers = 0;
         try (Output.Rows rows = output().rows("node", "address", "safeMode", "detail")) {
-            for (Calls.One one : scm.each()) {
+            for (MemberReply<SafeModeStatus> one :
+                    scm.each(stub -> stub.getSafeMode(SafeModeRequest.getDefaultInstance()))) {
                 try {
-                    SafeModeStatus status = one.stub().getSafeMode(SafeModeRequest.getDefaultInstance());
+                    SafeModeStatus status = one.await();
                     rows.add(one.endpoint().node(), one.endpoint().address(), status.getOn(), pendingRules(status));
                     answers++;
-                } catch (RuntimeException e) {
-                    OzoneException failure = Rpc.fromStatus(e);
+                } catch (OzoneException failure) {
                     rows.add(one.endpoint().node(), one.endpoint().address(), null, failure.code());
                     note("%s: %s", one.endpoint().address(), failure.getMessage());
                 }

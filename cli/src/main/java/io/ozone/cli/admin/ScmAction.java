@@ -1,8 +1,10 @@
 package io.ozone.cli.admin;
 
+import com.google.common.util.concurrent.ListenableFuture;
 import io.grpc.Channel;
 import io.ozone.cli.Action;
 import io.ozone.cli.CliSettings;
+import io.ozone.cli.MemberReply;
 import io.ozone.cli.group.Endpoint;
 import io.ozone.cli.group.Endpoints;
 import io.ozone.common.error.ErrorCode;
@@ -54,19 +56,17 @@ abstract class ScmAction extends Action {
             }
         }
 
-        /** One SCM, leader or not. */
-        record One(Endpoint endpoint, ScmAdminBlockingStub stub) {}
-
         /** Calls the leader. */
         <T> T call(Function<ScmAdminBlockingStub, T> call) {
             return leader.call((channel, deadline) -> call.apply(stub(channel, deadline)));
         }
 
-        /** Every SCM. The timeout of its calls begins when the iteration reaches it. */
-        Iterable<One> each() {
-            return () -> endpoints.stream()
-                    .map(endpoint -> new One(endpoint, stub(channels.to(endpoint.address()), timeout)))
-                    .iterator();
+        /** Calls every SCM, leader or not. */
+        <T> List<MemberReply<T>> each(Function<ScmAdminGrpc.ScmAdminFutureStub, ListenableFuture<T>> call) {
+            return MemberReply.askAll(
+                    channels,
+                    endpoints,
+                    channel -> call.apply(ScmAdminGrpc.newFutureStub(channel).withDeadlineAfter(timeout)));
         }
 
         private static ScmAdminBlockingStub stub(Channel channel, Duration deadline) {

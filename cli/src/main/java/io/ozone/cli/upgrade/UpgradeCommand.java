@@ -4,9 +4,11 @@ import static io.ozone.cli.Word.word;
 
 import io.grpc.StatusRuntimeException;
 import io.ozone.cli.Group;
+import io.ozone.cli.MemberReply;
 import io.ozone.cli.Word;
 import io.ozone.cli.group.Endpoint;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.common.settings.ReconEndpoint;
@@ -130,20 +132,24 @@ public abstract class UpgradeCommand extends ClusterAction {
     private List<Daemon> members(String role, Channels channels, List<Endpoint> endpoints) {
         List<Daemon> members = new ArrayList<>();
         int size = 0;
-        for (Endpoint endpoint : endpoints) {
+        List<MemberReply<GroupStatus>> replies = MemberReply.askAll(
+                channels,
+                endpoints,
+                channel -> RaftAdminGrpc.newFutureStub(channel)
+                        .withDeadlineAfter(timeout())
+                        .getGroup(GroupRequest.getDefaultInstance()));
+        for (MemberReply<GroupStatus> reply : replies) {
             Optional<VersionRange> versions = Optional.empty();
             try {
-                GroupStatus status = RaftAdminGrpc.newBlockingStub(channels.to(endpoint.address()))
-                        .withDeadlineAfter(timeout())
-                        .getGroup(GroupRequest.getDefaultInstance());
+                GroupStatus status = reply.await();
                 versions = Optional.of(ClusterVersion.of(status.getVersions()));
                 size = Math.max(size, status.getPeersCount());
-            } catch (StatusRuntimeException e) {
-                if (Rpc.fromStatus(e).code() == ErrorCode.PERMISSION_DENIED) {
-                    throw Rpc.fromStatus(e);
+            } catch (OzoneException e) {
+                if (e.code() == ErrorCode.PERMISSION_DENIED) {
+                    throw e;
                 }
             }
-            members.add(new Daemon(role, endpoint.address(), versions, true));
+            members.add(new Daemon(role, reply.endpoint().address(), versions, true));
         }
         // SCM asks its members itself, but knows no OMs.
         if (role.equals("OM") && size > endpoints.size()) {

@@ -7,9 +7,9 @@ import java.util.function.Consumer;
 /**
  * How long a peer may make no progress.
  *
- * @param waiting is told about once a second for how long it has made none; it may throw, which ends the wait
+ * @param waiting is told after each interval for how long it has made none; it may throw, which ends the wait
  */
-public record IdleTimeout(Duration limit, Consumer<Duration> waiting) {
+public record IdleTimeout(Duration limit, Duration interval, Consumer<Duration> waiting) {
     public static final IdleTimeout NONE = of(Duration.ZERO);
 
     /** TCP's keep-alive still finds a peer that has vanished. */
@@ -21,6 +21,10 @@ public record IdleTimeout(Duration limit, Consumer<Duration> waiting) {
         boolean await(long nanos) throws E;
     }
 
+    public IdleTimeout(Duration limit, Consumer<Duration> waiting) {
+        this(limit, WaitNotices.QUIET, waiting);
+    }
+
     public static IdleTimeout of(Duration limit) {
         return new IdleTimeout(limit, waited -> {});
     }
@@ -29,7 +33,7 @@ public record IdleTimeout(Duration limit, Consumer<Duration> waiting) {
     <E extends Exception> boolean await(Step<E> step) throws E {
         long start = System.nanoTime();
         long waited = 0;
-        while (!step.await(Math.min(limit.toNanos() - waited, WaitNotices.QUIET.toNanos()))) {
+        while (!step.await(Math.min(limit.toNanos() - waited, interval.toNanos()))) {
             waited = System.nanoTime() - start;
             if (waited >= limit.toNanos()) {
                 return false;

@@ -93,6 +93,8 @@ final class PeerLane {
                 return null;
             }
         }
+        // If the server is silent, the caller then knows it when the connection has timed out.
+        channels.liveness(address).suspect();
         return connect(known);
     }
 

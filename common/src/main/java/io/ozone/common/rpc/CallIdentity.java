@@ -53,6 +53,10 @@ public final class CallIdentity implements ClientInterceptor {
 
     @Override
     public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+        if (method.equals(Probe.METHOD)) {
+            // A probe carries nothing, and must not wait for a login.
+            return next.newCall(method, options);
+        }
         ServerCheck check = new ServerCheck();
         return new SimpleForwardingClientCall<>(next.newCall(method, options.withCallCredentials(check))) {
             @Override

@@ -4,6 +4,7 @@ import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
@@ -13,10 +14,13 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.ozone.common.tls.Credentials;
 import io.ozone.common.tls.Tls;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -37,6 +41,8 @@ public final class Channels implements AutoCloseable {
     }
 
     private final Map<String, Connection> connections = new ConcurrentHashMap<>();
+    private final Map<String, Watch> watches = new ConcurrentHashMap<>();
+
     /** Null = connections are plain. */
     private final SslContext tls;
 
@@ -86,6 +92,45 @@ public final class Channels implements AutoCloseable {
             throw new IllegalStateException("these channels are closed");
         }
         return connections.compute(address, this::reconnect).channel;
+    }
+
+    /** As {@link #to}, for a caller that has another peer to go to: calls fail while this peer is silent. */
+    public Channel unlessSilent(String address) {
+        return ClientInterceptors.intercept(to(address), watch(address).calls);
+    }
+
+    public Liveness liveness(String address) {
+        return watch(address).liveness;
+    }
+
+    private Watch watch(String address) {
+        Watch known = watches.get(address);
+        return known != null ? known : watches.computeIfAbsent(address, this::newWatch);
+    }
+
+    private Watch newWatch(String address) {
+        String host = address.substring(0, address.lastIndexOf(':') + 1);
+        Liveness liveness = new Liveness(address, () -> probe(address), after(Liveness.TICK), () -> suspectAllOn(host));
+        return new Watch(host, liveness, new StalledCalls(liveness, after(Liveness.POLL)));
+    }
+
+    /** A request then waits for a silent machine once, and not for each of its daemons. */
+    private void suspectAllOn(String host) {
+        watches.values().stream().filter(watch -> watch.host.equals(host)).forEach(watch -> watch.liveness.suspect());
+    }
+
+    private CompletableFuture<Void> probe(String address) {
+        try {
+            return closed || reachesInProcess(address)
+                    ? CompletableFuture.completedFuture(null)
+                    : Probe.send(to(address));
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private static Executor after(Duration delay) {
+        return CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS, Runnable::run);
     }
 
     /** Closes the connection to a peer, so that the next call opens a new one at once. */
@@ -176,6 +221,8 @@ public final class Channels implements AutoCloseable {
             return next.newCall(method, options);
         }
     }
+
+    private record Watch(String host, Liveness liveness, StalledCalls calls) {}
 
     private record Connection(ManagedChannel channel, boolean inProcess) {}
 }

@@ -13,10 +13,12 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.wire.CallBatch;
 import io.ozone.wire.ReplyBatch;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -31,6 +33,9 @@ import org.slf4j.LoggerFactory;
  * Calls to a replicated service. Finds the leader by its peers' hints, and repeats a call at the same or another peer
  * until it succeeds, fails permanently or times out. Repeating is safe, because each command carries its client id
  * and call id, by which the service applies it once.
+ *
+ * <p>A call skips peers that are {@linkplain Liveness silent}, and leaves a peer that becomes silent. It leaves each
+ * peer only once, so that it also finishes on a link that is too congested for probes.
  */
 public final class LeaderCalls {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderCalls.class);
@@ -38,6 +43,7 @@ public final class LeaderCalls {
     private final String service;
     private final Channels channels;
     private final LeaderSearch search;
+    private final boolean hasSeveralPeers;
     private final BiConsumer<Duration, OzoneException> waiting;
 
     /** By peer and method. */
@@ -63,6 +69,7 @@ public final class LeaderCalls {
         this.service = service;
         this.channels = channels;
         this.search = new LeaderSearch(peers, retryPolicy);
+        this.hasSeveralPeers = peers.size() > 1;
         this.waiting = waiting;
     }
 
@@ -72,7 +79,7 @@ public final class LeaderCalls {
      *     wait, or the failure of each peer
      */
     public <T> T call(BiFunction<Channel, Duration, T> call) {
-        return callAt((peer, time) -> call.apply(channels.to(peer), time));
+        return callAt((peer, time, returns) -> call.apply(channel(peer, returns), time));
     }
 
     /** As {@link #call}, for a unary method whose concurrent calls may share messages. */
@@ -81,11 +88,11 @@ public final class LeaderCalls {
             MethodDescriptor<CallBatch, ReplyBatch> batchMethod,
             Parser<A> parser,
             Q request) {
-        return callAt((peer, time) -> {
+        return callAt((peer, time, returns) -> {
             Optional<Channel> local = channels.inProcess(peer, method);
             Supplier<A> alone = () -> ClientCalls.blockingUnaryCall(
-                    local.orElseGet(() -> channels.to(peer)), method, within(time), request);
-            return local.isPresent() || request.getSerializedSize() > CallBatcher.LARGEST_REQUEST_BYTES
+                    local.orElseGet(() -> channel(peer, returns)), method, within(time), request);
+            return local.isPresent() || returns || request.getSerializedSize() > CallBatcher.LARGEST_REQUEST_BYTES
                     ? alone.get()
                     : batcher(peer, batchMethod, parser).call(() -> request, time, alone);
         });
@@ -100,7 +107,7 @@ public final class LeaderCalls {
                         service + " " + peer,
                         parser,
                         (batch, time, replies) -> ClientCalls.asyncServerStreamingCall(
-                                channels.to(peer)
+                                channel(peer, false)
                                         .newCall(
                                                 batchMethod, within(time).withExecutor(MoreExecutors.directExecutor())),
                                 batch,
@@ -111,20 +118,35 @@ public final class LeaderCalls {
         return CallOptions.DEFAULT.withDeadlineAfter(time.toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    private <T> T callAt(BiFunction<String, Duration, T> call) {
+    private Channel channel(String peer, boolean returns) {
+        return hasSeveralPeers && !returns ? channels.unlessSilent(peer) : channels.to(peer);
+    }
+
+    private interface Attempt<T> {
+        /** @param returns whether the call has left this peer for its silence, and the peer has answered since */
+        T make(String peer, Duration time, boolean returns);
+    }
+
+    private <T> T callAt(Attempt<T> attempt) {
         long start = System.nanoTime();
         LeaderSearch.Attempts attempts = search.begin();
         Failures failures = new Failures();
+        Set<String> left = new HashSet<>();
         while (true) {
             String peer = attempts.peer();
             OzoneException failure;
             try {
-                return call.apply(peer, attempts.time(since(start)));
+                boolean returns =
+                        left.contains(peer) && !channels.liveness(peer).isSilent();
+                return attempt.make(peer, attempts.time(since(start)), returns);
             } catch (RuntimeException e) {
                 failure = Rpc.fromStatus(e, service + " " + peer);
             }
             if (Thread.currentThread().isInterrupted()) {
                 throw failure;
+            }
+            if (channels.liveness(peer).isSilent()) {
+                left.add(peer);
             }
             failures.add(peer, failure);
             Duration wait;

@@ -38,6 +38,7 @@ public final class LeaderSearch {
         private Duration time = retryPolicy.firstAttempt();
         private Duration nextWait = FIRST_WAIT;
         private int tried;
+        private boolean hasWaited;
 
         private Attempts() {}
 
@@ -79,8 +80,10 @@ public final class LeaderSearch {
             if (failure.code() == ErrorCode.TIMEOUT) {
                 time = shorter(time.multipliedBy(2), retryPolicy.longestAttempt());
             }
-            // The first round through the peers has no waits; later attempts wait longer each time.
-            boolean atOnce = (hinted || tried < peers.size()) && tried <= 2 * peers.size();
+            // The first round through the peers has no waits; later attempts wait longer each time. The first hint
+            // after a wait may name the winner of an election.
+            boolean atOnce = hinted ? hasWaited || tried <= 2 * peers.size() : tried < peers.size();
+            hasWaited = !atOnce;
             return atOnce ? Duration.ZERO : nextWait(retryPolicy.call().minus(elapsed));
         }
 

@@ -166,7 +166,7 @@ public final class Rpc {
     }
 
     /** The root cause, such as "Connection refused", without the text that gRPC and Netty add. */
-    private static String reason(Status status) {
+    static String reason(Status status) {
         String reason = status.getDescription();
         for (Throwable cause = status.getCause(); cause != null; cause = cause.getCause()) {
             reason = cause.getMessage() == null ? reason : cause.getMessage();

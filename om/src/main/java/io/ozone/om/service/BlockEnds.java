@@ -106,7 +106,9 @@ public final class BlockEnds {
 
     private CompletableFuture<FindEndReply> call(Datanode datanode, FindEndRequest request) {
         CompletableFuture<FindEndReply> result = new CompletableFuture<>();
-        DatanodeDataGrpc.newStub(channels.to(Units.format(datanode.getHost(), datanode.getDataPort())))
+        String address = Units.format(datanode.getHost(), datanode.getDataPort());
+        // A forced recovery takes the longest answer, so a fence gives each replica all its time.
+        DatanodeDataGrpc.newStub(request.getFence() ? channels.to(address) : channels.unlessSilent(address))
                 .withDeadlineAfter(request.getQuick() ? QUICK_DEADLINE : DEADLINE)
                 .findEnd(request, new StreamObserver<>() {
                     @Override

@@ -89,7 +89,8 @@ final class GrpcClientCall<Q, A> extends ClientCall<Q, A> {
         if (!(Network.get().listener(channel.authority()) instanceof GrpcEndpoint endpoint)) {
             sendEnd(Status.UNAVAILABLE.withDescription("Connection refused"), new Metadata());
         } else if (!endpoint.methods.containsKey(method.getFullMethodName())) {
-            sendEnd(Status.UNIMPLEMENTED, new Metadata());
+            // A paused process does not answer.
+            endpoint.process.execute(() -> sendEnd(Status.UNIMPLEMENTED, new Metadata()));
         } else {
             server = new GrpcServerCall<>(endpoint, endpoint.methods.get(method.getFullMethodName()), this);
             server.begin(headers);

@@ -1,0 +1,127 @@
+package io.ozone.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ozone.common.settings.Settings;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** No timeout of the client ends within a test, so a request continues only if it notices the silence. */
+@Tag("slow")
+@Timeout(30)
+class SilentPeerTest {
+    private static final Settings ENDLESS = Settings.defaults()
+            .with(ClientSettings.OM_TIMEOUT, "1h")
+            .with(ClientSettings.OM_ATTEMPT_TIMEOUT, "1h")
+            .with(ClientSettings.WRITE_TIMEOUT, "1h")
+            .with(ClientSettings.READ_TIMEOUT, "1h");
+
+    private final FakeCluster cluster = new FakeCluster(ENDLESS);
+    private final FakeDatanode leader = cluster.first.leader();
+    private final byte[] small = FakeCluster.bytes(100, 1);
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, 9 << 20})
+    void aWriteContinuesAtTheNextLeader(int length) throws IOException {
+        byte[] data = FakeCluster.bytes(length, 2);
+        cluster.om.allocateOnlyFrom(cluster.first);
+        put("before", small);
+        leader.freeze();
+        cluster.first.elect(cluster.first.members.get(1));
+
+        put("key", data);
+
+        assertThat(cluster.read("key")).isEqualTo(data);
+    }
+
+    @Test
+    void aReadContinuesAtAnotherReplica() throws IOException {
+        put("key", small);
+        leader.freeze();
+
+        assertThat(cluster.read("key")).isEqualTo(small);
+    }
+
+    @Test
+    void checksumsComeFromAnotherReplica() throws IOException {
+        put("key", small);
+        KeyInfo key = cluster.bucket.lookup("key");
+        List<DataChecksum> before = cluster.bucket.checksums(key);
+        leader.freeze();
+
+        assertThat(cluster.bucket.checksums(key)).isEqualTo(before);
+    }
+
+    @Test
+    void erasureCodedWritesMoveAndLaterOnesSendNothingToThatPipeline() throws IOException {
+        FakeStripedPipeline stalled = new FakeStripedPipeline("stalled", cluster.datanodes.subList(1, 6));
+        cluster.om.allocateOnlyFrom(stalled);
+        List<KeyOutputStream> keys =
+                List.of(cluster.bucket.put("a", PutOptions.DEFAULT), cluster.bucket.put("b", PutOptions.DEFAULT));
+        cluster.om.allocateOnlyFrom(new FakeStripedPipeline("healthy", cluster.datanodes.subList(0, 5)));
+        cluster.datanodes.get(5).freeze();
+
+        for (KeyOutputStream key : keys) {
+            key.write(small);
+            key.close();
+        }
+
+        assertThat(keys).allSatisfy(key -> assertThat(key.info().length()).isEqualTo(small.length));
+        assertThat(stalled.blocksWithStripes(1)).isEqualTo(1);
+    }
+
+    @Test
+    void aNewClientPassesOverASilentOm() throws IOException {
+        put("key", small);
+        try (ServerSocket frozen = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
+                OzoneClient client = OzoneClient.connect(
+                        ENDLESS, List.of("127.0.0.1:" + frozen.getLocalPort(), cluster.om.address()), "alice");
+                KeyInputStream in = client.bucket("volume", "bucket").get("key")) {
+            assertThat(in.readAllBytes()).isEqualTo(small);
+        }
+    }
+
+    @Test
+    void aSlowDiskGetsTheDataOnce() throws IOException {
+        cluster.first.suffer((request, applied) -> await().until(() -> leader.probes.get() >= 8));
+
+        put("key", small);
+
+        assertThat(cluster.datanodeCalls()).containsExactly("Write");
+    }
+
+    @Test
+    void aReadOutlastsTheSilenceOfTheOnlyReplica() throws IOException {
+        cluster.om.allocateOnlyFrom(new FakePipeline("single", List.of(leader)));
+        put("key", small);
+        int before = cluster.om.calls.size();
+        int rounds = ENDLESS.get(ClientSettings.READ_MAX_RETRIES) + 2;
+        leader.freeze();
+        CompletableFuture<Void> thaw = CompletableFuture.runAsync(() -> {
+            await().until(() -> cluster.om.calls.size() == before + rounds);
+            leader.thaw();
+        });
+
+        assertThat(cluster.read("key")).isEqualTo(small);
+        thaw.join();
+    }
+
+    private KeyInfo put(String key, byte[] data) throws IOException {
+        return cluster.stream(key, data, data.length);
+    }
+}
