@@ -191,7 +191,7 @@ final class Explain extends IamAction {
                 new Explanation.Target(
                         place.bucket(),
                         OzoneObjectStore.asSeenIn(
-                                volume(), place.bucket(), client.bucketAccess(volume(), place.bucket())),
+                                volume(), place.bucket(), client.asGateway().bucketAccess(volume(), place.bucket())),
                         place.key(),
                         S3Actions.isOfObjects(action) ? find(client, action, place) : null),
                 aclsEnabled);
@@ -199,7 +199,7 @@ final class Explain extends IamAction {
 
     private @Nullable KeyInfo find(OzoneClient client, String action, Place place) {
         try {
-            return client.bucket(volume(), place.bucket()).head(place.key());
+            return client.asGateway().bucket(volume(), place.bucket()).head(place.key());
         } catch (OzoneException e) {
             if (e.code() != ErrorCode.KEY_NOT_FOUND && e.code() != ErrorCode.IS_DELETE_MARKER) {
                 throw e;

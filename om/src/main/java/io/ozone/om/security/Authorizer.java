@@ -6,7 +6,10 @@ import io.ozone.common.identity.IdentityNames;
 import io.ozone.kv.Reader;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
+import io.ozone.om.state.Rows;
 import io.ozone.wire.Caller;
+import io.ozone.wire.om.Bucket;
+import io.ozone.wire.om.CreateBucketCommand;
 import io.ozone.wire.om.ExplainAccessQuery;
 import io.ozone.wire.om.ExplainedAccess;
 import io.ozone.wire.om.OmCommand;
@@ -107,6 +110,9 @@ public final class Authorizer {
         }
         Decision decision = check(subject, rows, rule, inside(command));
         GatewayFields.refuse(rows, inside(command));
+        if (command.hasSetBucketProperty()) {
+            linkCheck(rows, inside(command)).requireMayChange(subject);
+        }
         if (decision.allowsOnlyOwn()) {
             return command.toBuilder()
                     .setSetAttributes(command.getSetAttributes().toBuilder().setOnlyOwn(true))
@@ -121,6 +127,48 @@ public final class Authorizer {
         if (!options.administrators().include(subject)) {
             check(subject, rows, rule, inside(query));
         }
+    }
+
+    /** Replaces the metadata of a new link by its {@link LinkOrigin}. */
+    public CompletableFuture<OmCommand> recordOrigin(Reader rows, OmCommand command) {
+        CreateBucketCommand link = command.getCreateBucket();
+        if (!link.hasSource()) {
+            return CompletableFuture.completedFuture(command);
+        }
+        String source =
+                Rows.bucket(link.getSource().getVolume(), link.getSource().getBucket());
+        String sourceOwner =
+                rows.get(OmTables.BUCKETS, source).map(Bucket::getOwner).orElse("");
+        CompletableFuture<Boolean> byAdministrator = checksRightsOf(command.getCaller())
+                ? resolve(command.getCaller()).thenApply(options.administrators()::include)
+                : CompletableFuture.completedFuture(false);
+        return byAdministrator.thenApply(administrator -> {
+            LinkOrigin origin = new LinkOrigin(command.getCaller().getUser(), administrator, sourceOwner);
+            return command.toBuilder()
+                    .setCreateBucket(link.toBuilder().clearMetadata().addAllMetadata(origin.metadata()))
+                    .build();
+        });
+    }
+
+    /**
+     * Whether the query asks for the rules of an S3 name. A gateway binds all further calls for a request to the id of
+     * the bucket that has answered, so only this query needs {@link #checkLinks}.
+     */
+    public boolean resolvesS3Name(OmQuery query) {
+        return options != null
+                && query.getBucketId() == 0
+                && (query.hasGetBucketAccess() || query.hasGetBucketConfiguration());
+    }
+
+    /** Returns the query bound to the bucket that has passed the {@link LinkCheck}. */
+    public CompletableFuture<OmQuery> checkLinks(Reader rows, OmQuery query) {
+        return linkCheck(rows, inside(query))
+                .requireExposed()
+                .thenApply(id -> query.toBuilder().setBucketId(id).build());
+    }
+
+    private LinkCheck linkCheck(Reader rows, Message message) {
+        return new LinkCheck(options, rows, Demand.text(message, "volume"), Demand.text(message, "bucket"));
     }
 
     /** @param subject the user whom the query names; null = ACLs are off */

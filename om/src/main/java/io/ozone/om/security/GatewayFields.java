@@ -5,6 +5,8 @@ import com.google.protobuf.Message;
 import io.ozone.common.acl.GatewayMetadata;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Reader;
+import io.ozone.om.owner.ObjectOwners;
+import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
@@ -19,7 +21,7 @@ import java.util.List;
 final class GatewayFields {
     private GatewayFields() {}
 
-    /** A key that is written again may keep the entries that it has. */
+    /** A key that is written again may keep the entries that are in force. */
     static void refuse(Reader stored, Message command) {
         for (KeyValue entry : metadataIn(command)) {
             if (GatewayMetadata.NAMES.contains(entry.getKey()) && !isKept(stored, command, entry)) {
@@ -55,6 +57,10 @@ final class GatewayFields {
                                         Demand.text(command, "bucket"),
                                         Demand.text(command, "key")))
                         .filter(key -> key.getMetadataList().contains(entry))
+                        .filter(key -> !ObjectOwners.isOutdated(
+                                Namespace.bucket(
+                                        stored, Demand.text(command, "volume"), Demand.text(command, "bucket")),
+                                key))
                         .isPresent();
     }
 }

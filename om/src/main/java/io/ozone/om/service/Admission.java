@@ -2,6 +2,7 @@ package io.ozone.om.service;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.identity.RateLimits;
+import io.ozone.om.owner.ObjectOwners;
 import io.ozone.om.security.Authorizer;
 import io.ozone.om.state.Names;
 import io.ozone.om.state.Refusal;
@@ -52,8 +53,9 @@ public final class Admission {
      * @throws Refusal when the command is invalid or not permitted. The future fails with SCM's error when SCM gives no
      *     blocks
      */
-    CompletableFuture<Prepared> prepare(OmCommand command) {
-        authorizer.check(command);
+    CompletableFuture<Prepared> prepare(OmCommand requested) {
+        authorizer.check(requested);
+        OmCommand command = ObjectOwners.recordWriter(keys.rows(), requested);
         DirectoryAdmission.check(keys.rows(), command);
         SnapshotAdmission.refuseChangesInSnapshots(keys.rows(), command);
         return switch (command.getCommandCase()) {
@@ -86,7 +88,8 @@ public final class Admission {
             case CREATE_VOLUME -> ready(createVolume(command));
             case SET_VOLUME_PROPERTY -> ready(setVolumeProperty(command));
             case DELETE_VOLUME -> ready(deleteVolume(command));
-            case CREATE_BUCKET -> ready(createBucket(command));
+            case CREATE_BUCKET ->
+                authorizer.recordOrigin(keys.rows(), createBucket(command)).thenApply(Prepared::of);
             case SET_BUCKET_PROPERTY -> ready(setBucketProperty(command));
             case SET_BUCKET_LIMIT -> ready(setBucketLimit(command));
             case DELETE_BUCKET -> ready(deleteBucket(command));

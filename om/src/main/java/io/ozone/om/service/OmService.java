@@ -8,6 +8,7 @@ import io.ozone.common.version.ClusterVersion;
 import io.ozone.common.version.Since;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Snapshot;
+import io.ozone.om.owner.OwnerView;
 import io.ozone.om.query.OmQueries;
 import io.ozone.om.secret.StoredSecrets;
 import io.ozone.om.security.Authorizer;
@@ -142,7 +143,11 @@ public final class OmService extends OzoneManagerImplBase {
             end(observer, null, e);
             return;
         }
-        underLeader(() -> answer(query))
+        // S3's view only restricts, so tools that explain a gateway's decisions may ask for it without being a gateway.
+        boolean forS3 = claimed.getCaller().getGateway();
+        OwnerView owners = new OwnerView(forS3, authorizer.hasAcls());
+        underLeader(() -> forS3 && authorizer.resolvesS3Name(query) ? answerForS3Name(query) : answer(query))
+                .thenApply(answer -> owners.show(node.store().reader(), query, answer))
                 .thenApply(answer -> secrets.open(blockTokens.sign(answer), query.getCaller()))
                 .whenComplete((answer, failure) -> {
                     queryMeters.record(query.getQueryCase(), failure != null, start);
@@ -282,6 +287,16 @@ public final class OmService extends OzoneManagerImplBase {
         return new OzoneException(code, reply.getMessage());
     }
 
+    private CompletableFuture<OmAnswer> answerForS3Name(OmQuery query) {
+        return barrier(query)
+                .thenComposeAsync(nothing -> authorizer.checkLinks(node.store().reader(), query), listThreads)
+                .thenCompose(this::answer);
+    }
+
+    private CompletableFuture<Void> barrier(OmQuery query) {
+        return query.getAllowFollower() ? node.followerReadBarrier() : node.readBarrier();
+    }
+
     private CompletableFuture<OmAnswer> answer(OmQuery query) {
         try {
             authorizer.check(query);
@@ -297,8 +312,7 @@ public final class OmService extends OzoneManagerImplBase {
     /** @param subject null = the caller's rights don't count */
     private CompletableFuture<OmAnswer> answer(OmQuery query, Subject subject) {
         try {
-            CompletableFuture<Void> barrier =
-                    query.getAllowFollower() ? node.followerReadBarrier() : node.readBarrier();
+            CompletableFuture<Void> barrier = barrier(query);
             if (query.hasRenewLeases()) {
                 return barrier.thenApplyAsync(nothing -> recovery.renew(query.getRenewLeases()), listThreads);
             }

@@ -4,6 +4,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.version.Since;
 import io.ozone.kv.Reader;
+import io.ozone.om.owner.Revocations;
 import io.ozone.om.snapshot.Snapshots;
 import io.ozone.om.state.BucketLinks;
 import io.ozone.om.state.Namespace;
@@ -30,6 +31,7 @@ import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmQuery;
 import io.ozone.wire.om.OmReply;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -58,6 +60,7 @@ import java.util.stream.Stream;
 final class StaleWrites {
     private final CommandLog<OmCommand, OmReply> node;
     private final FileRecovery recovery;
+    private final Executor threads;
     private final NameLocks locks;
     private final FileStarts starts = new FileStarts();
     private final AtomicLong lastOrder = new AtomicLong();
@@ -65,6 +68,7 @@ final class StaleWrites {
     StaleWrites(CommandLog<OmCommand, OmReply> node, FileRecovery recovery, Executor threads) {
         this.recovery = recovery;
         this.node = node;
+        this.threads = threads;
         this.locks = new NameLocks(threads);
     }
 
@@ -168,6 +172,25 @@ final class StaleWrites {
     }
 
     private CompletableFuture<OmReply> append(OmCommand command) {
+        List<OmCommand> revocations = Revocations.before(node.store().reader(), command);
+        // A repeated call must not revoke what was granted after its first attempt.
+        boolean revokes = !revocations.isEmpty()
+                && node.findReply(
+                                command.getCaller().getClientId(),
+                                command.getCaller().getCallId())
+                        .isEmpty();
+        return appendAfter(revokes ? revocations : List.of(), command);
+    }
+
+    private CompletableFuture<OmReply> appendAfter(List<OmCommand> earlier, OmCommand command) {
+        if (!earlier.isEmpty()) {
+            return node.submit(Since.strip(earlier.get(0), node.version()))
+                    .thenComposeAsync(
+                            reply -> reply.getError().isEmpty()
+                                    ? appendAfter(earlier.subList(1, earlier.size()), command)
+                                    : CompletableFuture.completedFuture(reply),
+                            threads);
+        }
         // The newer fields of clients' commands only refine them, so a command also works without them.
         return node.submit(
                 command.getCaller().getClientId(),

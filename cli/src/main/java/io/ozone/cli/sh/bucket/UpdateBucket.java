@@ -57,6 +57,7 @@ public final class UpdateBucket extends ShellAction {
             if (owner != null) {
                 client.setBucket(target.volume(), target.bucket(), BucketChange.NONE.withOwner(owner));
                 done.add("belongs to " + owner);
+                note("The bucket keeps its policy and ACL entries. Check them for grants to the former owner.");
             }
             output().done(
                             "Bucket " + target.path() + " " + String.join(" and ", done) + ".",

@@ -103,7 +103,7 @@ public final class SetAttributes {
                         "Session " + command.getSession() + " is not creating '" + path + "'"));
     }
 
-    /** The group and the owner for S3 both default to the owner, and stay as they are. */
+    /** The group defaults to the owner, and stays. The metadata names the former owner for {@code ObjectOwners}. */
     private static void changeOwner(Key.Builder key, String owner) {
         if (key.getAttributes().getGroup().isEmpty()) {
             key.getAttributesBuilder().setGroup(key.getOwner());

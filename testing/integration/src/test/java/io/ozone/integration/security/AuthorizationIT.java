@@ -2,14 +2,18 @@ package io.ozone.integration.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static software.amazon.awssdk.services.s3.model.ObjectCannedACL.PUBLIC_READ;
 
 import io.ozone.cli.OzoneCommand;
 import io.ozone.cli.Terminal;
+import io.ozone.client.BucketFiles;
 import io.ozone.client.OzoneClient;
 import io.ozone.cluster.EmbeddedCluster;
+import io.ozone.wire.om.AttributeChange;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,12 +26,15 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.ObjectCannedACL;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** A cluster with ACLs, by the command line and by S3. */
@@ -37,6 +44,9 @@ final class AuthorizationIT {
     static Path directory;
 
     private static EmbeddedCluster cluster;
+    private static OzoneClient administrator;
+    private static S3Client alice;
+    private static S3Client bob;
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -47,13 +57,23 @@ final class AuthorizationIT {
                 .ephemeralPorts()
                 .set("ozone.cli.request.timeout", "2m")
                 .set("ozone.acl.enabled", "true")
+                .set("ozone.s3g.access.cache.time", "0s")
                 .set("hadoop.user.group.static.mapping.overrides", "bob=eng")
                 .start();
         cluster.awaitWritable(Duration.ofSeconds(60));
+        administrator = cluster.client();
+        administrator.setS3Secret("alice", "alice-secret", "");
+        administrator.setS3Secret("bob", "bob-secret", "");
+        alice = s3("alice");
+        bob = s3("bob");
+        alice.createBucket(r -> r.bucket("alices"));
     }
 
     @AfterAll
     static void stop() {
+        alice.close();
+        bob.close();
+        administrator.close();
         cluster.close();
     }
 
@@ -113,6 +133,127 @@ final class AuthorizationIT {
             assertThat(ozone("dave", "sh key cat s3v/carols/key")).isEqualTo(7);
             assertThat(ozone("carol", "sh key cat s3v/carols/key")).isZero();
         }
+    }
+
+    @Test
+    void aLinkedNameReachesNoForeignBucket() {
+        put(alice, "alices", "key", null);
+        assertThat(ozone("", "sh volume create bobs --user bob")).isZero();
+        assertThat(ozone("bob", "sh bucket create bobs/team")).isZero();
+        administrator.linkBucket("bobs", "team", "s3v", "team");
+        // Only the link keeps Bob from reading the object under this name.
+        alice.putObjectAcl(r -> r.bucket("alices").key("key").acl(PUBLIC_READ));
+        bob.headBucket(r -> r.bucket("team"));
+        bob.createBucket(r -> r.bucket("copies"));
+
+        administrator.as("bob").deleteBucket("bobs", "team");
+        administrator.as("bob").linkBucket("s3v", "alices", "bobs", "team");
+        assertThatThrownBy(() -> read(bob, "team", "key")).hasMessageContaining("ozone sh bucket link");
+        assertStatus(404, () -> bob.deleteObject(r -> r.bucket("team").key("key")));
+        assertStatus(
+                404,
+                () -> bob.copyObject(r -> r.sourceBucket("team")
+                        .sourceKey("key")
+                        .destinationBucket("copies")
+                        .destinationKey("key")));
+        assertThat(ozone("alice", "sh key cat bobs/team/key")).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"chown", "append", "truncate", "concat", "rewrite"})
+    void aWriterLosesItsObjectWhenContentOrOwnerChange(String change) throws IOException {
+        BucketFiles files = sharedFiles(change);
+        put(bob, change, "file", PUBLIC_READ);
+        read(bob, change, "file");
+        switch (change) {
+            case "chown" ->
+                files.attributes("file")
+                        .change(AttributeChange.newBuilder().setOwner("carol").build());
+            case "append" -> {
+                try (OutputStream appended = files.append("file")) {
+                    appended.write('x');
+                }
+            }
+            case "truncate" -> files.truncate("file", 0);
+            default -> {
+                put(alice, change, "more", null);
+                files.concat("file", List.of("more"));
+            }
+        }
+        if (change.equals("rewrite")) {
+            assertThat(ozone("alice", "sh key rewrite --replication 1 s3v/rewrite/file"))
+                    .isZero();
+        }
+        assertBobHasNoRight(change, "file");
+        assertThat(alice.listObjects(r -> r.bucket(change))
+                        .contents()
+                        .get(0)
+                        .owner()
+                        .id())
+                .isEqualTo("alice");
+
+        alice.putObjectAcl(r -> r.bucket(change).key("file").acl(PUBLIC_READ));
+        read(bob, change, "file");
+        assertStatus(403, () -> bob.getObjectAcl(r -> r.bucket(change).key("file")));
+
+        files.attributes("file")
+                .change(AttributeChange.newBuilder().setOwner("dave").build());
+        assertBobHasNoRight(change, "file");
+    }
+
+    @Test
+    void theOwnerThatAnOverwrittenFileKeepsHasNoRightInS3() {
+        sharedFiles("modes")
+                .attributes("")
+                .change(AttributeChange.newBuilder().setEnforced(true).build());
+        put(bob, "modes", "file", null);
+        read(bob, "modes", "file");
+        put(alice, "modes", "file", null);
+        assertBobHasNoRight("modes", "file");
+    }
+
+    @Test
+    void aNativeRightToCreateIsNoRightToPublish() {
+        assertThat(ozone("alice", "sh bucket addacl s3v/alices -a user:bob:c")).isZero();
+        assertThat(ozone("bob", "sh key put s3v/alices/native -")).isZero();
+        assertBobHasNoRight("alices", "native");
+    }
+
+    @Test
+    void aFormerOwnerLosesItsGrantInTheAclOfTheBucket() {
+        bob.createBucket(r -> r.bucket("handed").grantFullControl("id=bob").grantRead("id=dave"));
+        assertThat(ozone("", "sh bucket update s3v/handed --user alice")).isZero();
+        assertStatus(403, () -> bob.listObjects(r -> r.bucket("handed")));
+        assertThat(alice.getBucketAcl(r -> r.bucket("handed")).grants())
+                .extracting(grant -> grant.grantee().id())
+                .containsExactly("dave");
+    }
+
+    /** A bucket of Alice, to which Bob may write through S3. */
+    private BucketFiles sharedFiles(String bucket) {
+        assertThat(ozone("", "sh bucket create --layout FILE_SYSTEM_OPTIMIZED --user alice s3v/" + bucket))
+                .isZero();
+        alice.putBucketAcl(r -> r.bucket(bucket).grantWrite("id=bob"));
+        return administrator.as("alice").bucket("s3v", bucket).files();
+    }
+
+    private static void put(S3Client user, String bucket, String key, ObjectCannedACL acl) {
+        user.putObject(r -> r.bucket(bucket).key(key).acl(acl), RequestBody.fromString("text"));
+    }
+
+    private static void read(S3Client user, String bucket, String key) {
+        user.getObjectAsBytes(r -> r.bucket(bucket).key(key));
+    }
+
+    private static void assertBobHasNoRight(String bucket, String key) {
+        assertStatus(403, () -> read(bob, bucket, key));
+        assertStatus(403, () -> bob.putObjectAcl(r -> r.bucket(bucket).key(key).acl(PUBLIC_READ)));
+    }
+
+    private static void assertStatus(int status, Runnable request) {
+        assertThatThrownBy(request::run)
+                .isInstanceOfSatisfying(
+                        S3Exception.class, e -> assertThat(e.statusCode()).isEqualTo(status));
     }
 
     private static S3Client s3(String user) {
