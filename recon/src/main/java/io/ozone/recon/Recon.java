@@ -154,9 +154,10 @@ public final class Recon implements AutoCloseable {
         tasks.add("blocks", interval, () -> {
             scm.refresh();
             tasks.trigger("problems");
-            // In safe mode datanodes are still missing.
+            // After a start of SCM, datanodes are still missing.
             if (scm.status().obstacle().isEmpty()
-                    && !scm.overview().getSafeMode().getOn()) {
+                    && !scm.overview().getSafeMode().getOn()
+                    && Space.isKnown(scm.overview().getDatanodesList())) {
                 history.record(Space.of(scm.overview().getDatanodesList()));
             }
         });

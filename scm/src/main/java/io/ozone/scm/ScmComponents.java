@@ -251,8 +251,8 @@ public final class ScmComponents {
         page.describe(console);
         DeletionFigures deletions = new DeletionFigures(gate, deletion, clock);
         deletions.describe(metrics);
-        console.fact("Containers", () -> Integer.toString(space.containers().size()))
-                .fact("Deletions in progress", () -> Long.toString(deletions.transactions()));
+        console.fact("Containers", () -> page.onLeader(space.containers().size()))
+                .fact("Deletions in progress", () -> page.onLeader(deletions.transactions()));
         metrics.gauge(
                 "ozone.scm.leader", "Is 1 while this SCM is the leader, and 0 otherwise.", () -> gate.isOpen() ? 1 : 0);
         metrics.gauge(
@@ -261,8 +261,8 @@ public final class ScmComponents {
                 () -> safeMode.on() ? 1 : 0);
         metrics.gauge(
                 "ozone.scm.datanodes",
-                "Shows the number of datanodes that have registered with this SCM.",
-                nodes::registered);
+                "Shows the number of datanodes that this SCM knows, including stale and dead ones.",
+                nodes::countKnown);
         metrics.gauge(
                 "ozone.scm.datanodes.duplicate",
                 "Shows the number of datanode processes that SCM refuses because a live datanode has the same UUID.",
@@ -291,9 +291,12 @@ public final class ScmComponents {
     }
 
     private static SafeMode.Limits safeModeLimits(Settings settings) {
+        int datanodes = settings.get(ScmSettings.SAFE_MODE_DATANODES);
         return new SafeMode.Limits(
                 settings.get(ScmSettings.SAFE_MODE),
-                settings.get(ScmSettings.SAFE_MODE_DATANODES),
+                datanodes,
+                // Three datanodes form the first pipeline, and a majority of them keeps it writing.
+                settings.isSet(ScmSettings.SAFE_MODE_DATANODES) ? datanodes : datanodes / 2 + 1,
                 settings.get(ScmSettings.SAFE_MODE_CONTAINERS),
                 settings.get(ScmSettings.SAFE_MODE_HEALTHY_PIPELINES),
                 settings.get(ScmSettings.SAFE_MODE_REPORTED_PIPELINES),

@@ -25,11 +25,13 @@ import io.ozone.wire.scm.VolumeReport;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /** The front page of SCM's console: the answers of {@code ozone admin}, with ages in place of times. */
 final class ScmConsole {
     private static final String ASK_LEADER = "The console of the leading SCM shows this.";
+    private static final String UNKNOWN = "not known";
 
     private final AdminService admin;
     private final Nodes nodes;
@@ -51,6 +53,11 @@ final class ScmConsole {
                 .table(this::datanodes)
                 .table(this::pipelines)
                 .table(this::rules);
+    }
+
+    /** A follower has no such figure, or only the one from when it last led. */
+    String onLeader(long figure) {
+        return gate.isOpen() ? Long.toString(figure) : ASK_LEADER;
     }
 
     private String health() {
@@ -99,13 +106,20 @@ final class ScmConsole {
                 .forEach(node -> table.row(
                         text(address(node.getDatanode())),
                         marked(node.getHealth(), tone(node.getHealth())),
-                        text(age(node.getLastHeartbeatMillis()) + " ago"),
-                        text(Units.formatSize(Space.of(node).used())),
-                        text(Units.formatSize(Space.of(node).remaining())),
-                        text(Units.formatSize(Space.of(node).capacity())),
-                        disks(node.getReport()),
+                        text(
+                                node.getLastHeartbeatMillis() == 0
+                                        ? UNKNOWN
+                                        : age(node.getLastHeartbeatMillis()) + " ago"),
+                        size(node, Space::used),
+                        size(node, Space::remaining),
+                        size(node, Space::capacity),
+                        node.hasReport() ? disks(node.getReport()) : text(UNKNOWN),
                         text(node.getDatanode().getUuid())));
         return table;
+    }
+
+    private static ConsoleTable.Cell size(DatanodeInfo node, ToLongFunction<Space> figure) {
+        return text(node.hasReport() ? Units.formatSize(figure.applyAsLong(Space.of(node))) : UNKNOWN);
     }
 
     private static ConsoleTable.Cell disks(NodeReport report) {

@@ -355,7 +355,8 @@ public final class ScmSettings {
             3,
             0,
             1_000_000,
-            "At least this many datanodes must register before SCM leaves safe mode."));
+            "At least this many datanodes must register before SCM leaves safe mode. If this is not set, two"
+                    + " suffice in a cluster that has had three."));
     public static final Setting<Double> SAFE_MODE_CONTAINERS = own(Setting.decimal(
             "hdds.scm.safemode.threshold.pct",
             0.99,

@@ -11,6 +11,8 @@ import io.ozone.wire.BlockLocation;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.PipelineState;
+import io.ozone.wire.scm.DatanodeInfo;
+import io.ozone.wire.scm.NodeHealth;
 import io.ozone.wire.scm.PipelineRow;
 import io.ozone.wire.scm.SafeModeRule;
 import java.nio.file.Path;
@@ -107,6 +109,65 @@ class ScmComponentsTest {
         scm.live(SHORT);
 
         assertThat(scm.allocate(3, 1)).hasSize(1);
+    }
+
+    @Test
+    void aRestartedScmLeavesSafeModeWithTwoOfThreeDatanodes() {
+        restartWithoutOneDatanode(SHORT);
+        assertThat(scm.allocate(3, 1)).hasSize(1);
+    }
+
+    @Test
+    void aConfiguredNumberOfDatanodesAlsoAppliesToARestart() {
+        settings = settings.with(ScmSettings.SAFE_MODE_DATANODES, 3);
+        restartWithoutOneDatanode(SHORT);
+        assertThat(scm.safeMode().getOn()).isTrue();
+    }
+
+    @Test
+    void aDatanodeIsNotHealthyBeforeARestartedScmHasHeardIt() {
+        restartWithoutOneDatanode(SHORT);
+        assertThat(scm.datanodes())
+                .extracting(DatanodeInfo::getHealth)
+                .containsExactlyInAnyOrder(NodeHealth.HEALTHY, NodeHealth.HEALTHY, NodeHealth.STALE);
+    }
+
+    @Test
+    void aRestartOfScmRevivesNoDeadDatanode() {
+        restartWithoutOneDatanode(Duration.ofMinutes(3));
+        assertThat(scm.datanodes())
+                .extracting(DatanodeInfo::getHealth)
+                .containsExactlyInAnyOrder(NodeHealth.HEALTHY, NodeHealth.HEALTHY, NodeHealth.DEAD);
+    }
+
+    private void restartWithoutOneDatanode(Duration absence) {
+        start(3);
+        scm.live(SHORT);
+        scm.cluster.die(scm.datanode(2));
+        scm.live(absence);
+        scm.restart();
+        scm.live(SHORT);
+    }
+
+    @Test
+    void containersAreNotHealthyBeforeTheyAreChecked() {
+        start(3);
+        scm.live(SHORT);
+        fill(scm.allocate(3, 1).get(0));
+        scm.restart();
+        assertThat(scm.report().getContainers()).isPositive();
+        assertThat(scm.report().getClassesList()).allMatch(health -> health.getCount() == 0);
+    }
+
+    @Test
+    void aSilentDatanodeIsNotShownAsALeader() {
+        start(3);
+        scm.live(SHORT);
+        scm.cluster.datanodes.forEach(scm.cluster::die);
+        scm.live(Duration.ofSeconds(61));
+        assertThat(scm.listPipelines())
+                .isNotEmpty()
+                .allMatch(pipeline -> pipeline.getLeader().isEmpty());
     }
 
     @Test

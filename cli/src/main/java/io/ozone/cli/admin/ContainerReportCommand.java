@@ -56,6 +56,9 @@ final class ContainerReportCommand extends ScmAction {
         } else {
             print(report);
         }
+        if (report.getCheckedMillis() == 0) {
+            note("SCM has not checked all containers yet since its start; ask again in a few seconds.");
+        }
     }
 
     private static void suppress(Calls scm, List<Long> ids, boolean suppressed) {
@@ -111,9 +114,6 @@ final class ContainerReportCommand extends ScmAction {
                         finding.getReason(),
                         finding.getNextStep()));
             }
-        }
-        if (report.getCheckedMillis() == 0) {
-            note("SCM has not checked all containers yet since its start; ask again in a few seconds.");
         }
     }
 }

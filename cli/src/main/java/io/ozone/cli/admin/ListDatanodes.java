@@ -7,6 +7,7 @@ import io.ozone.wire.scm.DatanodeInfo;
 import io.ozone.wire.scm.OperationalState;
 import io.ozone.wire.scm.VolumeReport;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,20 +39,23 @@ final class ListDatanodes extends ScmAction {
             for (DatanodeInfo info : choice.from(scm)) {
                 List<VolumeReport> volumes = info.getReport().getVolumesList();
                 Space usage = Space.of(info);
+                // A restarted SCM knows nothing about the disks of an absent datanode.
+                UnaryOperator<Object> reported = figure -> info.hasReport() ? figure : null;
                 rows.add(
                         info.getDatanode().getUuid(),
                         Wire.host(info.getDatanode()),
                         info.getHealth().name(),
                         Wire.time(info.getLastHeartbeatMillis()),
-                        volumes.size(),
-                        volumes.stream().filter(VolumeReport::getFailed).count(),
-                        new Size(usage.capacity()),
-                        new Size(usage.used()),
-                        new Size(usage.remaining()),
+                        reported.apply(volumes.size()),
+                        reported.apply(
+                                volumes.stream().filter(VolumeReport::getFailed).count()),
+                        reported.apply(new Size(usage.capacity())),
+                        reported.apply(new Size(usage.used())),
+                        reported.apply(new Size(usage.remaining())),
                         info.getOperationalState() == OperationalState.OPERATIONAL_STATE_UNSPECIFIED
                                 ? null
                                 : info.getOperationalState().name(),
-                        info.getContainers(),
+                        reported.apply(info.getContainers()),
                         Wire.rack(info.getDatanode()),
                         problems(volumes));
             }

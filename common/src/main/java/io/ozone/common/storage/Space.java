@@ -44,6 +44,11 @@ public record Space(long capacity, long used, long remaining, long otherUsed) {
         return sum.total();
     }
 
+    /** False while a restarted SCM still expects a datanode's first report, so that the total is too small. */
+    public static boolean isKnown(List<DatanodeInfo> cluster) {
+        return cluster.stream().filter(Space::takesData).allMatch(DatanodeInfo::hasReport);
+    }
+
     /** A stale datanode is included, so that a few missed heartbeats don't change the totals. */
     public static boolean takesData(DatanodeInfo node) {
         OperationalState state = node.getOperationalState();

@@ -91,7 +91,8 @@ public final class WritablePipelines {
             IntStream.rangeClosed(1, row.getMembersCount()).forEach(pipeline::addReplicaIndexes);
             return pipeline.build();
         }
-        Optional<String> leader = nodes.leader(row.getId(), row.getMembersList());
+        Optional<String> leader =
+                nodes.leader(row.getId(), row.getMembersList()).filter(nodes::healthy);
         return pipeline.setLeader(leader.orElse("")).build();
     }
 }

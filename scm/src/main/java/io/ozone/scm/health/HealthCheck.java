@@ -273,7 +273,7 @@ public final class HealthCheck {
                         ? "no datanode has reported a replica"
                         : "its replicas are on dead datanodes: " + names(replicas),
                 replicas.isEmpty()
-                        ? "Start the datanodes that 'ozone admin datanode list' shows as DEAD, and mount the disks that it"
+                        ? "Start the datanodes that 'ozone admin datanode list' shows as STALE or DEAD, and mount the disks that it"
                                 + " shows as failed. If they are lost, restore the container's keys from a backup"
                         : "Start one of these datanodes with its disks");
     }

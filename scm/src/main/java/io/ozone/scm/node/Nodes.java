@@ -284,8 +284,11 @@ public final class Nodes {
     public boolean allRegistered() {
         return rows.get().values().stream()
                 .map(NodeRow::getDatanode)
-                .allMatch(known -> nodes.containsKey(known.getUuid())
-                        || nodes.values().stream().anyMatch(node -> hasSameAddress(node.datanode, known)));
+                .allMatch(known -> nodes.containsKey(known.getUuid()) || isAddressTaken(known));
+    }
+
+    private boolean isAddressTaken(Datanode absent) {
+        return nodes.values().stream().anyMatch(node -> hasSameAddress(node.datanode, absent));
     }
 
     private static boolean hasSameAddress(Datanode one, Datanode other) {
@@ -299,6 +302,13 @@ public final class Nodes {
 
     public int registered() {
         return nodes.size();
+    }
+
+    /** Also counts the datanodes that have not registered since this SCM started. */
+    public long countKnown() {
+        return Stream.concat(nodes.keySet().stream(), rows.get().keySet().stream())
+                .distinct()
+                .count();
     }
 
     public int countHealthy() {
@@ -542,11 +552,18 @@ public final class Nodes {
     private DatanodeInfo describeAbsent(NodeRow row) {
         return DatanodeInfo.newBuilder()
                 .setDatanode(row.getDatanode())
-                .setHealth(healthAt(watched.nanos()))
+                .setHealth(healthOfAbsent(row))
                 .setLastHeartbeatMillis(row.getLastHeardMillis())
                 .setOperationalState(row.getState())
                 .setMaintenanceEndMillis(row.getMaintenanceEndMillis())
                 .build();
+    }
+
+    /** Only a heartbeat makes a datanode healthy. A row has a time only while its datanode is dead. */
+    private NodeHealth healthOfAbsent(NodeRow row) {
+        boolean dead =
+                row.getLastHeardMillis() != 0 || watched.nanos() >= deadNanos || isAddressTaken(row.getDatanode());
+        return dead ? NodeHealth.DEAD : NodeHealth.STALE;
     }
 
     private NodeHealth health(Node node) {

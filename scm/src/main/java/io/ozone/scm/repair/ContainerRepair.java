@@ -153,6 +153,7 @@ public final class ContainerRepair {
      */
     public boolean run(boolean active) {
         if (startOver) {
+            fullCheckMillis = 0;
             startOver = false;
             findings.clear();
             copies.begin();
@@ -160,7 +161,6 @@ public final class ContainerRepair {
             reconciliations.clear();
             lastStates.clear();
             checkedUpTo = 0;
-            fullCheckMillis = 0;
             fullCheckStartNanos = clock.nanos();
         }
         noticeNodes();
@@ -328,8 +328,11 @@ public final class ContainerRepair {
     /** @param only this class; unspecified = all */
     public ContainerReportReply report(int sample, ContainerHealth only, long startAfter) {
         int total = space.containers().size();
+        long checkedMillis = startOver ? 0 : fullCheckMillis;
+        // Until all are checked, a container without a finding may only be unchecked.
+        int healthy = checkedMillis == 0 ? 0 : total - findings.count();
         ContainerReportReply.Builder reply =
-                ContainerReportReply.newBuilder().setContainers(total).setCheckedMillis(fullCheckMillis);
+                ContainerReportReply.newBuilder().setContainers(total).setCheckedMillis(checkedMillis);
         for (ContainerHealth one : ContainerHealth.values()) {
             boolean wanted = one != ContainerHealth.UNRECOGNIZED
                     && one != ContainerHealth.CONTAINER_HEALTH_UNSPECIFIED
@@ -337,10 +340,7 @@ public final class ContainerRepair {
             if (wanted) {
                 ContainerHealthCount.Builder count = ContainerHealthCount.newBuilder()
                         .setHealth(one)
-                        .setCount(
-                                one == ContainerHealth.CONTAINER_HEALTHY
-                                        ? total - findings.count()
-                                        : findings.count(one));
+                        .setCount(one == ContainerHealth.CONTAINER_HEALTHY ? healthy : findings.count(one));
                 findings.sample(one, startAfter, sample).forEach(id -> count.addSample(inspect(id)));
                 reply.addClasses(count);
             }

@@ -36,6 +36,7 @@ import org.slf4j.LoggerFactory;
 public final class SafeMode {
     /**
      * @param minDatanodes that must have registered
+     * @param minReturning datanodes that suffice when the cluster has had {@code minDatanodes} before
      * @param containerShare of the closed containers with enough known replicas to read them
      * @param healthyShare of the pipelines open at the start that have a leader and a quorum
      * @param reportedShare of the pipelines open at the start that some datanode reports
@@ -44,6 +45,7 @@ public final class SafeMode {
     public record Limits(
             boolean enabled,
             int minDatanodes,
+            int minReturning,
             double containerShare,
             double healthyShare,
             double reportedShare,
@@ -65,6 +67,7 @@ public final class SafeMode {
     private volatile boolean on;
     private volatile boolean overridden;
     private volatile long beganNanos;
+    private volatile int neededDatanodes;
     private volatile List<Long> unknown = List.of();
     private volatile List<String> awaited = List.of();
     private volatile ReadableStripes stripes;
@@ -83,12 +86,14 @@ public final class SafeMode {
         this.space = space;
         this.watch = watch;
         this.on = limits.enabled;
+        this.neededDatanodes = limits.minDatanodes;
         this.stripes = new ReadableStripes(space, nodes, new Roaring64Bitmap());
     }
 
     /** Called when this SCM begins to lead, after its state is loaded: remembers what must work again. */
     public void begin() {
         beganNanos = clock.nanos();
+        neededDatanodes = space.datanodes().size() < limits.minDatanodes ? limits.minDatanodes : limits.minReturning;
         unknown = List.of();
         if (on) {
             stripes = new ReadableStripes(
@@ -148,7 +153,7 @@ public final class SafeMode {
 
     /** Whether pipelines may be created. In safe mode this needs enough registered datanodes to choose from. */
     public boolean mayCreatePipelines() {
-        return !on || (limits.createPipelines && nodes.registered() >= limits.minDatanodes);
+        return !on || (limits.createPipelines && nodes.registered() >= neededDatanodes);
     }
 
     /** Leaves safe mode when all rules pass; true when this call did. */
@@ -229,8 +234,8 @@ public final class SafeMode {
         int registered = nodes.registered();
         return rule(
                 "DataNodeSafeModeRule",
-                registered >= limits.minDatanodes,
-                "%d datanodes have registered, %d are needed".formatted(registered, limits.minDatanodes));
+                registered >= neededDatanodes,
+                "%d datanodes have registered, %d are needed".formatted(registered, neededDatanodes));
     }
 
     private SafeModeRule containers() {
