@@ -47,6 +47,11 @@ groups:
         for: 1h
         labels: {severity: warning}
         annotations: {summary: "SCM can't tell the OMs from their backups: upgrade all running members"}
+      - alert: OzoneMemberUnlisted
+        expr: ozone_om_members_unlisted > 0 or ozone_scm_members_unlisted > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: "A member that the settings lack still counts for its group's majority"}
       - alert: OzoneDatanodeRunsTwice
         expr: ozone_scm_datanodes_duplicate > 0
         for: 1m

@@ -177,7 +177,7 @@ abstract class DaemonCommand implements Callable<Integer> {
     }
 
     /** Writes a warning to the log and to the console. */
-    private void warn(String warning) {
+    final void warn(String warning) {
         LOG.warn(warning);
         if (DaemonLog.isOnStandardOutput()) {
             return;

@@ -8,6 +8,7 @@ import io.ozone.cluster.node.Peers;
 import io.ozone.common.settings.Environment;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.text.PrintableText;
+import io.ozone.raft.GroupMembers;
 import io.ozone.server.ServerSettings;
 import io.ozone.server.security.ClusterSecret;
 import java.nio.file.Path;
@@ -96,7 +97,7 @@ final class RunNode extends DaemonCommand {
                 new Node(options, awaited -> report("node waits for " + PrintableText.of(awaited)), this::fail));
         Addresses addresses = node.start(settings);
         return new Running(node, addresses.s3().get(0), () -> {
-            greet(addresses, options);
+            greet(addresses, options, node.groups());
             node.startRecon(addresses);
         });
     }
@@ -106,13 +107,14 @@ final class RunNode extends DaemonCommand {
         return List.of("om", "scm", "datanode", "s3g", "recon");
     }
 
-    private void greet(Addresses addresses, Node.Options options) {
+    private void greet(Addresses addresses, Node.Options options, List<GroupMembers> groups) {
         String ozone = Launcher.find().command() + " --config "
                 + Launcher.quote(addresses.configuration().toString());
         report("  Daemons     "
                 + (options.peers().has(addresses.host())
                         ? "SCM, OM, datanode, S3 gateway"
                         : "datanode, S3 gateway; " + addresses.host() + " is not in --peers"));
+        groups.forEach(group -> report("  Members     " + group.summary()));
         report("  S3          " + String.join("  ", addresses.s3()));
         addresses.console().ifPresent(url -> report("  Console     " + url));
         addresses.root().ifPresent(root -> report("  Root CA     " + root));
@@ -122,5 +124,8 @@ final class RunNode extends DaemonCommand {
                         .orElse("none was given; set %s and %s, or run 's3 getsecret --user NAME' on a peer"
                                 .formatted(FirstAdministrator.ACCESS_KEY, FirstAdministrator.SECRET_KEY)));
         report("  Commands    " + ozone + " admin datanode list");
+        groups.stream()
+                .flatMap(group -> group.warnings().stream())
+                .forEach(warning -> warn(warning.replace("'ozone ", "'" + ozone + " ")));
     }
 }

@@ -107,6 +107,6 @@ final class RunOm extends DaemonCommand {
     @Override
     Running start(Settings settings) {
         OmServer om = OmServer.start(settings, this::fail, reason -> report("om waits for " + reason));
-        return new Running(om, om.address());
+        return new Running(om, om.address(), () -> om.members().warnings().forEach(this::warn));
     }
 }

@@ -154,9 +154,13 @@ final class RunScm extends DaemonCommand {
         if (foundOrJoin) {
             Node node = closeAtExit(
                     new Node(Node.Options.ofScm(settings), awaited -> report("scm waits for " + awaited), this::fail));
-            return new Running(node, node.startOnlyScm(settings).address());
+            return running(node, node.startOnlyScm(settings));
         }
         ScmServer scm = ScmServer.start(settings, this::fail);
-        return new Running(scm, scm.address());
+        return running(scm, scm);
+    }
+
+    private Running running(AutoCloseable daemon, ScmServer scm) {
+        return new Running(daemon, scm.address(), () -> scm.members().warnings().forEach(this::warn));
     }
 }

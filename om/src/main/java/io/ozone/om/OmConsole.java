@@ -5,6 +5,7 @@ import io.ozone.kv.Cursor;
 import io.ozone.kv.Table;
 import io.ozone.om.OmPeers.OmPeer;
 import io.ozone.om.state.OmTables;
+import io.ozone.raft.GroupMembers;
 import io.ozone.raft.Peer;
 import io.ozone.raft.RaftNode;
 import io.ozone.server.ConsoleTable;
@@ -22,11 +23,13 @@ final class OmConsole {
     private static final int MOST_COUNTED = 10_000;
 
     private final RaftNode<?, ?> node;
+    private final GroupMembers members;
     private final OmPeers peers;
     private final String clusterId;
 
-    OmConsole(RaftNode<?, ?> node, OmPeers peers, String clusterId) {
+    OmConsole(RaftNode<?, ?> node, GroupMembers members, OmPeers peers, String clusterId) {
         this.node = node;
+        this.members = members;
         this.peers = peers;
         this.clusterId = clusterId;
     }
@@ -47,12 +50,11 @@ final class OmConsole {
         ConsoleTable table = new ConsoleTable("OM group", "OM", "Role", "Address for clients");
         Map<String, OmPeer> listed =
                 peers.all().stream().collect(Collectors.toMap(OmPeer::nodeId, Function.identity()));
-        String leader = node.leaderId().orElse("");
         for (Peer member : node.peers()) {
             Optional<OmPeer> known = Optional.ofNullable(listed.get(member.id()));
             table.row(
                     ConsoleTable.link(member.id(), known.map(OmConsole::console).orElse("")),
-                    ConsoleTable.text(member.id().equals(leader) ? "leader" : "follower"),
+                    ConsoleTable.text(members.roleOf(member)),
                     ConsoleTable.text(
                             known.map(peer -> Units.format(peer.address())).orElse("not in the settings")));
         }

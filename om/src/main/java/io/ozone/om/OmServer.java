@@ -45,6 +45,7 @@ import io.ozone.om.state.OmTables;
 import io.ozone.raft.FirstMembers;
 import io.ozone.raft.GroupCalls;
 import io.ozone.raft.GroupClock;
+import io.ozone.raft.GroupMembers;
 import io.ozone.raft.Joining;
 import io.ozone.raft.LogFeedService;
 import io.ozone.raft.Peer;
@@ -122,6 +123,7 @@ public final class OmServer implements AutoCloseable {
     private final GroupClock clock = new GroupClock(Clock.SYSTEM, STAMP_TOLERANCE);
     private final RaftNode<OmCommand, OmReply> node;
     private final Joining joining;
+    private final GroupMembers members;
     private final ScmCalls scm;
     private final ServiceClaim claim;
     private final VersionFollower versions;
@@ -226,6 +228,11 @@ public final class OmServer implements AutoCloseable {
             node.expect(configured.raftPeers());
 
             admin.serve(node);
+            members = new GroupMembers(
+                    "OM",
+                    node,
+                    configured.all().size(),
+                    member -> configured.addresses().containsKey(member.id()));
 
             // Blocks and their locations, from SCM.
 
@@ -362,6 +369,10 @@ public final class OmServer implements AutoCloseable {
     public Map<String, String> usersWithS3Secret(String secret) {
         node.readBarrier().join();
         return secrets.usersWith(secret, node.store().reader());
+    }
+
+    public GroupMembers members() {
+        return members;
     }
 
     /** The Raft replica, for the administration of the group and for tests. */
@@ -611,15 +622,24 @@ public final class OmServer implements AutoCloseable {
                 "ozone.om.blocks.pooled",
                 "Shows the number of blocks that OM has allocated from SCM in advance and not yet assigned to a key.",
                 blocks::pooled);
+        metrics.gauge(
+                "ozone.om.members",
+                "Shows the number of members that count for the OM group's majority.",
+                () -> node.peers().size());
+        metrics.gauge(
+                "ozone.om.members.unlisted",
+                "Shows the number of members of the OM group that this OM's settings do not list.",
+                () -> members.unlisted().size());
         HttpConsole started = new HttpConsole("Ozone Manager", settings, OmSettings.ALL, metrics)
                 .readiness(this::notReady)
                 .securedBy(security)
+                .remarks(members::lines)
                 .auditTo(audit.log())
                 .routeAudited(
                         "/dbCheckpoint",
                         "DB_CHECKPOINT",
                         new CheckpointPage(node, identity.storeDirectory(), settings.get(OmSettings.CHECKPOINT_TOKEN)));
-        new OmConsole(node, peers, identity.version().clusterId()).describe(started);
+        new OmConsole(node, members, peers, identity.version().clusterId()).describe(started);
         return settings.get(OmSettings.HTTP_ENABLED)
                 ? started.start(OmSettings.HTTP_ADDRESS.name(), peers.self().console())
                 : started;

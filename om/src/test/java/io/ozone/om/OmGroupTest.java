@@ -17,8 +17,12 @@ import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.OzoneManagerGrpc;
 import io.ozone.wire.om.PutBucketConfigurationCommand;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -103,6 +107,33 @@ class OmGroupTest {
         }
         oms.add(OmServer.start(settings.get(leader)));
         awaitSameRows();
+    }
+
+    @Test
+    void theConsoleShowsTheMembersOfTheGroupAndNotThoseOfTheSettings() throws IOException {
+        leader();
+        awaitSameRows();
+        oms.remove(0).close();
+        oms.add(
+                0,
+                OmServer.start(settings.get(0)
+                        .with("ozone.om.nodes.cluster1", "om0,om1,om3")
+                        .with("ozone.om.address.cluster1.om3", "127.4.%d.4".formatted(network))
+                        .with("ozone.om.http-address", "127.0.0.1:0")));
+
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> page("/ready").startsWith("ready"));
+        assertThat(page("/ready")).contains("'ozone admin om decommission --nodeid om2'", "Only 2 of the 3 OMs");
+        assertThat(page("/prom")).contains("ozone_om_members 3", "ozone_om_members_unlisted 1");
+    }
+
+    private String page(String path) throws IOException {
+        try (InputStream in =
+                URI.create("http://" + oms.get(0).httpAddress() + path).toURL().openStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.ReplicatedStoreOptions;
 import io.ozone.raft.FirstMembers;
 import io.ozone.raft.GroupCalls;
+import io.ozone.raft.GroupMembers;
 import io.ozone.raft.Joining;
 import io.ozone.raft.LogFeedService;
 import io.ozone.raft.Peer;
@@ -79,6 +80,7 @@ public final class ScmServer implements AutoCloseable {
     private final ScmComponents components;
     private final RaftNode<ScmCommand, ScmReply> node;
     private final Joining joining;
+    private final GroupMembers members;
     private final GrpcServer clientServer;
     private final GrpcServer datanodeServer;
     private final GrpcServer blockServer;
@@ -180,6 +182,11 @@ public final class ScmServer implements AutoCloseable {
             components.finalization.checkMembersBy(active -> log.findMemberWithout(active, others));
             node = parts.add(startRaft(settings, identity, self, peers.size(), others, onFailure));
             admin.serve(node);
+            members = new GroupMembers(
+                    "SCM",
+                    node,
+                    peers.size(),
+                    member -> peers.addressOf(member, ScmEndpoints.CLIENT).isPresent());
             components.gate.knowLeader(endpoint -> node.leader().flatMap(leader -> peers.addressOf(leader, endpoint)));
             log.attach(node);
             parts.add(components.commands::close);
@@ -252,6 +259,10 @@ public final class ScmServer implements AutoCloseable {
     /** As {@code ozone admin upgrade finalize}, without its check of the OMs. Only on the leader. */
     public void finalizeUpgrade() {
         components.finalization.activate(ClusterVersion.LATEST);
+    }
+
+    public GroupMembers members() {
+        return members;
     }
 
     /** The Raft replica, for the administration of the group and for tests. */
@@ -377,16 +388,23 @@ public final class ScmServer implements AutoCloseable {
     }
 
     private HttpConsole console(Settings settings, ScmPeers peers) {
+        metrics.gauge(
+                "ozone.scm.members",
+                "Shows the number of members that count for the SCM group's majority.",
+                () -> node.peers().size());
+        metrics.gauge(
+                "ozone.scm.members.unlisted",
+                "Shows the number of members of the SCM group that this SCM's settings do not list.",
+                () -> members.unlisted().size());
         HttpConsole page = new HttpConsole("Storage Container Manager", settings, ScmSettings.ALL, metrics)
                 .readiness(this::notReady)
                 .securedBy(security.own())
+                .remarks(members::lines)
                 .auditTo(audit.log());
         page.fact("Role", this::role);
         components.describe(page, metrics);
         page.fact("Cluster", version::clusterId).fact("SCM", version::nodeUuid);
-        if (peers.size() > 1) {
-            page.table(() -> group(peers));
-        }
+        page.table(() -> group(peers));
         return settings.get(ScmSettings.HTTP_ENABLED)
                 ? page.start(ScmSettings.HTTP_ADDRESS.name(), peers.console())
                 : page;
@@ -399,13 +417,14 @@ public final class ScmServer implements AutoCloseable {
     /** The members of the Raft group, which may differ from those in the settings. */
     private ConsoleTable group(ScmPeers peers) {
         ConsoleTable table = new ConsoleTable("SCM group", "SCM", "Role", "UUID");
-        String leader = node.leaderId().orElse("");
         for (Peer member : node.peers()) {
             table.row(
                     ConsoleTable.link(
-                            peers.addressOf(member, ScmEndpoints.CLIENT).orElse(member.address()),
+                            peers.addressOf(member, ScmEndpoints.CLIENT)
+                                    .orElse(member.address()
+                                            + (members.unlisted().contains(member) ? ", not in the settings" : "")),
                             peers.consoleOf(member).orElse("")),
-                    ConsoleTable.text(member.id().equals(leader) ? "leader" : "follower"),
+                    ConsoleTable.text(members.roleOf(member)),
                     ConsoleTable.text(member.id()));
         }
         return table;

@@ -116,7 +116,7 @@ public final class HttpConsole implements AutoCloseable {
     private final List<Supplier<ConsoleTable>> tables = new CopyOnWriteArrayList<>();
     private final long startNanos = System.nanoTime();
     private volatile Supplier<Optional<String>> notReady = Optional::empty;
-    private volatile Supplier<Optional<String>> remark = Optional::empty;
+    private final List<Supplier<List<String>>> remarks = new CopyOnWriteArrayList<>();
     private volatile Page otherPaths =
             query -> ConsoleResponse.text(404, "There is no page " + query.path() + "; / lists all pages\n");
     private Server server;
@@ -159,12 +159,14 @@ public final class HttpConsole implements AutoCloseable {
                     return LogLevels.answer(query);
                 });
         route("/health", query -> ConsoleResponse.text("alive\n"));
-        route(
-                "/ready",
-                query -> notReady.get()
-                        .map(reason -> ConsoleResponse.text(503, reason + "\n"))
-                        .orElseGet(() -> ConsoleResponse.text("ready\n"
-                                + remark.get().map(text -> text + "\n").orElse(""))));
+        route("/ready", query -> ready());
+    }
+
+    private ConsoleResponse ready() {
+        Optional<String> obstacle = notReady.get();
+        StringBuilder text = new StringBuilder(obstacle.orElse("ready")).append('\n');
+        remarks.forEach(lines -> lines.get().forEach(line -> text.append(line).append('\n')));
+        return ConsoleResponse.text(obstacle.isPresent() ? 503 : 200, text.toString());
     }
 
     /** Serves a page at exactly this path; replaces an earlier one. */
@@ -193,7 +195,12 @@ public final class HttpConsole implements AutoCloseable {
     /** Lets administrators sign in with passes, and has {@code /ready} say when the certificate expires. */
     public HttpConsole securedBy(ServerSecurity security) {
         access.checkPassesWith(security);
-        remark = security::remark;
+        return remarks(() -> security.remark().stream().toList());
+    }
+
+    /** Adds lines to {@code /ready}, which do not change its status. */
+    public HttpConsole remarks(Supplier<List<String>> lines) {
+        remarks.add(lines);
         return this;
     }
 

@@ -4,6 +4,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.Rpc;
+import io.ozone.common.text.UnlistedMember;
 import io.ozone.wire.raft.GroupPeer;
 import io.ozone.wire.raft.GroupRequest;
 import io.ozone.wire.raft.GroupStatus;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -78,9 +80,15 @@ final class GroupView {
                 .findFirst();
     }
 
-    /** The group's members according to the leader; empty without a leader. */
+    /** The group's members according to the leader, or else to the peer that has applied most of the log. */
     private List<GroupPeer> peers() {
-        return leading.map(answer -> answer.status().getPeersList()).orElse(List.of());
+        return leading.map(Answer::status)
+                .or(() -> answers.stream()
+                        .map(Answer::status)
+                        .filter(Objects::nonNull)
+                        .max(Comparator.comparingLong(GroupStatus::getAppliedIndex)))
+                .map(GroupStatus::getPeersList)
+                .orElse(List.of());
     }
 
     /** The group's members according to the leader, each once. */
@@ -143,7 +151,7 @@ final class GroupView {
                         name, service, present().stream().map(Member::label).collect(Collectors.joining(", "))));
     }
 
-    /** Remarks about configured peers that did not answer or belong to another cluster. */
+    /** Remarks about peers that did not answer, and about differences between the group and the settings. */
     List<String> remarks() {
         List<String> remarks = new ArrayList<>();
         for (Answer answer : answers) {
@@ -155,6 +163,16 @@ final class GroupView {
             } else if (leading.isPresent() && !sameCluster(answer.status())) {
                 remarks.add(
                         peer + " belongs to another cluster, " + answer.status().getClusterId());
+            }
+        }
+        // A single address does not claim to be the list of members.
+        if (answers.stream().allMatch(answer -> answer.endpoint().node() != null)) {
+            for (Member member : members) {
+                if (member.role() == Member.Role.UNLISTED) {
+                    remarks.add(new UnlistedMember(service, member.id(), member.raftAddress()).warning());
+                } else if (member.id() == null && leading.isPresent()) {
+                    remarks.add(member.label() + " is in the settings, but not in the group");
+                }
             }
         }
         return remarks;

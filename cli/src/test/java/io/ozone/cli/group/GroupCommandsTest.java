@@ -84,6 +84,16 @@ class GroupCommandsTest {
     }
 
     @Test
+    void aMemberThatTheSettingsLackIsAlsoShownWithoutALeader() {
+        om.member("om9", "127.0.0.9:9872");
+        om.lead("");
+
+        assertThat(om("roles")).isEqualTo(8);
+        assertThat(shell.out()).containsPattern("om9 .* UNLISTED");
+        assertThat(shell.err()).contains("'ozone admin om decommission --nodeid om9'");
+    }
+
+    @Test
     void aGroupThatIsNotThereIsUnreachable() throws InterruptedException {
         for (String id : List.of("om1", "om2", "om3")) {
             om.stop(id);

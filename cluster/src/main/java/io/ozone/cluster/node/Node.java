@@ -10,6 +10,7 @@ import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.Units;
 import io.ozone.datanode.DatanodeServer;
 import io.ozone.om.OmServer;
+import io.ozone.raft.GroupMembers;
 import io.ozone.recon.Recon;
 import io.ozone.s3.S3Gateway;
 import io.ozone.scm.ScmServer;
@@ -96,6 +97,7 @@ public final class Node implements AutoCloseable {
     private final List<Runnable> handOvers = new CopyOnWriteArrayList<>();
     private final List<Supplier<Optional<String>>> obstacles = new CopyOnWriteArrayList<>();
 
+    private final List<GroupMembers> groups = new CopyOnWriteArrayList<>();
     private volatile @Nullable String host;
     private volatile boolean up;
     private volatile boolean closed;
@@ -177,6 +179,11 @@ public final class Node implements AutoCloseable {
         }
     }
 
+    /** The groups of the SCM and the OM that this node runs. */
+    public List<GroupMembers> groups() {
+        return List.copyOf(groups);
+    }
+
     /** Recon only reads, so the node serves without it if it can't start. */
     public void startRecon(Addresses addresses) {
         try {
@@ -204,6 +211,8 @@ public final class Node implements AutoCloseable {
         Settings plain = settings.with(ServerSettings.HTTP_POLICY, HttpPolicy.HTTP_ONLY);
         keep(new HttpConsole("Node", plain, NodeSettings.ALL, keep(new Metrics())))
                 .readiness(this::findObstacle)
+                .remarks(() ->
+                        groups.stream().flatMap(group -> group.lines().stream()).toList())
                 .routeWithoutLogin(PeerReports.PATH, query -> {
                     String self = host;
                     return self == null
@@ -245,7 +254,10 @@ public final class Node implements AutoCloseable {
         ScmServer scm = keep(ScmServer.start(settings, onFailure));
         handOvers.add(scm.node()::handOver);
         obstacles.add(scm::findOutsideGroup);
-        progress.until(() -> scm.findOutsideGroup().map(reason -> "a majority of " + peers + ": " + reason));
+        groups.add(scm.members());
+        progress.until(() -> scm.findOutsideGroup()
+                .map(reason ->
+                        "its SCM: %s (%s)".formatted(reason, scm.members().summary())));
         return scm;
     }
 
@@ -277,7 +289,9 @@ public final class Node implements AutoCloseable {
         om.serveLocally();
         handOvers.add(om::handOver);
         obstacles.add(om::notReady);
-        progress.until(() -> om.notReady().map(reason -> "its OM: " + reason));
+        groups.add(om.members());
+        progress.until(() -> om.notReady()
+                .map(reason -> "its OM: %s (%s)".formatted(reason, om.members().summary())));
     }
 
     private void startDatanode(Settings settings) {

@@ -1,5 +1,6 @@
 package io.ozone.recon.problem;
 
+import io.ozone.common.text.UnlistedMember;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.recon.problem.Problem.Kind;
 import io.ozone.recon.watch.DaemonVersions;
@@ -27,8 +28,9 @@ final class GroupProblems {
                     .toList();
         }
         String silent = members.stream()
-                .filter(member -> member.state() == State.UNREACHABLE)
-                .map(member -> member.id() + ": " + member.failure())
+                .filter(member -> member.state() == State.UNREACHABLE || member.state() == State.UNLISTED)
+                .map(member ->
+                        (member.state() == State.UNLISTED ? member.address() : member.id()) + ": " + member.failure())
                 .collect(Collectors.joining("; "));
         return List.of(new Problem(
                 Kind.NO_LEADER,
@@ -72,15 +74,17 @@ final class GroupProblems {
                         behind(
                                 name,
                                 lag.map(text -> text + " and ").orElse("") + "does not answer",
-                                "%s. %d of %d members answer, and a majority must"
-                                        .formatted(
-                                                member.failure(),
-                                                group.members().stream()
-                                                        .filter(one -> one.state() != State.UNREACHABLE)
-                                                        .count(),
-                                                group.members().size()),
+                                member.failure() + ". " + majority(group),
                                 "Stop no other " + group.name() + " now. On its host, " + start(group)
                                         + ". If it runs already, check its network, and restart it if it hangs. It catches up by itself"));
+            case UNLISTED -> {
+                UnlistedMember unlisted = new UnlistedMember(group.name(), member.id(), member.address());
+                yield Optional.of(behind(
+                        name,
+                        "is a member that the settings lack",
+                        unlisted.problem() + ". " + majority(group),
+                        unlisted.nextStep()));
+            }
             case OUTSIDE ->
                 Optional.of(behind(
                         name,
@@ -100,6 +104,13 @@ final class GroupProblems {
                                         "Stop no other " + group.name()
                                                 + " now. Check its disk, and its network to the leader. It catches up by itself"));
         };
+    }
+
+    private static String majority(GroupWatch group) {
+        long answering = group.members().stream()
+                .filter(member -> member.state() == State.LEADER || member.state() == State.FOLLOWER)
+                .count();
+        return "%d of %d members answer, and a majority must".formatted(answering, group.size());
     }
 
     private static Problem behind(String name, String how, String detail, String nextStep) {

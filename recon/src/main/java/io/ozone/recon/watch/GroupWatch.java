@@ -2,17 +2,21 @@ package io.ozone.recon.watch;
 
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.Rpc;
+import io.ozone.common.settings.Units;
 import io.ozone.common.time.Clock;
+import io.ozone.wire.raft.GroupPeer;
 import io.ozone.wire.raft.GroupRequest;
 import io.ozone.wire.raft.GroupStatus;
 import io.ozone.wire.raft.RaftAdminGrpc;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -26,14 +30,21 @@ public final class GroupWatch {
     private final Clock clock;
     private final List<Seen> seen;
     private volatile List<Member> members = List.of();
+    /** The members in the Raft log, as last heard. */
+    private volatile List<GroupPeer> voters = List.of();
+
     private volatile List<DaemonVersions> versions = List.of();
 
-    /** OUTSIDE = it answers, and waits to be added or was removed. */
+    /**
+     * OUTSIDE = it answers, and waits to be added or was removed. UNLISTED = the group has it, but the settings don't,
+     * so it can't be asked.
+     */
     public enum State {
         LEADER,
         FOLLOWER,
         OUTSIDE,
-        UNREACHABLE
+        UNREACHABLE,
+        UNLISTED
     }
 
     /**
@@ -53,12 +64,16 @@ public final class GroupWatch {
     private static final class Seen {
         final String id;
         final String address;
+        /** An SCM's id in its group differs from its node id, and is known once the SCM has answered. */
+        String raftId;
+
         Optional<Long> applied = Optional.empty();
         /** Entries that it lacks, with the time at which the leader was first seen to have them. */
         final NavigableMap<Long, Long> lacking = new TreeMap<>();
 
         Seen(String id, String address) {
             this.id = id;
+            this.raftId = id;
             this.address = address;
         }
     }
@@ -81,6 +96,11 @@ public final class GroupWatch {
     /** Empty before the first refresh. */
     public List<Member> members() {
         return members;
+    }
+
+    /** The number of members that count for a majority, whatever the settings list. */
+    public int size() {
+        return voters.size();
     }
 
     /** Of the members that answer and take part in the group. */
@@ -121,9 +141,40 @@ public final class GroupWatch {
                         .map(answer -> DaemonVersions.of(
                                 name, answer.getKey(), answer.getValue().getVersions()))
                         .toList();
-        members = seen.stream()
-                .map(member -> describe(member, answers.get(member.id), leader, failures.getOrDefault(member.id, "")))
-                .toList();
+        leader.or(() -> answers.values().stream().max(Comparator.comparingLong(GroupStatus::getAppliedIndex)))
+                .ifPresent(status -> voters = status.getPeersList());
+        List<Member> found = new ArrayList<>();
+        for (Seen member : seen) {
+            found.add(describe(member, answers.get(member.id), leader, failures.getOrDefault(member.id, "")));
+        }
+        for (GroupPeer peer : unlisted(answers.keySet())) {
+            found.add(new Member(
+                    peer.getId(),
+                    peer.getRaftAddress(),
+                    State.UNLISTED,
+                    Optional.empty(),
+                    Optional.empty(),
+                    0,
+                    "not in the settings"));
+        }
+        members = List.copyOf(found);
+    }
+
+    /** Each peer of the settings accounts for one voter: by its id, or by its host if the peer is silent. */
+    private List<GroupPeer> unlisted(Set<String> answering) {
+        List<GroupPeer> rest = new ArrayList<>(voters);
+        List<String> silentHosts = new ArrayList<>();
+        for (Seen member : seen) {
+            if (!rest.removeIf(peer -> peer.getId().equals(member.raftId)) && !answering.contains(member.id)) {
+                silentHosts.add(hostOf(member.address));
+            }
+        }
+        rest.removeIf(peer -> silentHosts.remove(hostOf(peer.getRaftAddress())));
+        return rest;
+    }
+
+    private static String hostOf(String address) {
+        return Units.parseAddress(address, "", 0).getHostString();
     }
 
     /** Under load a follower is always some entries behind. It lags when it lacks what the leader had earlier. */
@@ -131,6 +182,7 @@ public final class GroupWatch {
         long now = clock.millis();
         if (answer != null) {
             member.applied = Optional.of(answer.getAppliedIndex());
+            member.raftId = answer.getSelf().getId();
         }
         if (member.lacking.size() < MOST_REMEMBERED) {
             leader.ifPresent(status -> member.lacking.putIfAbsent(status.getAppliedIndex(), now));

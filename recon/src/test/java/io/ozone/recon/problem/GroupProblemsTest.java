@@ -41,6 +41,52 @@ class GroupProblemsTest {
                 .containsExactly(tuple(Problem.Kind.NO_LEADER, "om1: refused"));
     }
 
+    @Test
+    void aMemberThatTheSettingsLackIsReportedWithTheCommandThatRemovesIt() {
+        GroupStatus leader = with(status("om1", 5), "om3", "host3:9872");
+        group.update(Map.of("om1", leader, "om2", status("om2", 5)), Map.of());
+
+        assertThat(group.members()).hasSize(3);
+        assertThat(GroupProblems.of(group)).singleElement().satisfies(problem -> {
+            assertThat(problem.kind().severity()).isEqualTo(Problem.Severity.AT_RISK);
+            assertThat(problem.detail()).contains("host3:9872", "2 of 3 members");
+            assertThat(problem.nextStep()).contains("'ozone admin om decommission --nodeid om3'");
+        });
+    }
+
+    @Test
+    void aMemberThatTheSettingsLackExplainsWhyThereIsNoLeader() {
+        group.update(Map.of("om2", with(status("om2", 5), "om3", "host3:9872")), Map.of("om1", "refused"));
+
+        assertThat(GroupProblems.of(group).get(0).detail()).contains("host3:9872");
+    }
+
+    @Test
+    void aPeerThatOnlyTheSettingsHaveIsNotCounted() {
+        group.update(Map.of("om1", status("om1", 5).toBuilder().removePeers(1).build()), Map.of("om2", "refused"));
+
+        assertThat(GroupProblems.of(group).get(0).detail()).contains("1 of 1 members");
+    }
+
+    /** The ids of SCMs in their group are not those of the settings. */
+    @Test
+    void aSilentMemberIsRecognisedByItsHost() {
+        GroupStatus alone = status("om1", 5).toBuilder().removePeers(1).build();
+        group.update(Map.of("om1", with(alone, "uuid", "host2:9894")), Map.of("om2", "refused"));
+
+        assertThat(GroupProblems.of(group))
+                .singleElement()
+                .extracting(Problem::detail)
+                .asString()
+                .contains("1 of 2 members");
+    }
+
+    private static GroupStatus with(GroupStatus status, String id, String raftAddress) {
+        return status.toBuilder()
+                .addPeers(GroupPeer.newBuilder().setId(id).setRaftAddress(raftAddress))
+                .build();
+    }
+
     private List<String> after(long leader, long follower) {
         clock.advance(Duration.ofSeconds(5));
         group.update(Map.of("om1", status("om1", leader), "om2", status("om2", follower)), Map.of());

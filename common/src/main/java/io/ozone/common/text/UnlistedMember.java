@@ -1,0 +1,25 @@
+package io.ozone.common.text;
+
+import java.util.Locale;
+
+/**
+ * What every status says about a member of a Raft group that the settings do not list.
+ *
+ * @param service "OM" or "SCM"
+ * @param id the member's id in its group
+ */
+public record UnlistedMember(String service, String id, String raftAddress) {
+    public String problem() {
+        return "The %s at %s is not in the settings, but still counts for its group's majority"
+                .formatted(service, raftAddress);
+    }
+
+    public String nextStep() {
+        return "If it is gone for good, run 'ozone admin %s decommission --nodeid %s'. Otherwise list it again"
+                .formatted(service.toLowerCase(Locale.ROOT), id);
+    }
+
+    public String warning() {
+        return problem() + ". " + nextStep();
+    }
+}
