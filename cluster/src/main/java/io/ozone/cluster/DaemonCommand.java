@@ -1,17 +1,22 @@
 package io.ozone.cluster;
 
+import io.ozone.cli.ErrorReport;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Environment;
 import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.ServiceNodes;
+import io.ozone.common.settings.Setting;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.UnknownNames;
+import io.ozone.server.ServerSettings;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Model.CommandSpec;
@@ -50,9 +55,37 @@ abstract class DaemonCommand implements Callable<Integer> {
     private final CountDownLatch ended = new CountDownLatch(1);
     private boolean closesAtExit;
     private volatile boolean stopping;
+    private volatile boolean failed;
+    private final UsedDirectories used = UsedDirectories.besideLogs(logDirectory());
 
     /** Starts the daemon and returns when it answers. Closing the result shuts the daemon down in order. */
     abstract Running start(Settings settings);
+
+    /** The directories that make the daemon a member of its cluster. */
+    List<Path> directories(Settings settings) {
+        return List.of();
+    }
+
+    /** The {@link #directories} without which this start is refused, if this host has used them before. */
+    List<Path> requiredDirectories(Settings settings) {
+        return directories(settings);
+    }
+
+    /** The directories of an OM or SCM. */
+    static List<Path> replicaDirectories(Settings settings, Setting<List<Path>> metadata, Setting<List<Path>> log) {
+        return Stream.concat(
+                        metadataDirectory(settings, metadata),
+                        settings.get(log).stream().limit(1))
+                .toList();
+    }
+
+    /** Empty when the settings name none, because some options of daemons need none. */
+    static Stream<Path> metadataDirectory(Settings settings, Setting<List<Path>> own) {
+        return Stream.of(own, ServerSettings.METADATA_DIRS)
+                .filter(settings::isSet)
+                .flatMap(setting -> settings.get(setting).stream())
+                .limit(1);
+    }
 
     /**
      * A daemon that was started.
@@ -82,10 +115,16 @@ abstract class DaemonCommand implements Callable<Integer> {
             }
             ServiceNodes.strays(settings).forEach(LOG::warn);
             refuseMissingProtection(settings);
+            // Scripts run --init or --bootstrap before each start, and these create directories.
+            used.requireMounted(requiredDirectories(settings));
             return run(name, settings);
         } catch (Exception e) {
+            failed = true;
             LOG.error("ozone {} failed", name, e);
             throw e;
+        } catch (Error e) {
+            explain(e);
+            return 1;
         }
     }
 
@@ -107,6 +146,7 @@ abstract class DaemonCommand implements Callable<Integer> {
     /** Runs the command. Subclasses override it for options that do not start the daemon. */
     int run(String name, Settings settings) throws Exception {
         audited(name).forEach(daemon -> DaemonLog.auditToFile(logDirectory(), daemon));
+        used.requirePresent(requiredDirectories(settings));
         Running running;
         try {
             running = start(settings);
@@ -120,6 +160,9 @@ abstract class DaemonCommand implements Callable<Integer> {
         }
         if (!closesAtExit) {
             closeAtExit(running.daemon());
+        }
+        if (Files.isDirectory(logDirectory())) {
+            used.remember(directories(settings));
         }
         report("%s is up at %s".formatted(name, running.address()));
         DaemonLog.errorsToConsole();
@@ -140,6 +183,9 @@ abstract class DaemonCommand implements Callable<Integer> {
                 .addShutdownHook(new Thread(
                         () -> {
                             stopping = true;
+                            if (!failed) {
+                                report(spec.name() + " stops because it has received a signal");
+                            }
                             DaemonLog.nothingToConsole();
                             close(daemon);
                             DaemonLog.endAudits();
@@ -151,11 +197,22 @@ abstract class DaemonCommand implements Callable<Integer> {
 
     /** Ends the process after a fatal error of the daemon, so that a supervisor such as systemd can restart it. */
     final void fail(Throwable failure) {
-        LOG.error("ozone {} ends because it can't go on", spec.name(), failure);
+        explain(failure);
         // On a thread of its own, because the shutdown of the daemon may wait for the caller's thread.
         Thread exit = new Thread(() -> System.exit(1), "exit");
         exit.setDaemon(true);
         exit.start();
+    }
+
+    /** The log alone is not enough: its errors reach the console only in the foreground, and only after the start. */
+    private void explain(Throwable failure) {
+        failed = true;
+        DaemonLog.nothingToConsole();
+        LOG.error("ozone {} ends because it can't go on", spec.name(), failure);
+        if (!DaemonLog.isOnStandardOutput()) {
+            spec.commandLine().getErr().println(ErrorReport.line(ErrorReport.error(failure)));
+            spec.commandLine().getErr().flush();
+        }
     }
 
     boolean printsResult() {

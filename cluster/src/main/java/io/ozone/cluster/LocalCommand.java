@@ -1,5 +1,6 @@
 package io.ozone.cluster;
 
+import io.ozone.cli.ErrorReport;
 import io.ozone.cli.S3Secrets;
 import io.ozone.client.BucketChange;
 import io.ozone.client.OzoneClient;
@@ -212,6 +213,9 @@ final class LocalCommand implements Callable<Integer> {
             if (!stopping) {
                 throw e;
             }
+        } catch (Error e) {
+            LOG.error("ozone local failed", e);
+            throw ErrorReport.error(e);
         }
         ended.await();
         return 0;

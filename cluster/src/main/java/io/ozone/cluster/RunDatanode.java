@@ -2,6 +2,9 @@ package io.ozone.cluster;
 
 import io.ozone.common.settings.Settings;
 import io.ozone.datanode.DatanodeServer;
+import io.ozone.datanode.DatanodeSettings;
+import java.nio.file.Path;
+import java.util.List;
 import picocli.CommandLine.Command;
 
 /** {@code ozone datanode}. */
@@ -10,6 +13,12 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         description = "Run a datanode. The datanode registers with the SCMs in ozone.scm.names.")
 final class RunDatanode extends DaemonCommand {
+    /** With its identity, the datanode itself notices which other disks are missing. */
+    @Override
+    List<Path> directories(Settings settings) {
+        return metadataDirectory(settings, DatanodeSettings.ID_DIR).toList();
+    }
+
     @Override
     Running start(Settings settings) {
         DatanodeServer datanode = DatanodeServer.start(settings);

@@ -14,6 +14,7 @@ import io.ozone.server.security.ClusterSecret;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -100,6 +101,17 @@ final class RunNode extends DaemonCommand {
             greet(addresses, options, node.groups());
             node.startRecon(addresses);
         });
+    }
+
+    @Override
+    List<Path> directories(Settings settings) {
+        return Stream.concat(metadata.stream(), data.stream()).toList();
+    }
+
+    /** With its metadata, a node serves from the disks that it has, and reports the others as failed. */
+    @Override
+    List<Path> requiredDirectories(Settings settings) {
+        return NodeDirectories.of(data, metadata).isEmpty() ? directories(settings) : List.of();
     }
 
     @Override

@@ -3,7 +3,10 @@ package io.ozone.cluster;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Settings;
 import io.ozone.om.OmServer;
+import io.ozone.om.OmSettings;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -102,6 +105,11 @@ final class RunOm extends DaemonCommand {
             return 0;
         }
         return super.run(name, settings);
+    }
+
+    @Override
+    List<Path> directories(Settings settings) {
+        return replicaDirectories(settings, OmSettings.DB_DIRS, OmSettings.RATIS_STORAGE_DIR);
     }
 
     @Override

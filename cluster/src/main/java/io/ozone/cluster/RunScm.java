@@ -6,8 +6,10 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.Units;
 import io.ozone.scm.ScmServer;
+import io.ozone.scm.ScmSettings;
 import io.ozone.server.VersionFile;
 import io.ozone.server.security.JoinSecrets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -147,6 +149,11 @@ final class RunScm extends DaemonCommand {
                         ? "SCM of cluster %s is initialised.".formatted(ScmServer.clusterId(settings))
                         : "Nothing to do here: ozone.scm.primordial.node.id says that --init is for that SCM and"
                                 + " --bootstrap for the others.");
+    }
+
+    @Override
+    List<Path> directories(Settings settings) {
+        return replicaDirectories(settings, ScmSettings.DB_DIRS, ScmSettings.RATIS_STORAGE_DIR);
     }
 
     @Override

@@ -496,8 +496,9 @@ public final class OmServer implements AutoCloseable {
                         settings.get(OmSettings.RATIS_SNAPSHOT_THRESHOLD), settings.get(OmSettings.RATIS_KEPT_ENTRIES))
                 .withMaxPending(settings.get(OmSettings.RATIS_PENDING_WRITES), MAX_PENDING_BYTES)
                 .withFailureListener(failure -> {
-                    LOG.error(calls.explain(failure), failure);
-                    onFailure.accept(failure);
+                    String reason = calls.explain(failure);
+                    LOG.error(reason, failure);
+                    onFailure.accept(new OzoneException(ErrorCode.INVALID_STATE, reason, failure));
                 });
         return RaftNode.start(
                 options,

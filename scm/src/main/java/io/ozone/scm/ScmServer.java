@@ -4,6 +4,7 @@ import io.grpc.BindableService;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
@@ -332,8 +333,9 @@ public final class ScmServer implements AutoCloseable {
                 .withCredentials(security.own().credentials(), Role.SCM)
                 .withSnapshotThreshold(snapshotThreshold, snapshotThreshold)
                 .withFailureListener(failure -> {
-                    LOG.error(others.explain(failure), failure);
-                    onFailure.accept(failure);
+                    String reason = others.explain(failure);
+                    LOG.error(reason, failure);
+                    onFailure.accept(new OzoneException(ErrorCode.INVALID_STATE, reason, failure));
                 });
         return RaftNode.start(
                 options,

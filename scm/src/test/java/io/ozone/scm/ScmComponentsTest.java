@@ -163,6 +163,7 @@ class ScmComponentsTest {
     void aSilentDatanodeIsNotShownAsALeader() {
         start(3);
         scm.live(SHORT);
+        write(scm.allocate(3, 1).get(0), 1);
         scm.cluster.datanodes.forEach(scm.cluster::die);
         scm.live(Duration.ofSeconds(61));
         assertThat(scm.listPipelines())

@@ -86,7 +86,7 @@ public record NodeDirectories(Path metadata, List<Path> data) {
     }
 
     /** Whether no daemon has stored anything here, not even a certificate. */
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return !hasFiles(metadata, OF_NO_CLUSTER) && volumes().isEmpty();
     }
 

@@ -66,7 +66,7 @@ public final class MountPoints {
     }
 
     /** Whether the path is now on the disk below the one it was on. Anything else mounted there is a new disk. */
-    static boolean isAway(String before, String now) {
+    public static boolean isAway(String before, String now) {
         return !before.equals(now) && Path.of(before).startsWith(now);
     }
 
@@ -92,7 +92,7 @@ public final class MountPoints {
     }
 
     /** The highest directory on the same file system as the path; empty where that can't be found out. */
-    private static Optional<String> of(Path path) {
+    public static Optional<String> of(Path path) {
         try {
             Path existing = path.toAbsolutePath();
             while (!Files.exists(existing)) {

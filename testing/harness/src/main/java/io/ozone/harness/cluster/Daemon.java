@@ -214,6 +214,7 @@ public final class Daemon {
             throw new IllegalStateException(host + " still runs");
         }
         delete(host.data());
+        delete(host.logs().resolve(".directories"));
     }
 
     public static void delete(Path directory) {

@@ -1,0 +1,103 @@
+package io.ozone.cluster;
+
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.IoReason;
+import io.ozone.datanode.volume.MountPoints;
+import io.ozone.server.DurableFiles;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The directories that daemons have used on this host, with their mount points.
+ *
+ * <p>A daemon whose disk is not mounted looks like a new daemon. It would join the cluster anew, and replace the member
+ * on its real disk. Only a record outside that disk tells the two cases apart.
+ *
+ * @param records has a file for each used directory, so that daemons can share it
+ * @param mountOf finds the current mount point of a path; empty = not known
+ */
+record UsedDirectories(Path records, Function<Path, Optional<String>> mountOf) {
+    private static final Logger LOG = LoggerFactory.getLogger(UsedDirectories.class);
+
+    /** The log directory is the only other place where every daemon may write. */
+    static UsedDirectories besideLogs(Path logDirectory) {
+        return new UsedDirectories(logDirectory.resolve(".directories"), MountPoints::of);
+    }
+
+    /** @throws io.ozone.common.error.OzoneException CONFIGURATION when the disk of a used directory is not mounted */
+    void requireMounted(List<Path> directories) {
+        for (Path directory : directories) {
+            findLostMount(directory).ifPresent(mount -> {
+                throw ErrorCode.CONFIGURATION.failure(
+                        "The disk of %s is not mounted at %s. Mount it, and start again. If the directory is no longer"
+                                + " meant to be on that mount, delete %s",
+                        directory, mount, recordOf(directory));
+            });
+        }
+    }
+
+    /** As {@link #requireMounted}, and also refuses a used directory that does not exist. */
+    void requirePresent(List<Path> directories) {
+        requireMounted(directories);
+        List<String> missing = directories.stream()
+                .filter(directory -> Files.notExists(directory) && Files.exists(recordOf(directory)))
+                .map(directory -> Launcher.quote(directory.toString()))
+                .toList();
+        if (!missing.isEmpty()) {
+            throw ErrorCode.CONFIGURATION.failure(
+                    "Directories that this host has used are missing: %1$s. Mount their disks, and start again. Only if"
+                            + " their data is lost or was deleted on purpose, create them as user %2$s: mkdir -p %1$s",
+                    String.join(" ", missing), System.getProperty("user.name"));
+        }
+    }
+
+    /** A failure only warns, because a full log disk must not stop a daemon. */
+    void remember(List<Path> directories) {
+        for (Path directory : directories) {
+            try {
+                // A node also starts while one of its data disks is not mounted.
+                if (Files.isDirectory(directory) && findLostMount(directory).isEmpty()) {
+                    DurableFiles.replace(
+                            recordOf(directory),
+                            mountOf.apply(directory).orElse("").getBytes(StandardCharsets.UTF_8));
+                }
+            } catch (IOException e) {
+                LOG.warn(
+                        "{} can't be written, so a start without the disk of {} is not noticed: {}",
+                        records,
+                        directory,
+                        IoReason.of(e));
+            }
+        }
+    }
+
+    private Optional<String> findLostMount(Path directory) {
+        Path file = recordOf(directory);
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        try {
+            String before = Files.readString(file);
+            return mountOf.apply(directory)
+                    .filter(now -> MountPoints.isAway(before, now))
+                    .map(now -> before);
+        } catch (IOException e) {
+            throw ErrorCode.IO_ERROR.failure(
+                    "%s can't be read: %s. Check that the disk of %s is mounted, and delete the file",
+                    file, IoReason.of(e), directory);
+        }
+    }
+
+    private Path recordOf(Path directory) {
+        byte[] path = directory.toAbsolutePath().normalize().toString().getBytes(StandardCharsets.UTF_8);
+        return records.resolve(UUID.nameUUIDFromBytes(path).toString());
+    }
+}

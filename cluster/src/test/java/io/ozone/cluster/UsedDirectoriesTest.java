@@ -1,0 +1,47 @@
+package io.ozone.cluster;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class UsedDirectoriesTest {
+    @TempDir
+    Path root;
+
+    private String mount = "/disk1";
+
+    private UsedDirectories used() {
+        return new UsedDirectories(root.resolve("records"), path -> Optional.of(mount));
+    }
+
+    @Test
+    void aDirectoryMayBeMissingOnlyBeforeItsFirstUse() throws IOException {
+        Path data = root.resolve("data");
+        used().requirePresent(List.of(data));
+        used().remember(List.of(Files.createDirectory(data)));
+
+        Files.delete(data);
+        assertThatThrownBy(() -> used().requirePresent(List.of(data))).hasMessageContaining("mkdir -p " + data);
+
+        Files.createDirectory(data);
+        used().requirePresent(List.of(data));
+    }
+
+    @Test
+    void anEmptyMountPointIsNoEmptyDiskEvenAfterAStartWithoutThatDisk() {
+        used().remember(List.of(root));
+
+        mount = "/";
+        used().remember(List.of(root));
+        assertThatThrownBy(() -> used().requirePresent(List.of(root))).hasMessageContaining("not mounted at /disk1");
+
+        mount = "/disk1";
+        used().requirePresent(List.of(root));
+    }
+}
