@@ -65,6 +65,10 @@ final class LocalAdministrator {
     /** OM activates a new cluster version some time after SCM, so the attempts continue in the background. */
     void appoint(BooleanSupplier stopping) {
         exposed.values().forEach(this::withdraw);
+        try (OzoneClient client = cluster.client()) {
+            // Developers switch between key pairs, and expect each to keep its buckets.
+            FirstAdministrator.replaceOthers(client, user, true);
+        }
         if (exposed.containsValue(user) || attempt()) {
             return;
         }
@@ -88,10 +92,12 @@ final class LocalAdministrator {
         }
     }
 
-    /** Whether an operator has deleted this administrator's key. A restart must not bring it back. */
+    /** Whether an operator has deleted this administrator or its key. A restart must not bring it back. */
     static boolean isRevoked(EmbeddedCluster cluster, String accessKey) {
         try (OzoneClient client = cluster.client()) {
-            return !S3Secrets.exists(client, accessKey) && isAdministrator(cluster, accessKey);
+            return !S3Secrets.exists(client, accessKey)
+                    && (isAdministrator(cluster, accessKey)
+                            || FirstAdministrator.appointed(client).contains(accessKey));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.ozone.cluster.node;
 
+import io.ozone.cli.S3Secrets;
 import io.ozone.client.OzoneClient;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -8,20 +9,27 @@ import io.ozone.common.settings.Environment;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.error.S3Exception;
 import io.ozone.s3.iam.Iam;
+import io.ozone.s3.iam.Kind;
+import io.ozone.s3.iam.Rows;
 import io.ozone.s3.iam.Users;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The S3 key pair from the environment. Its access key is also the name of a user who may administer the cluster. */
 public record FirstAdministrator(String accessKey, String secretKey) {
     public static final String ACCESS_KEY = "OZONE_S3_ACCESS_KEY";
     public static final String SECRET_KEY = "OZONE_S3_SECRET_KEY";
+
+    private static final Logger LOG = LoggerFactory.getLogger(FirstAdministrator.class);
 
     /** Nothing that would mean several or all users in a list of administrators. */
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@+=-]{2,127}");
@@ -53,6 +61,73 @@ public record FirstAdministrator(String accessKey, String secretKey) {
         return Optional.of(new FirstAdministrator(access.get(), secret.get()));
     }
 
+    /** Each pair is stored once, so that a restart brings back no secret or administrator that was replaced since. */
+    void install(OzoneClient client, boolean isPeer) {
+        String mark = mark();
+        boolean stored = S3Secrets.exists(client, mark);
+        if (!isPeer) {
+            // Only the peers have the certificate of an administrator.
+            if (!stored) {
+                throw ErrorCode.NOT_READY.failure("start a peer with the same %s", SECRET_KEY);
+            }
+            return;
+        }
+        List<String> appointed = appointed(client);
+        if (stored && !appointed.isEmpty() && !appointed.contains(accessKey)) {
+            LOG.warn(
+                    "{} names {}, but the first administrator is {}. To change that, start with a new {}",
+                    ACCESS_KEY,
+                    accessKey,
+                    appointed,
+                    SECRET_KEY);
+            return;
+        }
+        if (!stored) {
+            client.setS3Secret(accessKey, secretKey, accessKey);
+        }
+        // With default rights, a former administrator would keep all buckets that it has created.
+        replaceOthers(client, accessKey, false);
+        if (!stored) {
+            // A new OM group has the newest version before it takes a command. Older clusters use 'ozone iam'.
+            appoint(client, accessKey);
+            client.setS3Secret(mark, S3Secrets.random(), mark);
+        }
+    }
+
+    /** The first administrators that are not replaced. Earlier releases may have left several. */
+    public static List<String> appointed(OzoneClient client) {
+        return names(client, Users::firstAdministrators);
+    }
+
+    /** Takes the policy for administrators from the users of earlier starts, and so from all their credentials. */
+    public static void replaceOthers(OzoneClient client, String successor, boolean keepDefaultRights) {
+        List<String> replaced = names(client, rows -> {
+            List<String> users = Users.replaceFirstAdministrators(rows, successor);
+            if (!keepDefaultRights) {
+                users.forEach(user ->
+                        rows.update(Kind.USER, user, row -> row.getUserBuilder().setDefaultRights(false)));
+            }
+            return users;
+        });
+        replaced.forEach(user -> LOG.warn(
+                "{} replaces the first administrator {}, whose keys, tokens and other grants remain until"
+                        + " 'ozone iam user delete {} --force'",
+                successor,
+                user,
+                user));
+    }
+
+    private static List<String> names(OzoneClient client, Function<Rows, List<String>> work) {
+        try {
+            return new Iam(client.identities(), Clock.SYSTEM).run(work);
+        } catch (OzoneException e) {
+            if (Iam.isUnavailable(e)) {
+                return List.of();
+            }
+            throw e;
+        }
+    }
+
     /**
      * Attaches the policy for administrators to the user, unless an earlier start has done so.
      *
@@ -62,8 +137,7 @@ public record FirstAdministrator(String accessKey, String secretKey) {
         try {
             new Iam(client.identities(), Clock.SYSTEM).change(rows -> Users.makeFirstAdministrator(rows, user));
         } catch (S3Exception e) {
-            LoggerFactory.getLogger(FirstAdministrator.class)
-                    .warn("User {} was not made an administrator: {}", user, e.getMessage());
+            LOG.warn("User {} was not made an administrator: {}", user, e.getMessage());
         } catch (OzoneException e) {
             if (e.code() == ErrorCode.NOT_FINALIZED) {
                 return false;

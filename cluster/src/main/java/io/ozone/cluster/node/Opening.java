@@ -1,6 +1,5 @@
 package io.ozone.cluster.node;
 
-import io.ozone.cli.S3Secrets;
 import io.ozone.client.ClientSettings;
 import io.ozone.client.OzoneClient;
 import io.ozone.common.error.ErrorCode;
@@ -32,29 +31,13 @@ record Opening(Settings settings, Progress progress) {
             administrator
                     .filter(any -> isPeer || isNew)
                     .ifPresent(
-                            first -> progress.repeat("the key pair of " + first, () -> install(client, first, isPeer)));
+                            first -> progress.repeat("the key pair of " + first, () -> first.install(client, isPeer)));
         }
         try (Channels channels = new Channels(ClientCredentials.of(settings))) {
             LeaderCalls scm =
                     new LeaderCalls(channels, ScmEndpoints.CLIENT.of(settings), RetryPolicy.steady(CALL, CALL));
             progress.repeat("datanodes", () -> requireBlocks(scm, isNew));
         }
-    }
-
-    /** Each pair is stored once, so that a restart does not bring back a secret that was revoked or replaced since. */
-    private static void install(OzoneClient client, FirstAdministrator first, boolean isPeer) {
-        String mark = first.mark();
-        if (S3Secrets.exists(client, mark)) {
-            return;
-        }
-        if (!isPeer) {
-            // Only the peers have the certificate of an administrator.
-            throw ErrorCode.NOT_READY.failure("start a peer with the same %s", FirstAdministrator.SECRET_KEY);
-        }
-        client.setS3Secret(first.accessKey(), first.secretKey(), first.accessKey());
-        // A new OM group has the newest version before it takes a command. Older clusters use 'ozone iam'.
-        FirstAdministrator.appoint(client, first.accessKey());
-        client.setS3Secret(mark, S3Secrets.random(), mark);
     }
 
     private void requireBlocks(LeaderCalls scm, boolean isNew) {

@@ -4,6 +4,8 @@ import io.ozone.common.identity.IdentityNames;
 import io.ozone.s3.error.S3Error;
 import io.ozone.wire.om.IamUser;
 import io.ozone.wire.om.IdentityRow;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Creates and deletes users. */
 public final class Users {
@@ -41,12 +43,37 @@ public final class Users {
                 .anyMatch(key -> key.getKey().getAncestorsCount() > 0);
     }
 
-    /** Undoes {@link #makeFirstAdministrator}, so that it can take effect again. */
-    public static void withdrawFirstAdministrator(Rows rows, String name) {
-        if (rows.get(Kind.USER, name).getAttachedPoliciesList().contains(BuiltInPolicy.ADMINISTRATOR.arn())) {
+    /** Undoes {@link #makeFirstAdministrator}, so that it can take effect again. False = the user lacks the policy. */
+    public static boolean withdrawFirstAdministrator(Rows rows, String name) {
+        boolean attached = rows.find(Kind.USER, name)
+                .filter(user -> user.getAttachedPoliciesList().contains(BuiltInPolicy.ADMINISTRATOR.arn()))
+                .isPresent();
+        if (attached) {
             Grants.detach(rows, Kind.USER, name, BuiltInPolicy.ADMINISTRATOR.arn());
             rows.remove(IdentityNames.firstAdministrator(name));
         }
+        return attached;
+    }
+
+    /** The names that a start has made administrators, and that no later start has replaced. */
+    public static List<String> firstAdministrators(Rows rows) {
+        return rows.all(IdentityNames.firstAdministrator("")).stream()
+                .map(IdentityRow::getName)
+                .toList();
+    }
+
+    /** Withdraws all other first administrators. Returns those that still had the policy. */
+    public static List<String> replaceFirstAdministrators(Rows rows, String successor) {
+        List<String> withdrawn = new ArrayList<>();
+        for (String name : firstAdministrators(rows)) {
+            if (!name.equals(successor)) {
+                if (withdrawFirstAdministrator(rows, name)) {
+                    withdrawn.add(name);
+                }
+                rows.remove(IdentityNames.firstAdministrator(name));
+            }
+        }
+        return withdrawn;
     }
 
     /** @throws io.ozone.s3.error.S3Exception DeleteConflict while the user has keys, groups or policies */

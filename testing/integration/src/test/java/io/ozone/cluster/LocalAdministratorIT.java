@@ -6,9 +6,12 @@ import io.ozone.client.OzoneClient;
 import io.ozone.cluster.node.FirstAdministrator;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.iam.AccessKeys;
+import io.ozone.s3.iam.BuiltInPolicy;
+import io.ozone.s3.iam.Grants;
 import io.ozone.s3.iam.Iam;
 import io.ozone.s3.iam.Kind;
 import io.ozone.s3.iam.Rights;
+import io.ozone.s3.iam.Users;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -41,6 +44,18 @@ class LocalAdministratorIT {
 
             client.revokeS3Secret("ozone");
             assertThat(LocalAdministrator.isRevoked(cluster, "ozone")).isTrue();
+
+            client.setS3Secret("next", "private", "");
+            new LocalAdministrator(cluster, "next").appoint(() -> false);
+            assertThat(rights(client, "ozone").isAdministrator()).isFalse();
+            new Iam(client.identities(), Clock.SYSTEM).change(rows -> {
+                Grants.detach(rows, Kind.USER, "next", BuiltInPolicy.ADMINISTRATOR.arn());
+                AccessKeys.delete(rows, "next", "next");
+                Users.delete(rows, "next");
+            });
+            assertThat(LocalAdministrator.isRevoked(cluster, "next"))
+                    .as("a deleted user")
+                    .isTrue();
         }
     }
 
@@ -83,6 +98,10 @@ class LocalAdministratorIT {
     private static boolean administersAfterStart(EmbeddedCluster cluster, OzoneClient client, String secret) {
         client.setS3Secret("ozone", secret, "");
         new LocalAdministrator(cluster, "ozone").appoint(() -> false);
-        return Rights.of(client.identities().principal(Kind.USER.row("ozone"))).isAdministrator();
+        return rights(client, "ozone").isAdministrator();
+    }
+
+    private static Rights rights(OzoneClient client, String user) {
+        return Rights.of(client.identities().principal(Kind.USER.row(user)));
     }
 }
