@@ -1,5 +1,6 @@
 package io.ozone.cli.s3;
 
+import io.ozone.cli.RemainingTokens;
 import io.ozone.client.OzoneClient;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -25,5 +26,6 @@ final class RevokeSecret extends SecretAction {
     void run(OzoneClient client, String accessId) {
         client.revokeS3Secret(accessId);
         output().done("Secret of " + accessId + " revoked.", Map.of("accessId", accessId));
+        RemainingTokens.warning(client, accessId).ifPresent(text -> note("%s", text));
     }
 }

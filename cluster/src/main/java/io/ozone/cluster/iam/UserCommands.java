@@ -5,6 +5,7 @@ import static io.ozone.cli.Word.word;
 import com.google.protobuf.ByteString;
 import io.ozone.cli.Group;
 import io.ozone.cli.Output;
+import io.ozone.cli.RemainingTokens;
 import io.ozone.client.OzoneClient;
 import io.ozone.common.identity.IdentityNames;
 import io.ozone.s3.iam.AccessKeys;
@@ -196,7 +197,7 @@ final class UserCommands {
 
     @Command(
             description = {
-                "Delete a user. Its buckets and objects remain.",
+                "Delete a user, and cancel its delegation tokens. Its buckets and objects remain.",
                 "",
                 "Owners, ACLs and bucket policies refer to users by name, so they also apply to a later user"
                         + " of that name."
@@ -233,6 +234,10 @@ final class UserCommands {
                 Users.delete(rows, name);
             });
             output().done("User " + name + " deleted.", Map.of("user", name));
+            note("In a secure cluster, a Kerberos principal of that name can still sign in, and SCM and datanodes"
+                    + " refuse earlier sign-ins only later: docs/reference/iam.md#deleting-a-user");
+            // An OM of an earlier release cancels none.
+            RemainingTokens.warning(client, name).ifPresent(text -> note("%s", text));
         }
     }
 }

@@ -26,8 +26,12 @@ import io.ozone.common.login.Logins;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.settings.OmEndpoints;
 import io.ozone.common.settings.Settings;
+import io.ozone.common.time.Clock;
 import io.ozone.common.tls.Credentials;
 import io.ozone.harness.Content;
+import io.ozone.harness.Invocation;
+import io.ozone.s3.iam.Iam;
+import io.ozone.s3.iam.Users;
 import io.ozone.wire.BatchedCall;
 import io.ozone.wire.CallBatch;
 import io.ozone.wire.Caller;
@@ -142,6 +146,34 @@ final class LoginIT {
             assertThat(errors).isEqualTo(Map.of(0, "", 1, "PERMISSION_DENIED"));
             assertThat(administrator.volume("mona1").owner()).isEqualTo("mona");
         }
+    }
+
+    @Test
+    void theTokensOfADeletedUserStayCancelledForALaterUserOfThatName() {
+        DelegationToken other = token("nora2", "nora");
+        try (OzoneClient administrator = cluster.client();
+                OzoneClient nora = OzoneClient.connect(Settings.defaults(), token("nora", ""))) {
+            Iam iam = new Iam(administrator.identities(), Clock.SYSTEM);
+            iam.change(rows -> Users.create(rows, "nora"));
+            nora.createVolume("nora1", VolumeOptions.DEFAULT);
+
+            iam.change(rows -> Users.delete(rows, "nora"));
+            iam.change(rows -> Users.create(rows, "nora"));
+
+            assertRefused(() -> nora.volume("nora1"), "was cancelled");
+            assertThat(administrator.renewToken(other)).isPositive();
+        }
+    }
+
+    @Test
+    void revokingASecretNamesTheTokensThatRemain() {
+        try (OzoneClient administrator = cluster.client()) {
+            administrator.setS3Secret("olga", "secret", "");
+            administrator.createToken("olga", "");
+        }
+        assertThat(Invocation.of(cluster.clientSettings(), "s3 revokesecret --user olga")
+                        .err())
+                .contains("ozone sh token cancel --user olga");
     }
 
     @Test

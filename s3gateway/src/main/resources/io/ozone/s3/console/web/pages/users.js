@@ -101,4 +101,4 @@ function groupsSection({ name: UserName, groups }) {
 const askToDelete = holder => ask({
   title: `Delete the user ${holder.name}`, submit: 'Delete user', danger: true, after: () => go('users'),
   action: () => deleteHolder(holder).then(() => `Deleted ${holder.name}`),
-}, h('p', 'The access keys and inline policies of the user are deleted too. Its buckets and objects stay.'), typedName(holder.name));
+}, h('p', 'The access keys, sessions, tokens and inline policies of the user are deleted too. Its buckets and objects stay, and so does a Kerberos principal of that name.'), typedName(holder.name));
