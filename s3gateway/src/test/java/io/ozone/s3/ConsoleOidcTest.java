@@ -143,6 +143,9 @@ class ConsoleOidcTest {
         refused(browser.get(callback(begin("groups", "staff", "nonce", null))), reason);
         refused(browser.get(callback(begin("groups", "staff", "aud", "program"))), reason);
         refused(browser.get(callback(begin("groups", "staff", "azp", "program"))), reason);
+        refused(
+                browser.get(callback(begin("groups", "staff", "aud", List.of(LoopbackProvider.CLIENT, "stranger")))),
+                "also for [stranger]");
         refused(browser.get(callback(begin("groups", "staff", "exp", 1))), "expired");
         refused(browser.get(callback(begin("groups", "guests"))), "knows you as u-1, but no role admits you");
     }

@@ -69,6 +69,13 @@ public final class CodeFlow {
             throw S3Error.INVALID_IDENTITY_TOKEN.failure(
                     "The provider's token is not for this sign-in of the client '%s'. Sign in again", client.id());
         }
+        // OpenID Connect Core 1.0, section 3.1.3.7.
+        if (!identity.untrustedAudiences().isEmpty()) {
+            throw S3Error.INVALID_IDENTITY_TOKEN.failure(
+                    "The provider's token is also for %s. An administrator must remove these audiences at the provider,"
+                            + " or trust them as client ids with 'ozone iam provider update'",
+                    ForeignText.shown(identity.untrustedAudiences()));
+        }
         return identity;
     }
 

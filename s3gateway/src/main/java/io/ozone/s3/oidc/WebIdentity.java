@@ -15,9 +15,15 @@ import java.util.stream.Stream;
  * What a verified token says.
  *
  * @param audiences only those that are client ids of the provider
+ * @param untrustedAudiences the others
  * @param claims by their condition keys, such as {@code login.example.com:sub}
  */
-public record WebIdentity(String issuer, String subject, List<String> audiences, Map<String, List<String>> claims) {
+public record WebIdentity(
+        String issuer,
+        String subject,
+        List<String> audiences,
+        List<String> untrustedAudiences,
+        Map<String, List<String>> claims) {
     /** The session travels with each request, and must fit into a cookie. */
     private static final int MAX_SESSION_BYTES = 1024;
     /** A session stores each value with its length. */
@@ -29,9 +35,12 @@ public record WebIdentity(String issuer, String subject, List<String> audiences,
         String prefix = prefix(issuer);
         Map<String, List<String>> claims = new HashMap<>();
         flatten(prefix, token, claims);
+        List<String> untrusted = claims.getOrDefault(prefix + "aud", List.of()).stream()
+                .filter(audience -> !audiences.contains(audience))
+                .toList();
         claims.put(prefix + "sub", List.of(subject));
         claims.put(prefix + "aud", audiences);
-        return new WebIdentity(issuer, subject, audiences, Map.copyOf(claims));
+        return new WebIdentity(issuer, subject, audiences, untrusted, Map.copyOf(claims));
     }
 
     /** The members of an object are named with dots. A claim that has such a name itself takes precedence. */
