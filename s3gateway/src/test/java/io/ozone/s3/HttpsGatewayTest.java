@@ -48,6 +48,16 @@ class HttpsGatewayTest {
             assertThat(secure.getObjectAsBytes(object -> object.bucket("bucket").key("a b"))
                             .asUtf8String())
                     .isEqualTo("content");
+
+            secure.putBucketPolicy(put -> put.bucket("bucket").policy("""
+                    {"Statement": {"Effect": "Deny", "Principal": "*", "Action": "s3:GetObject",
+                      "Resource": "arn:aws:s3:::bucket/*", "Condition": {"NumericEquals": {"s3:TlsVersion": 1.3}}}}
+                    """));
+            GatewayTest.assertError(
+                    403,
+                    "AccessDenied",
+                    () -> secure.getObjectAsBytes(
+                            object -> object.bucket("bucket").key("a b")));
         }
     }
 

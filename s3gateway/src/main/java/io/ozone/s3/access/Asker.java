@@ -45,7 +45,7 @@ public record Asker(Rights rights, Map<String, List<String>> context, long nowMi
                 ConditionKey.PRINCIPAL_ARN,
                 isRole() ? List.of(name()) : user.stream().map(Arns::user).toList());
         if (!isRole()) {
-            known.put(ConditionKey.USERID, user);
+            known.put(ConditionKey.USERID, isUser() ? user : List.of(ConditionKey.ANONYMOUS_ID));
             known.put(ConditionKey.TOKEN_ISSUE_TIME, List.of());
             known.put(ConditionKey.FEDERATED_PROVIDER, List.of());
             known.put(ConditionKey.CLAIM, List.of());

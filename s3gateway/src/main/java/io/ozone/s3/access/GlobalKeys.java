@@ -22,7 +22,7 @@ final class GlobalKeys {
         Optional<AssumedRole> role = caller.role();
         String user = caller.isAnonymous() || role.isPresent() ? null : caller.user();
         return switch (key) {
-            case SOURCE_IP -> one(exchange.remoteAddress());
+            case SOURCE_IP -> one(exchange.sourceIp());
             case SECURE_TRANSPORT -> one(Boolean.toString(exchange.isSecure()));
             case REFERER -> one(exchange.header("referer"));
             case USER_AGENT -> one(exchange.header("user-agent"));
@@ -31,12 +31,12 @@ final class GlobalKeys {
             case USERNAME -> one(user);
             case USERID ->
                 one(role.map(assumed -> assumed.id() + ':' + caller.sessionName())
-                        .orElse(user));
+                        .orElse(user == null ? ConditionKey.ANONYMOUS_ID : user));
             case PRINCIPAL_ARN -> one(role.isPresent() ? caller.user() : user == null ? null : Arns.user(user));
             case PRINCIPAL_TYPE -> one(role.isPresent() ? "AssumedRole" : user == null ? "Anonymous" : "User");
             case PRINCIPAL_TAG -> one(caller.rights().tag(name).orElse(null));
             case TOKEN_ISSUE_TIME ->
-                one(role.map(assumed -> time(assumed.issuedMillis())).orElse(null));
+                one(caller.sessionStart().map(Instant::toString).orElse(null));
             case FEDERATED_PROVIDER ->
                 one(role.map(AssumedRole::provider)
                         .filter(provider -> !provider.isEmpty())

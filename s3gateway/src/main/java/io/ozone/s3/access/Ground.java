@@ -53,8 +53,8 @@ public enum Ground {
         if (own == Verdict.ALLOWED) {
             return IDENTITY_ALLOW;
         }
-        if (S3Actions.needsIdentityPolicy(question.action())) {
-            return NO_GRANT;
+        if (S3Actions.isManaging(question.action())) {
+            return owner ? DEFAULT_RIGHTS : NO_GRANT;
         }
         if (ofBucket == Verdict.ALLOWED) {
             return BUCKET_ALLOW;

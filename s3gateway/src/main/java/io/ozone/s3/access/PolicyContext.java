@@ -93,8 +93,9 @@ final class PolicyContext implements Question {
                 caller.signedMillis() == 0
                         ? List.of()
                         : List.of(Long.toString(Math.max(0, startMillis() - caller.signedMillis())));
-            // The gateway terminates no TLS, and AWS services do not call it.
-            case TLS_VERSION, SOURCE_ARN, SOURCE_ACCOUNT -> List.of();
+            case TLS_VERSION -> exchange.tlsVersion().stream().toList();
+            // AWS services do not call the gateway.
+            case SOURCE_ARN, SOURCE_ACCOUNT -> List.of();
             case POLICY_ARN, ROLE_SESSION_NAME, EXTERNAL_ID -> List.of();
             default -> ofRequest(key, name);
         };
@@ -143,7 +144,7 @@ final class PolicyContext implements Question {
     private String header(String name) {
         UploadForm form = exchange.form();
         String value = form == null ? exchange.header(name) : form.field(name.equals("x-amz-acl") ? "acl" : name);
-        return value == null || value.isEmpty() ? null : value;
+        return value == null || value.isBlank() ? null : value.strip();
     }
 
     private boolean isStar(String name) {

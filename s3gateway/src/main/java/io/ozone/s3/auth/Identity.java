@@ -96,6 +96,15 @@ public final class Identity {
         return session != null && session.console();
     }
 
+    /** When the session began; empty = the caller uses an access key. */
+    public Optional<Instant> sessionStart() {
+        return Optional.ofNullable(session)
+                .map(known -> Instant.ofEpochMilli(
+                        known.role() == null
+                                ? known.issuedMillis()
+                                : known.role().issuedMillis()));
+    }
+
     /** When the session ends; empty = the caller uses an access key. */
     public Optional<Instant> sessionEnd() {
         return Optional.ofNullable(session).map(known -> Instant.ofEpochMilli(known.expiresMillis()));

@@ -17,6 +17,7 @@ import javax.crypto.SecretKey;
  * @param role null = the session has its user's permissions
  * @param console whether the token alone signs in to the console. Such a session signs no request, and no other token
  *     signs in there: presigned URLs show their tokens
+ * @param issuedMillis 0 in the tokens of earlier releases, so that a Deny for old sessions applies to them
  */
 record Session(
         String accessId,
@@ -29,7 +30,8 @@ record Session(
         String policyText,
         IdentityPolicy policy,
         AssumedRole role,
-        boolean console) {
+        boolean console,
+        long issuedMillis) {
 
     /** @throws io.ozone.s3.error.S3Exception MalformedPolicy */
     Session(
@@ -52,7 +54,8 @@ record Session(
                 policyText,
                 policyText.isEmpty() ? null : IdentityPolicy.parse(policyText),
                 null,
-                false);
+                false,
+                0);
     }
 
     /** A session without a parent. @throws io.ozone.s3.error.S3Exception MalformedPolicy */
@@ -62,7 +65,34 @@ record Session(
 
     Session with(AssumedRole assumed, boolean ofConsole) {
         return new Session(
-                accessId, secret, parentId, user, proof, expiresMillis, name, policyText, policy, assumed, ofConsole);
+                accessId,
+                secret,
+                parentId,
+                user,
+                proof,
+                expiresMillis,
+                name,
+                policyText,
+                policy,
+                assumed,
+                ofConsole,
+                issuedMillis);
+    }
+
+    Session issuedAt(long millis) {
+        return new Session(
+                accessId,
+                secret,
+                parentId,
+                user,
+                proof,
+                expiresMillis,
+                name,
+                policyText,
+                policy,
+                role,
+                console,
+                millis);
     }
 
     /** The same session, which ends when this secret is revoked. */
@@ -82,7 +112,8 @@ record Session(
                 policyText,
                 policy,
                 role,
-                console);
+                console,
+                issuedMillis);
     }
 
     /** Whether earlier releases understand it. */

@@ -98,7 +98,8 @@ public final class SessionTokens {
     private Session begin(Duration time, String name, String policy) {
         Instant expires = Instant.ofEpochSecond(clock.millis() / 1000).plus(time);
         String secret = Base64.getEncoder().encodeToString(Sealed.random(SECRET_BYTES));
-        return Session.begin(Kind.randomId(ACCESS_ID_PREFIX), secret, expires.toEpochMilli(), name, policy);
+        return Session.begin(Kind.randomId(ACCESS_ID_PREFIX), secret, expires.toEpochMilli(), name, policy)
+                .issuedAt(clock.millis());
     }
 
     private static byte[] about(byte format) {
@@ -188,13 +189,13 @@ public final class SessionTokens {
             out.writeLong(session.expiresMillis());
             out.writeUTF(session.name());
             out.writeUTF(session.policyText());
-            if (!session.isPlain()) {
-                out.writeBoolean(session.console());
-                out.writeBoolean(session.role() != null);
-            }
+            out.writeBoolean(session.console());
+            out.writeBoolean(session.role() != null);
             if (session.role() != null) {
                 session.role().writeTo(out);
             }
+            // Last, because earlier gateways ignore what follows the fields that they know.
+            out.writeLong(session.issuedMillis());
         } catch (IOException e) {
             throw new UncheckedIOException("a session has no text as long as that", e);
         }
@@ -217,7 +218,8 @@ public final class SessionTokens {
                 return session;
             }
             boolean console = in.readBoolean();
-            return session.with(in.readBoolean() ? AssumedRole.readFrom(in) : null, console);
+            return session.with(in.readBoolean() ? AssumedRole.readFrom(in) : null, console)
+                    .issuedAt(in.available() == 0 ? 0 : in.readLong());
         } catch (IOException e) {
             throw new UncheckedIOException("what a gateway has sealed is whole", e);
         }

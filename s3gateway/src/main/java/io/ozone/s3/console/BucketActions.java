@@ -38,7 +38,7 @@ record BucketActions(BucketAuthorizer authorizer) {
 
     private ConsoleAction action(String method, String name, ConsoleAction.Work work, String... parameters) {
         String permission = "ozone:" + name;
-        if (!S3Actions.isKnown(permission) || S3Actions.needsIdentityPolicy(permission) == method.equals("GET")) {
+        if (!S3Actions.isKnown(permission) || S3Actions.isManaging(permission) == method.equals("GET")) {
             throw new IllegalStateException(permission + " is missing or misplaced in S3Actions");
         }
         return new ConsoleAction(

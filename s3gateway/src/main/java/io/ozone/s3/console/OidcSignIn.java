@@ -6,6 +6,7 @@ import io.ozone.s3.auth.SessionTokens;
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.error.S3Exception;
 import io.ozone.s3.http.RequestTarget;
+import io.ozone.s3.http.Transport;
 import io.ozone.s3.oidc.ClientRegistration;
 import io.ozone.s3.oidc.CodeFlow;
 import io.ozone.s3.oidc.SignInSecret;
@@ -133,8 +134,9 @@ public final class OidcSignIn {
     /** The condition keys of the request, as a trust policy sees them in a request to STS. */
     private List<String> values(Request request, String sessionName, ConditionKey key) {
         return switch (key) {
-            case SOURCE_IP -> List.of(Request.getRemoteAddr(request));
-            case SECURE_TRANSPORT -> List.of(Boolean.toString(request.isSecure()));
+            case SOURCE_IP -> List.of(Transport.clientAddress(request));
+            case SECURE_TRANSPORT ->
+                List.of(Boolean.toString(Transport.tlsVersion(request).isPresent()));
             case REFERER -> request.getHeaders().getValuesList(HttpHeader.REFERER);
             case USER_AGENT -> request.getHeaders().getValuesList(HttpHeader.USER_AGENT);
             case CURRENT_TIME -> List.of(Instant.ofEpochMilli(clock.millis()).toString());

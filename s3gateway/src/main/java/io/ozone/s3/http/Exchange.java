@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -284,9 +285,19 @@ public final class Exchange {
         return Request.getRemoteAddr(request);
     }
 
+    /** The same address, as policies compare it. */
+    public String sourceIp() {
+        return Transport.clientAddress(request);
+    }
+
     /** Whether the connection uses TLS. */
     public boolean isSecure() {
-        return request.isSecure();
+        return tlsVersion().isPresent();
+    }
+
+    /** Such as "1.3"; empty = no TLS. */
+    public Optional<String> tlsVersion() {
+        return Transport.tlsVersion(request);
     }
 
     public AccessBasis basis() {

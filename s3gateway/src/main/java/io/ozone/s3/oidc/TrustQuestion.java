@@ -27,6 +27,8 @@ record TrustQuestion(WebIdentity identity, String resource, WebIdentities.Reques
         return switch (key) {
             case CLAIM -> identity.claims().getOrDefault(name, List.of());
             case FEDERATED_PROVIDER -> List.of(identity.providerArn());
+            // The caller is the token's subject, whoever has signed the request.
+            case USERNAME, USERID, PRINCIPAL_ARN, PRINCIPAL_TYPE, PRINCIPAL_TAG, TOKEN_ISSUE_TIME -> List.of();
             default -> request.values(key, name);
         };
     }

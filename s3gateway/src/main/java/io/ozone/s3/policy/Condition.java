@@ -5,6 +5,7 @@ import io.ozone.s3.error.S3Exception;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -95,8 +96,16 @@ final class Condition {
                 key.tag(writtenKey),
                 values,
                 values.stream()
-                        .map(value -> operator.test(key.isGrant() ? grantees(value) : value, variables))
+                        .map(value -> operator.test(normalized(key, value), variables))
                         .toList());
+    }
+
+    /** A policy's value, in the spelling that the values of requests get. */
+    private static String normalized(ConditionKey key, String value) {
+        if (key == ConditionKey.COPY_SOURCE && value.startsWith("/")) {
+            return value.substring(1);
+        }
+        return key.isGrant() ? grantees(value) : value;
     }
 
     /** The beginnings of the values of a condition on {@code s3:prefix}; none for other keys. */
@@ -129,7 +138,7 @@ final class Condition {
             return passes(Boolean.toString(actual.isEmpty()), question);
         }
         if (actual.isEmpty()) {
-            return ifExists || quantifier == Quantifier.ALL || (quantifier == Quantifier.ONE && operator.isNegated());
+            return holdsWithoutKey();
         }
         if (key.isGrant()) {
             return holdsForGrantees(grantees(actual.get(0)), question, allows);
@@ -139,6 +148,32 @@ final class Condition {
         return quantifier == Quantifier.ANY || any
                 ? actual.stream().anyMatch(value -> passes(value, question))
                 : actual.stream().allMatch(value -> passes(value, question));
+    }
+
+    private boolean holdsWithoutKey() {
+        if (operator == ConditionOperator.NULL) {
+            return values.stream().anyMatch(Boolean::parseBoolean);
+        }
+        return ifExists || quantifier == Quantifier.ALL || (quantifier == Quantifier.ONE && operator.isNegated());
+    }
+
+    /** Why the condition holds in no request for these actions; empty = it may hold. */
+    Optional<String> whyNeverHolds(List<String> actions) {
+        if (holdsWithoutKey()) {
+            return Optional.empty();
+        }
+        if (actions.stream().noneMatch(key::canOccurWith)) {
+            return Optional.of("no request for its actions has the key " + key.text() + tag + ". Use another key");
+        }
+        if (key == ConditionKey.CLAIM && tag.contains("://")) {
+            return Optional.of("the key " + tag + " has a scheme. Name the provider without it");
+        }
+        if (key == ConditionKey.PRINCIPAL_ARN
+                && !operator.isNegated()
+                && values.stream().allMatch(value -> value.startsWith("arn:aws:sts:"))) {
+            return Optional.of("aws:PrincipalArn is never a session's ARN. Write " + Arns.role("NAME"));
+        }
+        return Optional.empty();
     }
 
     /** A statement that forbids a grantee also forbids each list with that grantee. Others compare the whole list. */
@@ -175,7 +210,8 @@ final class Condition {
             case STRING_EQUALS_IGNORE_CASE:
             case STRING_LIKE:
                 return (key == ConditionKey.USERNAME
-                                || key == ConditionKey.USERID
+                                || (key == ConditionKey.USERID
+                                        && values.stream().noneMatch(ConditionKey.ANONYMOUS_ID::equalsIgnoreCase))
                                 || key == ConditionKey.PRINCIPAL_ARN
                                 || key == ConditionKey.SOURCE_ARN
                                 || key == ConditionKey.SOURCE_ACCOUNT)

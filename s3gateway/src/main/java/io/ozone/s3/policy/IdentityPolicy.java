@@ -5,12 +5,23 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The policy of a user, a group, a role or temporary credentials. It has no principals, and applies to all buckets and
  * to IAM. Statements about other services have no effect.
  */
 public final class IdentityPolicy {
+    /** The actions of IAM and STS that have condition keys of their own. */
+    private static final List<String> WITH_OWN_KEYS = List.of(
+            "sts:AssumeRole",
+            "iam:AttachUserPolicy",
+            "iam:AttachGroupPolicy",
+            "iam:AttachRolePolicy",
+            "iam:DetachUserPolicy",
+            "iam:DetachGroupPolicy",
+            "iam:DetachRolePolicy");
+
     private final Rules rules;
 
     private IdentityPolicy(Rules rules) {
@@ -42,12 +53,15 @@ public final class IdentityPolicy {
     }
 
     /**
-     * Refuses ARNs of IAM that can name nothing here, because a Deny for them would never apply. Session policies skip
-     * this check: programs send the same ones to AWS.
+     * Refuses ARNs of IAM and conditions with which a Deny would never apply. Session policies skip this check:
+     * programs send the same ones to AWS.
      *
      * @throws io.ozone.s3.error.S3Exception MalformedPolicy
      */
     public void requireSupported() {
-        rules.statements().forEach(Statement::requireNoAccount);
+        for (Statement statement : rules.statements()) {
+            statement.requireNoAccount();
+            statement.requireEffectiveDeny(Stream.concat(S3Actions.all(), WITH_OWN_KEYS.stream()));
+        }
     }
 }

@@ -111,10 +111,10 @@ public final class S3Actions {
     }
 
     /**
-     * Whether the action changes a bucket's quota, replication or snapshots. These are the operator's means against
-     * the bucket's users, so neither ownership nor a bucket policy allows it.
+     * Whether the action changes a bucket's quota, replication or snapshots. The bucket's owner may do so, as in
+     * the native interface, but can't pass that on with a bucket policy.
      */
-    public static boolean needsIdentityPolicy(String action) {
+    public static boolean isManaging(String action) {
         return CONSOLE_CONFIGURING.contains(action);
     }
 
@@ -129,6 +129,10 @@ public final class S3Actions {
                 .flatMap(Set::stream)
                 .filter(anyCase::equalsIgnoreCase)
                 .findFirst();
+    }
+
+    static Stream<String> all() {
+        return Stream.of(OF_OBJECTS, ALL_OF_BUCKETS, OF_NO_BUCKET).flatMap(Set::stream);
     }
 
     public static boolean isKnown(String action) {

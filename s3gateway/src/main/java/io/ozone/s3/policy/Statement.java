@@ -136,6 +136,25 @@ final class Statement {
         writtenResources.forEach(Arns::requireNoAccount);
     }
 
+    /**
+     * Refuses a Deny that protects nothing, though its author relies on it.
+     *
+     * @param known the actions that such a policy decides
+     * @throws io.ozone.s3.error.S3Exception MalformedPolicy
+     */
+    void requireEffectiveDeny(Stream<String> known) {
+        List<String> covered = known.filter(this::covers).toList();
+        if (allows || covered.isEmpty()) {
+            return;
+        }
+        conditions.stream()
+                .flatMap(condition -> condition.whyNeverHolds(covered).stream())
+                .findFirst()
+                .ifPresent(reason -> {
+                    throw S3Error.MALFORMED_POLICY.failure("A Deny statement can never apply: %s", reason);
+                });
+    }
+
     /** Reads a field or its negation, such as NotAction; exactly one must be present. */
     private static Object either(Map<String, Object> fields, String name) {
         Object positive = fields.get(name);
