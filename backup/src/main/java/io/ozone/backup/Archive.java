@@ -18,6 +18,7 @@ import io.ozone.wire.backup.BackupInfo;
 import io.ozone.wire.backup.Manifest;
 import io.ozone.wire.backup.Segment;
 import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -194,8 +195,9 @@ public final class Archive {
      * A piece has the time of its first checkpoint in its name. So a piece that no manifest refers to is never used
      * again, and can be deleted.
      */
-    static String pieceName(Group group, String hash, long millis) {
-        return group.directory() + "pieces/" + hash + "-" + millis;
+    /** Always a new name, because another process may still be deleting an earlier piece with this content. */
+    static String pieceName(Group group, String hash) {
+        return group.directory() + "pieces/" + hash + "-" + (new SecureRandom().nextLong() >>> 1);
     }
 
     static String hashOfPiece(String name) {

@@ -163,12 +163,12 @@ public final class Backup implements AutoCloseable {
         }
         expire();
 
-        long millis = restorableMillis();
+        long millis = completeMillis();
         if (millis == 0) {
             throw ErrorCode.NOT_READY.failure(
                     "A log had a gap just now, so the backup needs another checkpoint; repeat the command");
         }
-        hold.backedUp(completeMillis());
+        hold.backedUp(millis);
         return millis;
     }
 

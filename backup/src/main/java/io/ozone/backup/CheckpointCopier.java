@@ -150,7 +150,7 @@ final class CheckpointCopier {
             }
             String hash = archive.hash(piece);
             if (!byHash.containsKey(hash)) {
-                String name = Archive.pieceName(group, hash, checkpoint.getAfterMillis());
+                String name = Archive.pieceName(group, hash);
                 archive.write(name, piece);
                 byHash.put(hash, name);
             }

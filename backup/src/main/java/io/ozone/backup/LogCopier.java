@@ -72,7 +72,7 @@ final class LogCopier {
     }
 
     private Position copyEntries() {
-        Segment.Builder segment = Segment.newBuilder().setNext(position.next);
+        Segment.Builder segment = Segment.newBuilder().setNext(position.next).setAskedMillis(clock.millis());
         long goal = -1;
         int bytes = 0;
         while (true) {
@@ -165,7 +165,10 @@ final class LogCopier {
         long last = segment.getNext().getAfterIndex();
         archive.write(
                 new SegmentName(group, history, last + 1 - segment.getEntriesCount(), last, millis),
-                segment.setInfo(hold.info()).build().toByteString());
+                segment.setInfo(hold.info())
+                        .setReceivedMillis(clock.millis())
+                        .build()
+                        .toByteString());
         position = new Position(history, segment.getNext(), millis);
         storedMillis = millis;
     }

@@ -22,6 +22,7 @@ import io.ozone.wire.raft.KeyFile;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +34,7 @@ public final class Replay {
     /** For the newest state. */
     public static final long NEWEST = Long.MAX_VALUE;
 
+    private static final long NOTABLE_GAP_MILLIS = Duration.ofMinutes(1).toMillis();
     private static final Pattern FILE_NAME = Pattern.compile("\\w[\\w.-]*");
 
     private final Archive archive;
@@ -45,7 +47,7 @@ public final class Replay {
 
     /**
      * @param history of the checkpoint that was used
-     * @param millis the time of the state
+     * @param millis the state has every command that was acknowledged before this time
      */
     public record Result<C extends MessageLite, R extends MessageLite>(
             OfflineReplica<C, R> replica, long history, long millis, List<KeyFile> keyFiles) {}
@@ -114,9 +116,18 @@ public final class Replay {
                 throw ErrorCode.CORRUPT.failure(
                         "%s has the state at %s", name, replica.store().applied());
             }
-            long millis = applyLog(history, name, replica);
+            WallTimes times = new WallTimes(archive, history);
+            long reached = applyLog(history, name, times.lastIndexBefore(untilMillis), replica);
             if (group == Group.OM) {
-                requireHeld(millis);
+                requireHeld(reached);
+            }
+            long stamp = Math.max(name.millis(), replica.lastTimeMillis());
+            long millis = Math.min(
+                    reached, times.completeMillis(replica.store().applied().index(), stamp));
+            if (untilMillis != NEWEST && reached - millis > NOTABLE_GAP_MILLIS) {
+                steps.warn(("The backup shows no change between %s and %s. If the clock of %s was ahead, such changes"
+                                + " are missing, and a later time restores them")
+                        .formatted(time(millis), time(reached), group));
             }
             return new Result<>(replica, history.id(), millis, newestKeyFiles());
         } catch (RuntimeException e) {
@@ -188,8 +199,12 @@ public final class Replay {
         }
     }
 
-    /** Returns the time of the state. Segments may overlap, so one can stand in for a damaged other. */
-    private long applyLog(History history, CheckpointName checkpoint, OfflineReplica<?, ?> replica) {
+    /**
+     * Returns the time of the state by its stamps. Segments may overlap, so one can stand in for a damaged other.
+     *
+     * @param leastIndex the entries up to it are applied whatever their stamps are
+     */
+    private long applyLog(History history, CheckpointName checkpoint, long leastIndex, OfflineReplica<?, ?> replica) {
         long end =
                 history.segments().stream().mapToLong(SegmentName::last).max().orElse(-1);
         long millis = 0;
@@ -200,7 +215,7 @@ public final class Replay {
                 Optional<Segment> segment = Archive.unlessDamaged(() -> archive.read(name));
                 if (segment.isEmpty()) {
                     damage = "The file " + name + " of the backup is damaged";
-                } else if (!apply(segment.get(), replica)) {
+                } else if (!apply(segment.get(), leastIndex, replica)) {
                     return untilMillis;
                 }
                 steps.progress(
@@ -211,7 +226,7 @@ public final class Replay {
             if (name.last() <= replica.store().applied().index()) {
                 millis = Math.max(millis, name.millis());
             }
-            if (millis > untilMillis) {
+            if (millis > untilMillis && replica.store().applied().index() >= leastIndex) {
                 return untilMillis;
             }
         }
@@ -222,14 +237,14 @@ public final class Replay {
             steps.warn("The backup has no state of %s; the last one before is of %s"
                     .formatted(time(untilMillis), time(reached)));
         }
-        return reached;
+        return Math.min(reached, untilMillis);
     }
 
     /** False when the wanted time is reached. */
-    private boolean apply(Segment segment, OfflineReplica<?, ?> replica) {
+    private boolean apply(Segment segment, long leastIndex, OfflineReplica<?, ?> replica) {
         for (CommittedEntry entry : segment.getEntriesList()) {
             if (entry.getIndex() > replica.store().applied().index()) {
-                if (entry.getTimeMillis() > untilMillis) {
+                if (entry.getTimeMillis() > untilMillis && entry.getIndex() > leastIndex) {
                     return false;
                 }
                 replica.apply(entry);

@@ -118,7 +118,7 @@ public final class Restore {
             replay.refuse(
                     ErrorCode.CONFIGURATION,
                     "This host's clock is behind the backup, which ends at " + Instant.ofEpochMilli(newest)
-                            + ". New ids come from the clock",
+                            + ", or the cluster's clock was ahead. New ids come from this host's clock",
                     "trusts the clock");
         }
         try {

@@ -73,6 +73,21 @@ public interface CommandLog<C extends MessageLite, R extends MessageLite> {
      */
     CompletableFuture<Void> awaitLeaderChange();
 
+    /** The time of the latest stamp, and the earlier time of the group's clock. */
+    record StampLead(long stampMillis, long clockMillis) {
+        public long millis() {
+            return stampMillis - clockMillis;
+        }
+    }
+
+    /** Present while the stamps stand still in the future, because the group's clock was ahead. */
+    default Optional<StampLead> stampLead() {
+        return Optional.empty();
+    }
+
+    /** On the leader: commands that are submitted from now on get a later time than all that have their stamp. */
+    default void advanceStamp() {}
+
     /** The active cluster version, as far as this peer has applied the log. */
     default int version() {
         return ClusterVersion.LATEST;

@@ -56,6 +56,11 @@ public final class OfflineReplica<C extends MessageLite, R extends MessageLite> 
         return replica.lastNumber();
     }
 
+    /** The stamp of the latest applied command, or an earlier time. */
+    public long lastTimeMillis() {
+        return replica.lastTimeMillis();
+    }
+
     public Epoch epoch() {
         return Epochs.current(store.reader());
     }

@@ -359,6 +359,18 @@ public final class RaftNode<C extends MessageLite, R extends MessageLite> implem
         return Math.max(replica.lastTimeMillis(), options.clock().millis());
     }
 
+    @Override
+    public Optional<StampLead> stampLead() {
+        return Optional.of(
+                        new StampLead(replica.lastTimeMillis(), options.clock().millis()))
+                .filter(lead -> lead.millis() > 0);
+    }
+
+    @Override
+    public void advanceStamp() {
+        ((StoreStateMachine<?, ?>) division().getStateMachine()).advanceStamp();
+    }
+
     /** The time of the latest applied command, or an earlier time. */
     long appliedMillis() {
         return replica.lastTimeMillis();

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
@@ -63,6 +64,8 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
 
     private long lastStampMillis;
 
+    private final AtomicLong stampStepMillis = new AtomicLong();
+
     StoreStateMachine(
             Replica<C, R, ReplicatedStore> replica,
             StoreSnapshots snapshots,
@@ -92,6 +95,10 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
                 applied.index() < 0 ? TermIndex.INITIAL_VALUE : TermIndex.valueOf(applied.term(), applied.index()));
     }
 
+    void advanceStamp() {
+        stampStepMillis.set(1);
+    }
+
     /** Accepts a command on the leader and stamps it. Stamps never decrease, also across leaders. */
     @Override
     public TransactionContext startTransaction(RaftClientRequest request) {
@@ -103,7 +110,8 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
                     new StateMachineException("commands must be sent to the service, not to its Raft server"));
             return refused;
         }
-        lastStampMillis = Math.max(Math.max(lastStampMillis, replica.lastTimeMillis()), clock.millis());
+        lastStampMillis = Math.max(
+                Math.max(lastStampMillis, replica.lastTimeMillis()) + stampStepMillis.getAndSet(0), clock.millis());
         LogEntry.stamp(message.entry(), lastStampMillis);
         return transaction
                 .setLogData(message.getContent())

@@ -68,15 +68,21 @@ public final class DelegationTokens {
                 .setOwner(owner)
                 .setRealUser(caller.user() == null || caller.user().equals(owner) ? "" : caller.user())
                 .setRenewer(renewer)
-                .setRenewalMillis(rules.renewal().toMillis())
+                .setRenewalMillis(fromStamp(rules.renewal().toMillis()))
                 // A token that outlived its key could not be verified.
-                .setLifetimeMillis(Math.min(rules.lifetime().toMillis(), keys.expiresMillis() - clock.millis()));
+                .setLifetimeMillis(
+                        fromStamp(Math.min(rules.lifetime().toMillis(), keys.expiresMillis() - clock.millis())));
         return submit(OmCommand.newBuilder().setCreateDelegationToken(command).build())
                 .thenApply(reply -> keys.sign(
                         Purpose.DELEGATION,
                         grant(id, reply.getDelegationToken())
                                 .setMaySetS3Secrets(request.getMaySetS3Secrets())
                                 .build()));
+    }
+
+    /** {@code apply} adds a period to its stamp, but the clock decides when a token expires. */
+    private long fromStamp(long millis) {
+        return millis - node.stampLead().map(CommandLog.StampLead::millis).orElse(0L);
     }
 
     private static DelegationGrant.Builder grant(String id, DelegationTokenRow row) {
@@ -140,7 +146,7 @@ public final class DelegationTokens {
         return submit(OmCommand.newBuilder()
                         .setRenewDelegationToken(RenewDelegationTokenCommand.newBuilder()
                                 .setId(grant.getId())
-                                .setRenewalMillis(rules.renewal().toMillis()))
+                                .setRenewalMillis(fromStamp(rules.renewal().toMillis())))
                         .build())
                 .thenApply(reply -> reply.getDelegationToken().getExpiresMillis());
     }

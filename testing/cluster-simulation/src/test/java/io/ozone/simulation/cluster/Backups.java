@@ -156,13 +156,14 @@ final class Backups {
         long reached = restore(cluster.all(Role.OM).get(0), restore -> restore.om(until));
         // After a gap in the log, a new history begins, and the backup lacks the states in between.
         boolean gapless = archive().histories(Group.OM).size() == 1;
-        // While OM is idle, the backup's time advances without a new segment. The last one then has the same state.
+        // A restore reports the last time that the log shows, up to the wanted one.
         long stored = archive().histories(Group.OM).stream()
                 .flatMap(history -> history.segments().stream())
                 .mapToLong(segment -> segment.millis())
+                .filter(time -> time <= until)
                 .max()
                 .orElse(0);
-        if (!newest && (reached > until || (gapless && reached < Math.min(until, stored)))) {
+        if (!newest && (reached > until || (gapless && reached < stored))) {
             journal.violation("the restore has reached %s", Instant.ofEpochMilli(reached));
         }
         // Faults may destroy more of a block that no key has than its replication tolerates.

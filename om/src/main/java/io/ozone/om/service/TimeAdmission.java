@@ -1,0 +1,114 @@
+package io.ozone.om.service;
+
+import io.ozone.common.error.ErrorCode;
+import io.ozone.kv.Reader;
+import io.ozone.om.state.KeyLocks;
+import io.ozone.om.state.OmTables;
+import io.ozone.om.state.Refusal;
+import io.ozone.om.state.Rows;
+import io.ozone.om.state.Versions;
+import io.ozone.om.tree.TreeReader;
+import io.ozone.raft.CommandLog;
+import io.ozone.raft.CommandLog.StampLead;
+import io.ozone.wire.om.Bucket;
+import io.ozone.wire.om.DeleteKeyCommand;
+import io.ozone.wire.om.DeleteKeysCommand;
+import io.ozone.wire.om.Key;
+import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.SetKeyLockCommand;
+import io.ozone.wire.om.SetS3SecretCommand;
+import io.ozone.wire.om.VersionName;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Corrects the commands whose {@code apply} takes its stamp for the time of day, or for a unique name. After OM's clock
+ * was ahead, a stamp is neither. Only the leader can tell, since {@code apply} has no clock.
+ */
+@NullMarked
+final class TimeAdmission {
+    private TimeAdmission() {}
+
+    /** @throws Refusal OBJECT_LOCKED, INVALID_STATE */
+    static OmCommand prepare(CommandLog<?, ?> node, OmCommand command) {
+        if (command.hasRestoreSnapshot()) {
+            // The snapshot that undoes the restore is named after the stamp.
+            node.advanceStamp();
+        }
+        StampLead lead = node.stampLead().orElse(null);
+        if (lead == null) {
+            return command;
+        }
+        Reader rows = new TreeReader(node.store().reader());
+        checkLocks(rows, lead, command);
+        return command.getSetS3Secret().getKeepFormerMillis() > 0 ? shortenGrace(rows, lead, command) : command;
+    }
+
+    private static OmCommand shortenGrace(Reader rows, StampLead lead, OmCommand command) {
+        SetS3SecretCommand set = command.getSetS3Secret();
+        if (!rows.contains(OmTables.S3_SECRETS, set.getAccessId())) {
+            return command;
+        }
+        if (set.getKeepFormerMillis() <= lead.millis()) {
+            throw new Refusal(
+                    ErrorCode.INVALID_STATE,
+                    "OM's clock was ahead, so the former secret can't expire before "
+                            + Instant.ofEpochMilli(lead.stampMillis()) + ". Keep it longer, or not at all");
+        }
+        return command.toBuilder()
+                .setSetS3Secret(set.toBuilder().setKeepFormerMillis(set.getKeepFormerMillis() - lead.millis()))
+                .build();
+    }
+
+    private static void checkLocks(Reader rows, StampLead lead, OmCommand command) {
+        if (command.hasSetKeyLock()) {
+            SetKeyLockCommand set = command.getSetKeyLock();
+            lockedBucket(rows, set.getVolume(), set.getBucket())
+                    .ifPresent(bucket -> find(rows, bucket, set.getKey(), set.getVersionId())
+                            .ifPresent(key -> KeyLocks.changed(
+                                    bucket,
+                                    set.getKey(),
+                                    key.getLock(),
+                                    set.getLock(),
+                                    lead.clockMillis(),
+                                    set.getBypassGovernance())));
+        } else if (command.hasDeleteKeys()) {
+            checkDeletion(rows, lead, command.getDeleteKeys());
+        } else if (!command.getDeleteKey().getVersionId().isEmpty()) {
+            DeleteKeyCommand delete = command.getDeleteKey();
+            checkDeletion(
+                    rows,
+                    lead,
+                    DeleteKeysCommand.newBuilder()
+                            .setVolume(delete.getVolume())
+                            .setBucket(delete.getBucket())
+                            .addVersions(VersionName.newBuilder()
+                                    .setKey(delete.getKey())
+                                    .setVersionId(delete.getVersionId()))
+                            .setBypassGovernance(delete.getBypassGovernance())
+                            .build());
+        }
+    }
+
+    /** Locks that outlast the stamp are left to {@code apply}, which still deletes the command's other versions. */
+    private static void checkDeletion(Reader rows, StampLead lead, DeleteKeysCommand delete) {
+        boolean bypass = delete.getBypassGovernance();
+        Optional<Bucket> locked = lockedBucket(rows, delete.getVolume(), delete.getBucket());
+        for (VersionName name : delete.getVersionsList()) {
+            locked.flatMap(bucket -> find(rows, bucket, name.getKey(), name.getVersionId()))
+                    .filter(key -> !KeyLocks.isLocked(key, lead.stampMillis(), bypass))
+                    .ifPresent(key -> KeyLocks.requireRemovable(name.getKey(), key, lead.clockMillis(), bypass));
+        }
+    }
+
+    private static Optional<Bucket> lockedBucket(Reader rows, String volume, String bucket) {
+        return rows.get(OmTables.BUCKETS, Rows.bucket(volume, bucket)).filter(Bucket::getObjectLock);
+    }
+
+    private static Optional<Key> find(Reader rows, Bucket bucket, String key, String versionId) {
+        return versionId.isEmpty()
+                ? rows.get(OmTables.KEYS, Rows.key(bucket.getVolume(), bucket.getName(), key))
+                : Optional.ofNullable(Versions.find(rows, bucket, key, Versions.number(versionId)));
+    }
+}
