@@ -10,13 +10,13 @@ import java.util.Locale;
  */
 public record UnlistedMember(String service, String id, String raftAddress) {
     public String problem() {
-        return "The %s at %s is not in the settings, but still counts for its group's majority"
-                .formatted(service, raftAddress);
+        return "The " + service + " at " + raftAddress
+                + " is not in the settings, but still counts for its group's majority";
     }
 
     public String nextStep() {
-        return "If it is gone for good, run 'ozone admin %s decommission --nodeid %s'. Otherwise list it again"
-                .formatted(service.toLowerCase(Locale.ROOT), id);
+        return "If it is gone for good, run 'ozone admin " + service.toLowerCase(Locale.ROOT)
+                + " decommission --nodeid " + id + "'. Otherwise list it again";
     }
 
     public String warning() {
