@@ -141,13 +141,17 @@ final class Datanodes {
         return mayLeave ? channels.unlessSilent(address) : channels.to(address);
     }
 
+    Liveness liveness(String address) {
+        return channels.liveness(address);
+    }
+
     boolean isSilent(String address) {
-        return channels.liveness(address).isSilent();
+        return liveness(address).isSilent();
     }
 
     void leaveIfSilent(String address, BooleanSupplier mayLeave) {
         if (isSilent(address) && mayLeave.getAsBoolean()) {
-            channels.liveness(address).requireNotSilent("Datanode");
+            liveness(address).requireNotSilent("Datanode");
         }
     }
 
@@ -208,7 +212,7 @@ final class Datanodes {
             BooleanSupplier mayLeave) {
         leaveIfSilent(address, mayLeave);
         return lanes.call(address, method, window, new IdleTimeout(timeout, Liveness.POLL, waited -> {
-            if (channels.liveness(address).hasStalled(waited)) {
+            if (liveness(address).hasStalled(waited)) {
                 leaveIfSilent(address, mayLeave);
             }
             notices.waiting(waited, ErrorCode.TIMEOUT.failure("Datanode %s %s", address, lack));

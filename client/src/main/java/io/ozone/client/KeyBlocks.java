@@ -192,7 +192,7 @@ final class KeyBlocks {
 
     private Segment place(Optional<Segment> next, long length) {
         if (next.isEmpty() || next.get().start() + length > blockSize()) {
-            return Segment.firstOf(session.nextBlock(true));
+            return Segment.firstOf(session.nextBlock());
         }
         lastBegun.put(next.get().block(), next.get().number());
         return next.get();

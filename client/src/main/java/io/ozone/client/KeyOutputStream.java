@@ -108,7 +108,7 @@ public final class KeyOutputStream extends OutputStream {
 
         SegmentWriter writer = null;
         try {
-            writer = new SegmentWriter(session, datanodes, Segment.firstOf(session.nextBlock(true)));
+            writer = new SegmentWriter(session, datanodes, Segment.firstOf(session.nextBlock()));
             writer.add(SharedBuffer.wrap(data), true);
             // The datanodes store the chunk meanwhile.
             String computed = etag.get();

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -295,24 +296,29 @@ final class KeySession {
         creation = creation.toBuilder().setLength(length).build();
     }
 
+    BlockLocation nextBlock() {
+        return nextBlock(true, () -> false);
+    }
+
     /**
      * An unused block outside the pipelines and containers that failed.
      *
      * @param reuseFailed whether to allow those again when OM has no other block
+     * @param recovered ends the wait for another block early
      */
-    BlockLocation nextBlock(boolean reuseFailed) {
-        BlockLocation block = anyBlock(reuseFailed);
+    BlockLocation nextBlock(boolean reuseFailed, BooleanSupplier recovered) {
+        BlockLocation block = anyBlock(reuseFailed, recovered);
         tookBlock = true;
         // The reply to a repeated call names the replicas that there are by then.
         while (Schemes.isStriped(block.getPipeline().getReplication())
                 && block.getPipeline().getId().isEmpty()) {
             excludeContainer(block.getBlock().getId().getContainerId());
-            block = anyBlock(reuseFailed);
+            block = anyBlock(reuseFailed, recovered);
         }
         return block;
     }
 
-    private BlockLocation anyBlock(boolean reuseFailed) {
+    private BlockLocation anyBlock(boolean reuseFailed, BooleanSupplier recovered) {
         if (opened == null && blocks.isEmpty()) {
             leaseFailed.run();
             open();
@@ -330,7 +336,7 @@ final class KeySession {
             return om.submit(allocate()).getBlock();
         }
         try {
-            return om.submitBriefly(allocate()).getBlock();
+            return om.submitBriefly(allocate(), recovered).getBlock();
         } catch (OzoneException e) {
             if (!reuseFailed || e.code().retry() == ErrorCode.Retry.NEVER) {
                 throw e;

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -119,6 +120,11 @@ final class OmCalls {
     /** Retries only for {@code ozone.client.allocate.timeout}. */
     OmReply submitBriefly(OmCommand.Builder command) {
         return submit(briefPeers, command);
+    }
+
+    /** @param needless ends the retries early */
+    OmReply submitBriefly(OmCommand.Builder command, BooleanSupplier needless) {
+        return submit(briefPeers.until(needless), command);
     }
 
     OmAnswer query(OmQuery.Builder query) {

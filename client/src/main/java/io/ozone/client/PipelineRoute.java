@@ -21,6 +21,9 @@ final class PipelineRoute {
     private static final long FIRST_PAUSE_MILLIS = 20;
     private static final long LONGEST_PAUSE_MILLIS = 500;
 
+    /** Members that name a silent leader for longer than an election takes still hear that leader. */
+    private static final Duration ELECTION = Duration.ofMillis(3_500);
+
     private final Datanodes datanodes;
     private final String pipelineId;
     private final List<String> members;
@@ -113,6 +116,9 @@ final class PipelineRoute {
         }
         failuresInRound++;
         String hint = failure.leader().orElse(null);
+        if (mayMove && hint != null && datanodes.liveness(hint).isSilentFor(ELECTION)) {
+            return false;
+        }
         boolean follow = hint != null && !hint.equals(member) && !unresponsive.contains(hint);
         next = follow ? hint : members.get((members.indexOf(member) + 1) % members.size());
         if ((failuresInRound >= members.size() && !follow) || failuresInRound > 2 * members.size()) {

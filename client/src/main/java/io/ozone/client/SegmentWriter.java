@@ -30,14 +30,14 @@ final class SegmentWriter {
 
     private static final long LONGEST_PAUSE_MILLIS = 2_000;
 
-    /** After so many blocks, silence is unlikely to be the fault of single datanodes, and the writer waits it out. */
-    private static final int MOST_MOVES_FOR_SILENCE = 3;
-
     private final KeySession session;
     private final Datanodes datanodes;
     private final WriteOptions options;
 
     private final List<Chunk> chunks = new ArrayList<>();
+
+    /** The datanodes for whose silence this segment has moved. */
+    private final List<String> left = new ArrayList<>();
 
     private Segment segment;
     private SegmentTransfer transfer;
@@ -153,12 +153,19 @@ final class SegmentWriter {
                 Datanodes.name(segment.location()),
                 session.key(),
                 failure.getMessage());
+        if (datanodes.isSilent(transfer.address())) {
+            left.add(transfer.address());
+        }
         long pauseMillis = options.retryInterval().toMillis();
         if (blocksTried > 1) {
             pauseMillis = Math.max(pauseMillis, Math.min(LONGEST_PAUSE_MILLIS, 50L << blocksTried));
         }
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMillis));
         begin(Segment.firstOf(nextBlock(failure)));
+    }
+
+    private boolean hadFalseAlarm() {
+        return !left.stream().allMatch(datanodes::isSilent);
     }
 
     private int maxRetries() {
@@ -169,7 +176,7 @@ final class SegmentWriter {
         // Waiting does not free a full disk, so pipelines that failed this way stay excluded.
         boolean permanent = failure.code() == ErrorCode.DISK_OUT_OF_SPACE;
         try {
-            return session.nextBlock(!permanent);
+            return session.nextBlock(!permanent, () -> !permanent && hadFalseAlarm());
         } catch (OzoneException e) {
             throw permanent
                     ? failure
@@ -183,7 +190,7 @@ final class SegmentWriter {
 
     private void begin(Segment place) {
         segment = place;
-        boolean mayMove = blocksTried < Math.min(MOST_MOVES_FOR_SILENCE, maxRetries());
+        boolean mayMove = blocksTried < maxRetries() && !hadFalseAlarm();
         transfer = place.isStriped()
                 ? new StripeTransfer(session, datanodes, place, mayMove)
                 : new PipelineTransfer(session, datanodes, place, mayMove);

@@ -9,6 +9,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.DataCall;
 import io.ozone.common.lane.SharedBuffer;
+import io.ozone.common.rpc.Liveness;
 import io.ozone.wire.Checksum;
 import io.ozone.wire.ChecksumType;
 import io.ozone.wire.Datanode;
@@ -182,6 +183,14 @@ final class StripeTransfer implements SegmentTransfer {
 
     @Override
     public boolean recover(OzoneException failure, List<Chunk> chunks) {
+        // A rack goes silent as a whole, and the writer should not find its datanodes one by one.
+        for (Shard shard : shards) {
+            Liveness liveness = datanodes.liveness(Datanodes.address(shard.datanode));
+            liveness.suspect();
+            if (liveness.isSilent()) {
+                session.excludeDatanode(shard.datanode.getUuid());
+            }
+        }
         switch (failure.code()) {
             case UNREACHABLE, TIMEOUT, NOT_READY, DISK_OUT_OF_SPACE ->
                 session.excludeDatanode(current.datanode.getUuid());

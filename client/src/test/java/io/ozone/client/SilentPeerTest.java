@@ -7,6 +7,7 @@ import io.ozone.common.settings.Settings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -23,6 +24,8 @@ class SilentPeerTest {
     private static final Settings ENDLESS = Settings.defaults()
             .with(ClientSettings.OM_TIMEOUT, "1h")
             .with(ClientSettings.OM_ATTEMPT_TIMEOUT, "1h")
+            .with(ClientSettings.ALLOCATE_TIMEOUT, "1h")
+            .with(ClientSettings.PIPELINE_PATIENCE, "1h")
             .with(ClientSettings.WRITE_TIMEOUT, "1h")
             .with(ClientSettings.READ_TIMEOUT, "1h");
 
@@ -47,6 +50,34 @@ class SilentPeerTest {
         put("key", data);
 
         assertThat(cluster.read("key")).isEqualTo(data);
+    }
+
+    @Test
+    void aWriteLeavesAPipelineWhoseLeaderIsSilentOnlyForThisClient() throws IOException {
+        leader.freeze();
+
+        try (OzoneClient client = OzoneClient.connect(ENDLESS, List.of(cluster.om.address()), "alice")) {
+            client.bucket("volume", "bucket").put("key", ByteBuffer.wrap(small), PutOptions.DEFAULT);
+        }
+
+        assertThat(cluster.second.leader().calls).containsExactly("Write");
+    }
+
+    @Test
+    void aWriteWithoutAnotherPipelineContinuesWhenItsDatanodeAnswers() throws IOException {
+        cluster.om.allocateOnlyFrom(new FakePipeline("single", List.of(leader)));
+        leader.freeze();
+        CompletableFuture<Void> thaw = CompletableFuture.runAsync(() -> {
+            await().until(() -> cluster.om.calls.contains("ALLOCATE_BLOCK"));
+            leader.thaw();
+        });
+
+        try (OzoneClient client = OzoneClient.connect(ENDLESS, List.of(cluster.om.address()), "alice")) {
+            client.bucket("volume", "bucket").put("key", ByteBuffer.wrap(small), PutOptions.DEFAULT);
+        }
+
+        thaw.join();
+        assertThat(cluster.read("key")).isEqualTo(small);
     }
 
     @Test

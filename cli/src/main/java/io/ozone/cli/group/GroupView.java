@@ -1,9 +1,9 @@
 package io.ozone.cli.group;
 
+import io.ozone.cli.MemberReply;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;
-import io.ozone.common.rpc.Rpc;
 import io.ozone.common.text.UnlistedMember;
 import io.ozone.wire.raft.GroupPeer;
 import io.ozone.wire.raft.GroupRequest;
@@ -15,9 +15,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
@@ -50,20 +47,19 @@ final class GroupView {
     }
 
     /** @param timeout of the call to each peer */
-    static GroupView query(String service, Channels channels, List<Endpoint> endpoints, Duration timeout)
-            throws InterruptedException {
-        List<Future<GroupStatus>> calls = new ArrayList<>();
-        for (Endpoint endpoint : endpoints) {
-            calls.add(RaftAdminGrpc.newFutureStub(channels.to(endpoint.address()))
-                    .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
-                    .getGroup(GroupRequest.getDefaultInstance()));
-        }
+    static GroupView query(String service, Channels channels, List<Endpoint> endpoints, Duration timeout) {
+        List<MemberReply<GroupStatus>> replies = MemberReply.askAll(
+                channels,
+                endpoints,
+                channel -> RaftAdminGrpc.newFutureStub(channel)
+                        .withDeadlineAfter(timeout)
+                        .getGroup(GroupRequest.getDefaultInstance()));
         List<Answer> answers = new ArrayList<>();
-        for (int i = 0; i < endpoints.size(); i++) {
+        for (MemberReply<GroupStatus> reply : replies) {
             try {
-                answers.add(new Answer(endpoints.get(i), calls.get(i).get(), null));
-            } catch (ExecutionException e) {
-                answers.add(new Answer(endpoints.get(i), null, Rpc.fromStatus(e)));
+                answers.add(new Answer(reply.endpoint(), reply.await(), null));
+            } catch (OzoneException e) {
+                answers.add(new Answer(reply.endpoint(), null, e));
             }
         }
         return new GroupView(service, answers);

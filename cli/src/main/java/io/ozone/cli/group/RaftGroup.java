@@ -49,7 +49,7 @@ final class RaftGroup {
         return choice.nodesSetting();
     }
 
-    GroupView query() throws InterruptedException {
+    GroupView query() {
         return GroupView.query(service(), channels, endpoints, timeout);
     }
 

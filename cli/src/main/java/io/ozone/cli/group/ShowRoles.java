@@ -24,7 +24,7 @@ final class ShowRoles extends GroupAction {
     }
 
     @Override
-    void run(RaftGroup group) throws InterruptedException {
+    void run(RaftGroup group) {
         GroupView view = group.query();
         Output output = output();
         try (Output.Rows rows = output.rows("node", "id", "address", "raftAddress", "role", "term", "appliedIndex")) {

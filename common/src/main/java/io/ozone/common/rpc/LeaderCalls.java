@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -71,6 +72,23 @@ public final class LeaderCalls {
         this.search = new LeaderSearch(peers, retryPolicy);
         this.hasSeveralPeers = peers.size() > 1;
         this.waiting = waiting;
+    }
+
+    private LeaderCalls(LeaderCalls same, BiConsumer<Duration, OzoneException> waiting) {
+        this.service = same.service;
+        this.channels = same.channels;
+        this.search = same.search;
+        this.hasSeveralPeers = same.hasSeveralPeers;
+        this.waiting = waiting;
+    }
+
+    /** The same calls, which are not repeated once the condition holds. */
+    public LeaderCalls until(BooleanSupplier condition) {
+        return new LeaderCalls(this, waiting.andThen((waited, failure) -> {
+            if (condition.getAsBoolean()) {
+                throw failure;
+            }
+        }));
     }
 
     /**

@@ -71,6 +71,11 @@ public final class Liveness {
         return true;
     }
 
+    /** Whether the peer has left its probes unanswered for at least this long. */
+    public synchronized boolean isSilentFor(Duration time) {
+        return state == State.SILENT && TICK.multipliedBy(ticks).compareTo(time) >= 0;
+    }
+
     /**
      * @param kind of the peer, for the message
      * @throws io.ozone.common.error.OzoneException UNREACHABLE if the peer is silent
@@ -103,6 +108,15 @@ public final class Liveness {
         }
         probe();
         afterTick.execute(this::tick);
+    }
+
+    /** Any reply is a sign of life, also while the probe waits behind other calls. */
+    void answered() {
+        if (state != State.UNSUSPECTED) {
+            synchronized (this) {
+                state = state == State.UNSUSPECTED ? State.UNSUSPECTED : State.ANSWERED;
+            }
+        }
     }
 
     String reason() {
@@ -141,8 +155,8 @@ public final class Liveness {
                 probing = false;
                 if (failure != null) {
                     reason = String.valueOf(failure.getMessage());
-                } else if (state != State.UNSUSPECTED) {
-                    state = State.ANSWERED;
+                } else {
+                    answered();
                 }
             }
         });

@@ -109,6 +109,7 @@ final class StalledCalls implements ClientInterceptor {
         @Override
         public void onMessage(A reply) {
             progressNanos = System.nanoTime();
+            liveness.answered();
             caller.run(() -> super.onMessage(reply));
         }
 

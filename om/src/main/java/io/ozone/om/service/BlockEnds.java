@@ -27,8 +27,14 @@ public final class BlockEnds {
     private final ContainerLocations locations;
     private final Channels channels;
     private final BlockTokens tokens;
+    private final boolean waitsForSilent;
 
     public BlockEnds(ContainerLocations locations, Channels channels, BlockTokens tokens) {
+        this(locations, channels, tokens, false);
+    }
+
+    private BlockEnds(ContainerLocations locations, Channels channels, BlockTokens tokens, boolean waitsForSilent) {
+        this.waitsForSilent = waitsForSilent;
         this.locations = locations;
         this.channels = channels;
         this.tokens = tokens;
@@ -55,7 +61,10 @@ public final class BlockEnds {
      * @param force without a proof, takes the longest answer
      */
     CompletableFuture<Block> fence(Block known, boolean force) {
-        return ask(request(known, true).build()).thenApply(force ? EndProof::end : EndProof::durableEnd);
+        // A forced recovery loses what only a skipped replica has, so each replica gets all its time.
+        return new BlockEnds(locations, channels, tokens, force)
+                .ask(request(known, true).build())
+                .thenApply(force ? EndProof::end : EndProof::durableEnd);
     }
 
     private FindEndRequest.Builder request(Block known, boolean fence) {
@@ -107,8 +116,7 @@ public final class BlockEnds {
     private CompletableFuture<FindEndReply> call(Datanode datanode, FindEndRequest request) {
         CompletableFuture<FindEndReply> result = new CompletableFuture<>();
         String address = Units.format(datanode.getHost(), datanode.getDataPort());
-        // A forced recovery takes the longest answer, so a fence gives each replica all its time.
-        DatanodeDataGrpc.newStub(request.getFence() ? channels.to(address) : channels.unlessSilent(address))
+        DatanodeDataGrpc.newStub(waitsForSilent ? channels.to(address) : channels.unlessSilent(address))
                 .withDeadlineAfter(request.getQuick() ? QUICK_DEADLINE : DEADLINE)
                 .findEnd(request, new StreamObserver<>() {
                     @Override
