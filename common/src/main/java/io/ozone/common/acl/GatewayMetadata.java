@@ -8,7 +8,11 @@ import java.util.Set;
 public final class GatewayMetadata {
     public static final String ACL = "ozone-acl";
     public static final String OWNER = "ozone-owner";
-    public static final Set<String> NAMES = Set.of(ACL, OWNER);
+
+    /** OM's record that the ACL is not from the bucket's owner. The value is the bucket's owner at that time. */
+    public static final String GUEST_OF = "ozone-acl-guest-of";
+
+    public static final Set<String> NAMES = Set.of(ACL, OWNER, GUEST_OF);
 
     private GatewayMetadata() {}
 

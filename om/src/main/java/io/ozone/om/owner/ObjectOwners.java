@@ -1,17 +1,14 @@
 package io.ozone.om.owner;
 
-import io.ozone.common.acl.GatewayMetadata;
-import io.ozone.kv.Reader;
-import io.ozone.om.state.OmTables;
-import io.ozone.om.state.Rows;
+import static io.ozone.common.acl.GatewayMetadata.GUEST_OF;
+import static io.ozone.common.acl.GatewayMetadata.OWNER;
+
 import io.ozone.wire.KeyValue;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.Key;
-import io.ozone.wire.om.OmCommand;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Decides who owns a key in S3. A writer owns only content that it stored through a gateway, and only until the content
@@ -22,80 +19,51 @@ public final class ObjectOwners {
 
     /** Whether the S3 owner and ACL in the row were meant for earlier content, or for an earlier owner. */
     public static boolean isOutdated(Bucket bucket, Key key) {
-        Optional<String> recorded = find(key.getMetadataList(), GatewayMetadata.OWNER);
-        String owner = recorded.orElse(key.getOwner());
+        String owner = namedOwner(key);
         boolean reopened = key.getReopenedId() != 0;
-        if (!owner.equals(bucket.getOwner())) {
-            return reopened || !owner.equals(key.getOwner());
-        }
-        // An overwrite or a rewrite can leave another writer's ACL on a file of the bucket's owner.
-        return reopened
-                && recorded.isEmpty()
-                && find(key.getMetadataList(), GatewayMetadata.ACL)
-                        .filter(acl -> hasUnknownWriter(bucket, key) || S3Acls.givesControlToOthers(acl, owner))
-                        .isPresent();
+        return owner.equals(bucket.getOwner())
+                ? reopened && (!value(key, GUEST_OF).isEmpty() || hasUnknownWriter(bucket, key))
+                : reopened || !owner.equals(key.getOwner());
+    }
+
+    static String ownerOf(Bucket bucket, Key key, boolean hasAcls) {
+        return isOutdated(bucket, key) || hasUnknownWriter(bucket, key) || (hasAcls && lacksEtag(key))
+                ? bucket.getOwner()
+                : namedOwner(key);
+    }
+
+    static String namedOwner(Key key) {
+        String recorded = value(key, OWNER);
+        return recorded.isEmpty() ? key.getOwner() : recorded;
+    }
+
+    /** No gateway has written such a key. */
+    static boolean lacksEtag(Key key) {
+        return key.getEtag().isEmpty() && !key.getDeleteMarker();
     }
 
     /** Where modes are enforced, a file keeps its owner when another user overwrites it. */
     static boolean hasUnknownWriter(Bucket bucket, Key key) {
         return bucket.getAttributes().getEnforced()
                 && key.hasAttributes()
-                && find(key.getMetadataList(), GatewayMetadata.OWNER).isEmpty();
+                && value(key, OWNER).isEmpty();
     }
 
-    /** Records the user of a gateway's write in those buckets in which the row would not name the writer. */
-    public static OmCommand recordWriter(Reader rows, OmCommand command) {
-        if (!command.getCaller().getGateway()) {
-            return command;
-        }
-        KeyValue writer = entry(GatewayMetadata.OWNER, command.getCaller().getUser());
-        OmCommand.Builder recorded = command.toBuilder();
-        var create = command.getCreateKey();
-        var commit = command.getCommitKey();
-        var upload = command.getCreateMultipartUpload();
-        if (command.hasCreateKey()
-                && create.getUploadId().isEmpty()
-                && needsWriter(rows, create.getVolume(), create.getBucket(), create.getMetadataList())) {
-            recorded.getCreateKeyBuilder().addMetadata(writer);
-        }
-        // The metadata of a commit replaces the metadata of its session.
-        if (create.getCommit().getMetadataCount() > 0
-                && needsWriter(
-                        rows,
-                        create.getVolume(),
-                        create.getBucket(),
-                        create.getCommit().getMetadataList())) {
-            recorded.getCreateKeyBuilder().getCommitBuilder().addMetadata(writer);
-        }
-        if (commit.getMetadataCount() > 0
-                && needsWriter(rows, commit.getVolume(), commit.getBucket(), commit.getMetadataList())) {
-            recorded.getCommitKeyBuilder().addMetadata(writer);
-        }
-        if (command.hasCreateMultipartUpload()
-                && needsWriter(rows, upload.getVolume(), upload.getBucket(), upload.getMetadataList())) {
-            recorded.getCreateMultipartUploadBuilder().addMetadata(writer);
-        }
-        return recorded.build();
-    }
-
-    private static boolean needsWriter(Reader rows, String volume, String bucket, List<KeyValue> metadata) {
-        return find(metadata, GatewayMetadata.OWNER).isEmpty()
-                && rows.get(OmTables.BUCKETS, Rows.bucket(volume, bucket))
-                        .filter(row -> row.getAttributes().getEnforced())
-                        .isPresent();
-    }
-
-    static Optional<String> find(List<KeyValue> metadata, String name) {
-        for (KeyValue entry : metadata) {
+    /** Empty without such an entry. */
+    static String value(Key key, String name) {
+        for (KeyValue entry : key.getMetadataList()) {
             if (entry.getKey().equals(name)) {
-                return Optional.of(entry.getValue());
+                return entry.getValue();
             }
         }
-        return Optional.empty();
+        return "";
     }
 
     /** An empty value removes the entry. */
     static Key with(Key key, String name, String value) {
+        if (value(key, name).equals(value)) {
+            return key;
+        }
         List<KeyValue> metadata = new ArrayList<>(key.getMetadataList());
         metadata.removeIf(entry -> entry.getKey().equals(name));
         if (!value.isEmpty()) {

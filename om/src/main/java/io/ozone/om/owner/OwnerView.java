@@ -1,6 +1,11 @@
 package io.ozone.om.owner;
 
-import io.ozone.common.acl.GatewayMetadata;
+import static io.ozone.common.acl.GatewayMetadata.ACL;
+import static io.ozone.common.acl.GatewayMetadata.GUEST_OF;
+import static io.ozone.common.acl.GatewayMetadata.OWNER;
+import static io.ozone.om.owner.ObjectOwners.value;
+import static io.ozone.om.owner.ObjectOwners.with;
+
 import io.ozone.kv.Reader;
 import io.ozone.om.state.BucketLinks;
 import io.ozone.om.state.Namespace;
@@ -9,10 +14,11 @@ import io.ozone.wire.om.BucketName;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.OmAnswer;
 import io.ozone.wire.om.OmQuery;
+import io.ozone.wire.om.OmReply;
 
 /**
  * Shows keys with the S3 owner and ACL that are in force, so that gateways of every release decide by them. Other
- * clients get no outdated entries, which they would store again when they rewrite a key.
+ * clients get neither the leader's records nor outdated entries, which they would store again in a rewrite.
  *
  * @param hasAcls without ACLs, every writer may do everything natively, and remains the owner of what it wrote there
  */
@@ -44,32 +50,65 @@ public record OwnerView(boolean forGateway, boolean hasAcls) {
                 versions.getVersionsBuilderList().forEach(version -> version.setKey(show(bucket, version.getKey())));
                 return answer.toBuilder().setVersions(versions).build();
             }
+            case LIST_BUCKETS -> {
+                var buckets = answer.getBuckets().toBuilder().clearBuckets();
+                answer.getBuckets().getBucketsList().forEach(bucket -> buckets.addBuckets(withoutRecords(bucket)));
+                return answer.toBuilder().setBuckets(buckets).build();
+            }
             default -> {
-                return answer;
+                if (answer.getKey().getKey().getMetadataCount() > 0) {
+                    Key key = withoutRecords(answer.getKey().getKey());
+                    return answer.toBuilder()
+                            .setKey(answer.getKey().toBuilder().setKey(key))
+                            .build();
+                }
+                return answer.hasBucket()
+                        ? answer.toBuilder()
+                                .setBucket(withoutRecords(answer.getBucket()))
+                                .build()
+                        : answer;
             }
         }
     }
 
-    Key show(Bucket bucket, Key key) {
-        if (ObjectOwners.isOutdated(bucket, key)) {
-            Key withoutAcl = ObjectOwners.with(key, GatewayMetadata.ACL, "");
-            return ObjectOwners.with(withoutAcl, GatewayMetadata.OWNER, forGateway ? bucket.getOwner() : "");
+    public OmReply show(OmReply reply) {
+        if (!forGateway && reply.getKey().getMetadataCount() > 0) {
+            return reply.toBuilder().setKey(withoutRecords(reply.getKey())).build();
         }
-        return forGateway && (isNative(key) || ObjectOwners.hasUnknownWriter(bucket, key))
-                ? ObjectOwners.with(key, GatewayMetadata.OWNER, bucket.getOwner())
-                : key;
+        return reply.hasBucket()
+                ? reply.toBuilder().setBucket(withoutRecords(reply.getBucket())).build()
+                : reply;
+    }
+
+    Key show(Bucket bucket, Key key) {
+        Key shown = withoutRecords(ObjectOwners.isOutdated(bucket, key) ? with(with(key, ACL, ""), OWNER, "") : key);
+        if (!forGateway) {
+            return shown;
+        }
+        String host = value(key, GUEST_OF);
+        String owner = ObjectOwners.ownerOf(bucket, key, hasAcls);
+        if (!host.isEmpty() && !host.equals(bucket.getOwner())) {
+            shown = with(shown, ACL, S3Acls.without(value(shown, ACL), host));
+        }
+        return owner.equals(ObjectOwners.namedOwner(shown)) ? shown : with(shown, OWNER, owner);
     }
 
     /** Saves most lookups the read of the bucket's row. */
     private boolean isPlain(Key key) {
         return key.getReopenedId() == 0
-                && !(forGateway && (key.hasAttributes() || isNative(key)))
-                && ObjectOwners.find(key.getMetadataList(), GatewayMetadata.OWNER)
-                        .isEmpty();
+                && !(forGateway && (key.hasAttributes() || (hasAcls && ObjectOwners.lacksEtag(key))))
+                && value(key, OWNER).isEmpty()
+                && value(key, GUEST_OF).isEmpty();
     }
 
-    private boolean isNative(Key key) {
-        return hasAcls && key.getEtag().isEmpty() && !key.getDeleteMarker();
+    private Key withoutRecords(Key key) {
+        return with(hasAcls && !forGateway ? with(key, OWNER, "") : key, GUEST_OF, "");
+    }
+
+    private static Bucket withoutRecords(Bucket bucket) {
+        var named = bucket.getMetadataList().stream()
+                .filter(entry -> !entry.getKey().isEmpty());
+        return bucket.toBuilder().clearMetadata().addAllMetadata(named.toList()).build();
     }
 
     private static Bucket bucket(Reader rows, String volume, String name) {

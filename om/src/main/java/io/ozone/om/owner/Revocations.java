@@ -1,6 +1,11 @@
 package io.ozone.om.owner;
 
-import io.ozone.common.acl.GatewayMetadata;
+import static io.ozone.common.acl.GatewayMetadata.ACL;
+import static io.ozone.common.acl.GatewayMetadata.GUEST_OF;
+import static io.ozone.common.acl.GatewayMetadata.OWNER;
+import static io.ozone.om.owner.ObjectOwners.value;
+
+import com.google.protobuf.ByteString;
 import io.ozone.kv.Reader;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
@@ -13,6 +18,7 @@ import io.ozone.wire.om.Key;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.PutBucketConfigurationCommand;
 import io.ozone.wire.om.SetKeyMetadataCommand;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,10 +39,14 @@ public final class Revocations {
                     .toList();
         }
         if (command.getSetAttributes().getChange().hasOwner()) {
-            return ofFile(new TreeReader(stored), command);
+            var set = command.getSetAttributes();
+            return bucket(stored, set.getVolume(), set.getBucket())
+                    .filter(bucket -> set.getSession() == 0 && Directories.areIn(bucket))
+                    .map(bucket -> beforeChown(new TreeReader(stored), bucket, command))
+                    .orElse(List.of());
         }
         var set = command.getSetKeyMetadata();
-        if (set.getEntry().getKey().equals(GatewayMetadata.ACL)) {
+        if (set.getEntry().getKey().equals(ACL)) {
             return bucket(stored, set.getVolume(), set.getBucket())
                     .map(bucket -> beforeNewAcl(new TreeReader(stored), bucket, command))
                     .orElse(List.of());
@@ -53,32 +63,43 @@ public final class Revocations {
                                 .setVolume(bucket.getVolume())
                                 .setBucket(bucket.getName())
                                 .setUser(bucket.getOwner())
-                                .setConfiguration(S3Acls.without(S3Acls.inForce(bucket, acl), bucket.getOwner())))
+                                .setConfiguration(acl.toBuilder()
+                                        .setDocument(ByteString.copyFromUtf8(
+                                                S3Acls.without(acl.getDocument().toStringUtf8(), bucket.getOwner())))))
                         .build());
     }
 
     /** Even an ACL of the bucket's owner was not meant for what the file's new owner will write. */
-    private static List<OmCommand> ofFile(Reader rows, OmCommand cause) {
+    private static List<OmCommand> beforeChown(Reader rows, Bucket bucket, OmCommand cause) {
         var set = cause.getSetAttributes();
-        boolean losesAcl = set.getSession() == 0
-                && bucket(rows, set.getVolume(), set.getBucket())
-                        .filter(Directories::areIn)
-                        .isPresent()
-                && rows.get(OmTables.KEYS, Rows.key(set.getVolume(), set.getBucket(), set.getPath()))
-                        .filter(file -> !file.getOwner().equals(set.getChange().getOwner()))
-                        .filter(file -> !set.getOnlyOwn()
-                                || file.getOwner().equals(cause.getCaller().getUser()))
-                        .flatMap(file -> ObjectOwners.find(file.getMetadataList(), GatewayMetadata.ACL))
-                        .isPresent();
+        Key key = rows.get(OmTables.KEYS, Rows.key(set.getVolume(), set.getBucket(), set.getPath()))
+                .orElse(null);
+        if (key == null
+                || (set.getOnlyOwn() && !key.getOwner().equals(cause.getCaller().getUser()))) {
+            return List.of();
+        }
         SetKeyMetadataCommand file = SetKeyMetadataCommand.newBuilder()
                 .setVolume(set.getVolume())
                 .setBucket(set.getBucket())
                 .setKey(set.getPath())
                 .build();
-        return losesAcl ? List.of(setting(cause, file, GatewayMetadata.ACL, "")) : List.of();
+        boolean unknownWriter = ObjectOwners.hasUnknownWriter(bucket, key);
+        boolean keepsAcl = key.getOwner().equals(set.getChange().getOwner())
+                && value(key, GUEST_OF).isEmpty()
+                && !unknownWriter
+                && !ObjectOwners.isOutdated(bucket, key);
+        List<OmCommand> commands = new ArrayList<>();
+        if (!keepsAcl && !value(key, ACL).isEmpty()) {
+            commands.add(setting(cause, file, ACL, ""));
+        }
+        if (unknownWriter && !ObjectOwners.lacksEtag(key)) {
+            // Otherwise apply would record the file's owner as its writer.
+            commands.add(setting(cause, file, OWNER, bucket.getOwner()));
+        }
+        return commands;
     }
 
-    /** Records that a key has passed to the bucket's owner. Otherwise the new ACL would be void as well. */
+    /** Updates the records for the new ACL. The former ACL goes first where the new records would revive it. */
     private static List<OmCommand> beforeNewAcl(Reader rows, Bucket bucket, OmCommand cause) {
         SetKeyMetadataCommand set = cause.getSetKeyMetadata();
         Key key = set.getVersionId().isEmpty()
@@ -88,15 +109,24 @@ public final class Revocations {
         if (key == null) {
             return List.of();
         }
-        Key changed = ObjectOwners.with(key, GatewayMetadata.ACL, set.getEntry().getValue());
-        boolean passed = ObjectOwners.isOutdated(bucket, changed)
-                || (ObjectOwners.hasUnknownWriter(bucket, key)
-                        && cause.getCaller().getUser().equals(bucket.getOwner()));
-        return passed
-                ? List.of(
-                        setting(cause, set, GatewayMetadata.ACL, ""),
-                        setting(cause, set, GatewayMetadata.OWNER, bucket.getOwner()))
-                : List.of();
+        boolean byOwner = cause.getCaller().getUser().equals(bucket.getOwner());
+        boolean passed =
+                ObjectOwners.isOutdated(bucket, key) || (byOwner && ObjectOwners.hasUnknownWriter(bucket, key));
+        boolean ownersAcl = byOwner && (passed || ObjectOwners.namedOwner(key).equals(bucket.getOwner()));
+        // On a file that was reopened, a guest's ACL would be void at once.
+        String host = ownersAcl || key.getReopenedId() != 0 ? "" : bucket.getOwner();
+        String formerHost = value(key, GUEST_OF);
+        List<OmCommand> commands = new ArrayList<>();
+        if (passed || !(formerHost.isEmpty() || formerHost.equals(host))) {
+            commands.add(setting(cause, set, ACL, ""));
+        }
+        if (passed) {
+            commands.add(setting(cause, set, OWNER, bucket.getOwner()));
+        }
+        if (!formerHost.equals(host)) {
+            commands.add(setting(cause, set, GUEST_OF, host));
+        }
+        return commands;
     }
 
     private static OmCommand setting(OmCommand cause, SetKeyMetadataCommand key, String name, String value) {

@@ -1,7 +1,6 @@
 package io.ozone.om.query;
 
 import io.ozone.kv.Reader;
-import io.ozone.om.owner.S3Acls;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
@@ -39,7 +38,7 @@ final class GetBucketAccess {
         }
         for (BucketConfigurationKind kind : KINDS) {
             reader.get(OmTables.BUCKET_CONFIGURATIONS, Rows.bucketConfiguration(volume, bucket, kind))
-                    .ifPresent(stored -> access.addConfigurations(S3Acls.inForce(row, stored)));
+                    .ifPresent(access::addConfigurations);
         }
         return OmAnswer.newBuilder().setBucketAccess(access).build();
     }

@@ -17,6 +17,7 @@ import io.ozone.wire.om.OmQuery;
 import io.ozone.wire.om.RevokeS3SecretCommand;
 import io.ozone.wire.om.S3Secret;
 import io.ozone.wire.om.SetS3SecretCommand;
+import io.ozone.wire.om.Volume;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -129,23 +130,26 @@ public final class Authorizer {
         }
     }
 
-    /** Replaces the metadata of a new link by its {@link LinkOrigin}. */
+    /** Adds the {@link BucketOrigin} to the metadata of a new bucket or link. */
     public CompletableFuture<OmCommand> recordOrigin(Reader rows, OmCommand command) {
-        CreateBucketCommand link = command.getCreateBucket();
-        if (!link.hasSource()) {
-            return CompletableFuture.completedFuture(command);
-        }
-        String source =
-                Rows.bucket(link.getSource().getVolume(), link.getSource().getBucket());
-        String sourceOwner =
-                rows.get(OmTables.BUCKETS, source).map(Bucket::getOwner).orElse("");
+        CreateBucketCommand create = command.getCreateBucket();
+        String volumeOwner = rows.get(OmTables.VOLUMES, Rows.volume(create.getVolume()))
+                .map(Volume::getOwner)
+                .orElse("");
+        var source = create.getSource();
+        String sourceOwner = create.hasSource()
+                ? rows.get(OmTables.BUCKETS, Rows.bucket(source.getVolume(), source.getBucket()))
+                        .map(Bucket::getOwner)
+                        .orElse("")
+                : "";
         CompletableFuture<Boolean> byAdministrator = checksRightsOf(command.getCaller())
                 ? resolve(command.getCaller()).thenApply(options.administrators()::include)
                 : CompletableFuture.completedFuture(false);
         return byAdministrator.thenApply(administrator -> {
-            LinkOrigin origin = new LinkOrigin(command.getCaller().getUser(), administrator, sourceOwner);
+            BucketOrigin origin = new BucketOrigin(
+                    command.getCaller().getUser(), administrator, create.getOwner(), volumeOwner, sourceOwner);
             return command.toBuilder()
-                    .setCreateBucket(link.toBuilder().clearMetadata().addAllMetadata(origin.metadata()))
+                    .setCreateBucket(create.toBuilder().addAllMetadata(origin.metadata()))
                     .build();
         });
     }

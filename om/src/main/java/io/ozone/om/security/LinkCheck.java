@@ -24,7 +24,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * <ul>
  *   <li>Its creator was an administrator, or has {@code write_acl} on the bucket now.
- *   <li>Its source is older than the link, or belongs to the user for whose bucket the link was created.
+ *   <li>Its source is older than the link, or was created for the user whom the link's creator expected.
  * </ul>
  */
 @NullMarked
@@ -67,7 +67,7 @@ final class LinkCheck {
 
     /** A change of a link without a recorded origin hides who has created the link. */
     void requireMayChange(Subject subject) {
-        if (named.hasSource() && LinkOrigin.of(named).isEmpty() && !mayExpose(subject, bucket())) {
+        if (named.hasSource() && BucketOrigin.of(named).isEmpty() && !mayExpose(subject, bucket())) {
             throw new Refusal(
                     ErrorCode.PERMISSION_DENIED,
                     subject + " needs 'write_acl' on the bucket to change its link " + address()
@@ -80,29 +80,32 @@ final class LinkCheck {
         return last == null ? named : Namespace.bucket(rows, last.getVolume(), last.getBucket());
     }
 
-    /** Whether a source that is newer than the link belongs to the user whom the link's creator expected. */
     private boolean isExpected(Bucket link, Bucket source) {
-        String user = source.hasSource() ? creatorOf(source).orElse("") : source.getOwner();
         Volume volume = Namespace.volume(rows, source.getVolume());
-        boolean ownsVolume = user.equals(volume.getOwner());
-        return LinkOrigin.of(link)
+        BucketOrigin made = BucketOrigin.of(source).orElseGet(() -> {
+            String owner = source.hasSource() ? creatorOf(source).orElse("") : source.getOwner();
+            return new BucketOrigin(owner, false, owner, volume.getOwner(), "");
+        });
+        String user = made.createdFor();
+        return BucketOrigin.of(link)
                 .map(origin -> origin.sourceOwner().isEmpty()
-                        ? user.equals(origin.creator()) || ownsVolume
+                        ? made.isTrusted() || user.equals(origin.creator())
                         : user.equals(origin.sourceOwner()))
-                .orElse(user.equals(link.getOwner()) || (ownsVolume && volume.getObjectId() < link.getObjectId()));
+                .orElse(user.equals(link.getOwner())
+                        || (user.equals(made.volumeOwner()) && volume.getObjectId() < link.getObjectId()));
     }
 
     /** Without a record, the owner is the creator until the link is changed. */
     private static Optional<String> creatorOf(Bucket link) {
         boolean unchanged = link.getModifiedMillis() == link.getCreatedMillis();
-        return LinkOrigin.of(link)
-                .map(LinkOrigin::creator)
+        return BucketOrigin.of(link)
+                .map(BucketOrigin::creator)
                 .or(() -> unchanged ? Optional.of(link.getOwner()) : Optional.empty());
     }
 
     /** The users who need the right to expose the bucket: the creator, or all users who could be the creator. */
     private Set<String> grantorsOf(Bucket link) {
-        Optional<LinkOrigin> origin = LinkOrigin.of(link);
+        Optional<BucketOrigin> origin = BucketOrigin.of(link);
         if (origin.isPresent()) {
             return origin.get().byAdministrator()
                     ? Set.of()

@@ -2,7 +2,7 @@ package io.ozone.om.service;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.identity.RateLimits;
-import io.ozone.om.owner.ObjectOwners;
+import io.ozone.om.owner.WriteRecords;
 import io.ozone.om.security.Authorizer;
 import io.ozone.om.state.Names;
 import io.ozone.om.state.Refusal;
@@ -53,9 +53,14 @@ public final class Admission {
      * @throws Refusal when the command is invalid or not permitted. The future fails with SCM's error when SCM gives no
      *     blocks
      */
-    CompletableFuture<Prepared> prepare(OmCommand requested) {
-        authorizer.check(requested);
-        OmCommand command = ObjectOwners.recordWriter(keys.rows(), requested);
+    CompletableFuture<Prepared> prepare(OmCommand command) {
+        // The records come last, so that they don't count against the limit of the user's metadata.
+        WriteRecords records = new WriteRecords(keys.rows(), command.getCaller(), authorizer.hasAcls());
+        return admit(command).thenApply(ready -> new Prepared(records.addTo(ready.command()), ready.blocks()));
+    }
+
+    private CompletableFuture<Prepared> admit(OmCommand command) {
+        authorizer.check(command);
         DirectoryAdmission.check(keys.rows(), command);
         SnapshotAdmission.refuseChangesInSnapshots(keys.rows(), command);
         return switch (command.getCommandCase()) {

@@ -121,13 +121,16 @@ public final class OmService extends OzoneManagerImplBase {
             end(observer, null, e);
             return;
         }
-        underLeader(() -> run(command)).thenApply(blockTokens::sign).whenComplete((reply, failure) -> {
-            commandMeters.record(command.getCommandCase(), failure != null, start);
-            if (failure == null && (command.hasRestoreSnapshot() || command.hasSetSnapshotSchedule())) {
-                snapshotWork.run();
-            }
-            end(observer, reply, failure);
-        });
+        OwnerView owners = new OwnerView(command.getCaller().getGateway(), authorizer.hasAcls());
+        underLeader(() -> run(command))
+                .thenApply(reply -> blockTokens.sign(owners.show(reply)))
+                .whenComplete((reply, failure) -> {
+                    commandMeters.record(command.getCommandCase(), failure != null, start);
+                    if (failure == null && (command.hasRestoreSnapshot() || command.hasSetSnapshotSchedule())) {
+                        snapshotWork.run();
+                    }
+                    end(observer, reply, failure);
+                });
     }
 
     @Override

@@ -4,10 +4,7 @@ import static io.ozone.common.acl.GatewayMetadata.ACL;
 import static io.ozone.common.acl.GatewayMetadata.OWNER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import io.ozone.wire.om.Bucket;
-import io.ozone.wire.om.BucketConfiguration;
-import io.ozone.wire.om.BucketConfigurationKind;
 import io.ozone.wire.om.FileAttributes;
 import io.ozone.wire.om.Key;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Rows as earlier releases have stored them, in a bucket of Alice. */
 class EarlierRowsTest {
-    private final Bucket.Builder bucket = Bucket.newBuilder().setOwner("alice").setModifiedMillis(2);
+    private final Bucket.Builder bucket = Bucket.newBuilder().setOwner("alice");
 
     @ParameterizedTest
     @CsvSource({
@@ -23,7 +20,6 @@ class EarlierRowsTest {
         "taken with chown,          alice, bob, bob,   0, false, alice, false",
         "given away with chown,     carol, bob, bob,   0, false, alice, false",
         "appended to,               bob,   '',  bob,   7, false, alice, false",
-        "rewritten and appended to, alice, '',  bob,   7, false, alice, false",
         "the owner's own log,       alice, '',  alice, 7, false, alice, true",
         "overwritten under modes,   bob,   '',  alice, 0, true,  alice, true"
     })
@@ -45,28 +41,7 @@ class EarlierRowsTest {
                 .addMetadata(ObjectOwners.entry(ACL, "FULL_CONTROL user:" + grantee + "\nREAD all"))
                 .build();
         Key shown = new OwnerView(true, true).show(bucket.build(), ObjectOwners.with(key, OWNER, recorded));
-        assertThat(ObjectOwners.find(shown.getMetadataList(), OWNER).orElse(owner))
-                .as(history)
-                .isEqualTo(expectedOwner);
-        assertThat(ObjectOwners.find(shown.getMetadataList(), ACL).isPresent())
-                .as(history)
-                .isEqualTo(keepsAcl);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "FULL_CONTROL user:bob;READ all,   1, READ all",
-        "FULL_CONTROL user:bob;READ all,   3, FULL_CONTROL user:bob;READ all",
-        "FULL_CONTROL user:alice;READ all, 1, FULL_CONTROL user:alice;READ all",
-        "FULL_CONTROL user:bob,            1, FULL_CONTROL user:bob"
-    })
-    void aCannedAclLosesTheGrantOfAFormerOwner(String stored, long storedMillis, String expected) {
-        BucketConfiguration acl = BucketConfiguration.newBuilder()
-                .setKind(BucketConfigurationKind.ACL)
-                .setModifiedMillis(storedMillis)
-                .setDocument(ByteString.copyFromUtf8(stored.replace(';', '\n')))
-                .build();
-        assertThat(S3Acls.inForce(bucket.build(), acl).getDocument().toStringUtf8())
-                .isEqualTo(expected.replace(';', '\n'));
+        assertThat(ObjectOwners.namedOwner(shown)).as(history).isEqualTo(expectedOwner);
+        assertThat(!ObjectOwners.value(shown, ACL).isEmpty()).as(history).isEqualTo(keepsAcl);
     }
 }

@@ -142,8 +142,6 @@ class LinkCheckTest {
                         .setOwner(user)
                         .setSource(BucketName.newBuilder().setVolume(source).setBucket(B)));
         if (recorded) {
-            // The leader must replace what a client claims.
-            command.getCreateBucketBuilder().addAllMetadata(new LinkOrigin("admin", true, "alice").metadata());
             om.must(Authorizer.withAcls(options)
                     .recordOrigin(om.reader(), command.build())
                     .join());

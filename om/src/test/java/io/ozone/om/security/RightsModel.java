@@ -289,10 +289,11 @@ final class RightsModel {
                 || isPlain(now, old) && (ownFile || has(Right.WRITE, name));
     }
 
-    /** Only gateways give a key an ACL of S3. */
+    /** Only gateways give a key an ACL of S3. The leader's records name users, unlike the values of random calls. */
     private static boolean isPlain(Key key, Key old) {
         return key.getMetadataList().stream()
                 .allMatch(entry -> !entry.getKey().startsWith("ozone-")
+                        || !entry.getValue().matches("v\\d")
                         || old != null && old.getMetadataList().contains(entry));
     }
 

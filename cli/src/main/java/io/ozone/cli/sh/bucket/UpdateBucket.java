@@ -57,7 +57,9 @@ public final class UpdateBucket extends ShellAction {
             if (owner != null) {
                 client.setBucket(target.volume(), target.bucket(), BucketChange.NONE.withOwner(owner));
                 done.add("belongs to " + owner);
-                note("The bucket keeps its policy and ACL entries. Check them for grants to the former owner.");
+                note("The former owner keeps the objects that it wrote through S3, and what the bucket policy and"
+                        + " native ACL entries grant it. Check them with 'aws s3api get-bucket-policy' and 'ozone sh"
+                        + " bucket getacl " + target.path() + "', and check the notification rules.");
             }
             output().done(
                             "Bucket " + target.path() + " " + String.join(" and ", done) + ".",

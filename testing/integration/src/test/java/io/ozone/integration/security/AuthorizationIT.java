@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static software.amazon.awssdk.services.s3.model.ObjectCannedACL.PUBLIC_READ;
 
+import com.google.protobuf.ByteString;
 import io.ozone.cli.OzoneCommand;
 import io.ozone.cli.Terminal;
 import io.ozone.client.BucketFiles;
 import io.ozone.client.OzoneClient;
+import io.ozone.client.PutOptions;
 import io.ozone.cluster.EmbeddedCluster;
 import io.ozone.wire.om.AttributeChange;
 import java.io.ByteArrayInputStream;
@@ -34,6 +36,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.Grant;
 import software.amazon.awssdk.services.s3.model.ObjectCannedACL;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
@@ -227,6 +230,108 @@ final class AuthorizationIT {
         assertThat(alice.getBucketAcl(r -> r.bucket("handed")).grants())
                 .extracting(grant -> grant.grantee().id())
                 .containsExactly("dave");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"chown-append", "append-chown"})
+    void aRewriteKeepsAWritersAclOnlyUntilTheFileChanges(String bucket) throws IOException {
+        BucketFiles files = sharedFiles(bucket);
+        bob.putObject(
+                r -> r.bucket(bucket).key("file").grantRead("id=bob").grantWriteACP("id=bob"),
+                RequestBody.fromString("text"));
+        assertThat(ozone("alice", "sh key rewrite --replication 1 s3v/" + bucket + "/file"))
+                .isZero();
+        read(bob, bucket, "file");
+        for (String step : List.of(bucket.split("-", -1))) {
+            if (step.equals("chown")) {
+                files.attributes("file")
+                        .change(AttributeChange.newBuilder().setOwner("alice").build());
+            } else {
+                try (OutputStream appended = files.append("file")) {
+                    appended.write('x');
+                }
+            }
+            assertBobHasNoRight(bucket, "file");
+        }
+    }
+
+    @Test
+    void aFormerOwnerLosesItsGrantsOnTheObjectsOfOthers() {
+        bob.createBucket(r -> r.bucket("hosted").grantWrite("id=alice"));
+        put(alice, "hosted", "first", ObjectCannedACL.BUCKET_OWNER_FULL_CONTROL);
+        put(alice, "hosted", "later", null);
+        alice.putObjectAcl(r -> r.bucket("hosted").key("later").acl(ObjectCannedACL.BUCKET_OWNER_READ));
+        read(bob, "hosted", "first");
+        assertThat(ozone("", "sh bucket update s3v/hosted --user dave")).isZero();
+        assertBobHasNoRight("hosted", "first");
+        assertBobHasNoRight("hosted", "later");
+        alice.putObjectAcl(r -> r.bucket("hosted").key("first").grantRead("id=bob"));
+        read(bob, "hosted", "first");
+    }
+
+    @Test
+    void aGrantThatLooksLikeACannedAclOutlastsChangesOfTheBucket() {
+        alice.createBucket(r -> r.bucket("granted"));
+        String everybody = "http://acs.amazonaws.com/groups/global/AllUsers";
+        alice.putBucketAcl(r -> r.bucket("granted")
+                .accessControlPolicy(p -> p.owner(o -> o.id("alice"))
+                        .grants(List.of(
+                                Grant.builder()
+                                        .permission("FULL_CONTROL")
+                                        .grantee(e -> e.type("CanonicalUser").id("bob"))
+                                        .build(),
+                                Grant.builder()
+                                        .permission("READ")
+                                        .grantee(e -> e.type("Group").uri(everybody))
+                                        .build()))));
+        alice.putBucketVersioning(r -> r.bucket("granted").versioningConfiguration(v -> v.status("Enabled")));
+        put(bob, "granted", "key", null);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"alice", "bob"})
+    void theCreatorOfALaterSourceCountsAndNotItsOwner(String creator) {
+        String name = "later-" + creator;
+        assertThat(ozone("", "sh volume create " + name + " --user alice")).isZero();
+        assertThat(ozone("alice", "sh volume addacl " + name + " -a user:bob:c"))
+                .isZero();
+        administrator.linkBucket(name, "source", "s3v", name);
+        assertThat(ozone(creator, "sh bucket create " + name + "/source")).isZero();
+        if (creator.equals("bob")) {
+            assertThat(ozone("bob", "sh bucket addacl " + name + "/source -a user:bob:a"))
+                    .isZero();
+            assertThat(ozone("bob", "sh bucket update " + name + "/source --user alice"))
+                    .isZero();
+            assertStatus(404, () -> put(alice, name, "key", null));
+        } else {
+            assertThat(ozone("", "sh bucket update " + name + "/source --user bob"))
+                    .isZero();
+            assertThat(ozone("", "sh volume update " + name + " --user dave")).isZero();
+            put(bob, name, "key", null);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"alice", "bob"})
+    void aNativeWriteWithAnEtagBelongsToTheBucketsOwner(String writer) throws IOException {
+        String name = "etag-" + writer;
+        var root = sharedFiles(name).attributes("");
+        assertThat(ozone("alice", "sh bucket addacl s3v/" + name + " -a user:bob:c"))
+                .isZero();
+        if (writer.equals("alice")) {
+            root.change(AttributeChange.newBuilder().setEnforced(true).build());
+            put(bob, name, "file", null);
+        }
+        administrator
+                .as(writer)
+                .bucket("s3v", name)
+                .put(
+                        "file",
+                        ByteString.copyFromUtf8("s"),
+                        PutOptions.DEFAULT.withEtag("03c7c0ace395d80182db07ae2c30f034"));
+        root.change(AttributeChange.newBuilder().setEnforced(false).build());
+        assertBobHasNoRight(name, "file");
+        assertThat(administrator.bucket("s3v", name).head("file").metadata()).isEmpty();
     }
 
     /** A bucket of Alice, to which Bob may write through S3. */
