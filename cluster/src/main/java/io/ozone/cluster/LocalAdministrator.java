@@ -65,10 +65,6 @@ final class LocalAdministrator {
     /** OM activates a new cluster version some time after SCM, so the attempts continue in the background. */
     void appoint(BooleanSupplier stopping) {
         exposed.values().forEach(this::withdraw);
-        try (OzoneClient client = cluster.client()) {
-            // Developers switch between key pairs, and expect each to keep its buckets.
-            FirstAdministrator.replaceOthers(client, user, true);
-        }
         if (exposed.containsValue(user) || attempt()) {
             return;
         }
@@ -97,7 +93,13 @@ final class LocalAdministrator {
         try (OzoneClient client = cluster.client()) {
             return !S3Secrets.exists(client, accessKey)
                     && (isAdministrator(cluster, accessKey)
-                            || FirstAdministrator.appointed(client).contains(accessKey));
+                            || new Iam(client.identities(), Clock.SYSTEM)
+                                    .run(rows -> Users.wasFirstAdministrator(rows, accessKey)));
+        } catch (OzoneException e) {
+            if (Iam.isUnavailable(e)) {
+                return false;
+            }
+            throw e;
         }
     }
 

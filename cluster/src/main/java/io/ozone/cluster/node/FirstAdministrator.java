@@ -72,74 +72,69 @@ public record FirstAdministrator(String accessKey, String secretKey) {
             }
             return;
         }
-        List<String> appointed = appointed(client);
-        if (stored && !appointed.isEmpty() && !appointed.contains(accessKey)) {
-            LOG.warn(
-                    "{} names {}, but the first administrator is {}. To change that, start with a new {}",
-                    ACCESS_KEY,
-                    accessKey,
-                    appointed,
-                    SECRET_KEY);
-            return;
-        }
         if (!stored) {
             client.setS3Secret(accessKey, secretKey, accessKey);
         }
-        // With default rights, a former administrator would keep all buckets that it has created.
-        replaceOthers(client, accessKey, false);
+        // A new OM group has the newest version before it takes a command. Older clusters use 'ozone iam'.
+        boolean available = handOver(client, accessKey, rows -> {
+            if (!stored) {
+                Users.makeFirstAdministrator(rows, accessKey);
+            }
+            // A stored pair may be the outdated one of this peer.
+            List<String> replaced = Users.replaceFirstAdministrators(rows, accessKey, !stored);
+            // With default rights, a former administrator would keep all buckets that it has created.
+            replaced.forEach(user ->
+                    rows.update(Kind.USER, user, row -> row.getUserBuilder().setDefaultRights(false)));
+            return replaced;
+        });
         if (!stored) {
-            // A new OM group has the newest version before it takes a command. Older clusters use 'ozone iam'.
-            appoint(client, accessKey);
             client.setS3Secret(mark, S3Secrets.random(), mark);
+        }
+        if (available) {
+            warnOfOthers(client);
         }
     }
 
-    /** The first administrators that are not replaced. Earlier releases may have left several. */
-    public static List<String> appointed(OzoneClient client) {
-        return names(client, Users::firstAdministrators);
-    }
-
-    /** Takes the policy for administrators from the users of earlier starts, and so from all their credentials. */
-    public static void replaceOthers(OzoneClient client, String successor, boolean keepDefaultRights) {
-        List<String> replaced = names(client, rows -> {
-            List<String> users = Users.replaceFirstAdministrators(rows, successor);
-            if (!keepDefaultRights) {
-                users.forEach(user ->
-                        rows.update(Kind.USER, user, row -> row.getUserBuilder().setDefaultRights(false)));
+    private void warnOfOthers(OzoneClient client) {
+        for (String user : new Iam(client.identities(), Clock.SYSTEM).run(Users::firstAdministrators)) {
+            if (!user.equals(accessKey)) {
+                LOG.warn(
+                        "{} names {}, but {} remains a first administrator. To replace it, start with a new key pair",
+                        ACCESS_KEY,
+                        accessKey,
+                        user);
             }
-            return users;
-        });
-        replaced.forEach(user -> LOG.warn(
-                "{} replaces the first administrator {}, whose keys, tokens and other grants remain until"
-                        + " 'ozone iam user delete {} --force'",
-                successor,
-                user,
-                user));
-    }
-
-    private static List<String> names(OzoneClient client, Function<Rows, List<String>> work) {
-        try {
-            return new Iam(client.identities(), Clock.SYSTEM).run(work);
-        } catch (OzoneException e) {
-            if (Iam.isUnavailable(e)) {
-                return List.of();
-            }
-            throw e;
         }
     }
 
     /**
-     * Attaches the policy for administrators to the user, unless an earlier start has done so.
+     * Attaches the policy for administrators to the user, unless an earlier start has done so. The users of earlier
+     * starts lose that policy, but keep their buckets, since developers switch between key pairs.
      *
      * @return false = OM can't store this yet, because its upgrade is not finalized
      */
     public static boolean appoint(OzoneClient client, String user) {
+        return handOver(client, user, rows -> {
+            Users.makeFirstAdministrator(rows, user);
+            return Users.replaceFirstAdministrators(rows, user, true);
+        });
+    }
+
+    /** One change, so that a refused successor replaces nobody. @param change returns the replaced users */
+    private static boolean handOver(OzoneClient client, String successor, Function<Rows, List<String>> change) {
         try {
-            new Iam(client.identities(), Clock.SYSTEM).change(rows -> Users.makeFirstAdministrator(rows, user));
+            for (String user : new Iam(client.identities(), Clock.SYSTEM).run(change)) {
+                LOG.warn(
+                        "{} replaces the first administrator {}, whose keys, tokens and other grants remain until"
+                                + " 'ozone iam user delete {} --force'",
+                        successor,
+                        user,
+                        user);
+            }
         } catch (S3Exception e) {
-            LOG.warn("User {} was not made an administrator: {}", user, e.getMessage());
+            LOG.warn("User {} was not made an administrator: {}", successor, e.getMessage());
         } catch (OzoneException e) {
-            if (e.code() == ErrorCode.NOT_FINALIZED) {
+            if (Iam.isUnavailable(e)) {
                 return false;
             }
             throw e;

@@ -65,6 +65,11 @@ public final class IdentityNames {
         return "first-administrator/" + user;
     }
 
+    /** Records that another first administrator has once replaced the user. It outlives the user. */
+    public static String formerAdministrator(String user) {
+        return "former-administrator/" + user;
+    }
+
     /** The console sessions that a user, or a web identity, has ended. */
     public static String signedOut(String owner) {
         return "signed-out/" + owner;

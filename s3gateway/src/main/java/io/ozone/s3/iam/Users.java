@@ -4,7 +4,6 @@ import io.ozone.common.identity.IdentityNames;
 import io.ozone.s3.error.S3Error;
 import io.ozone.wire.om.IamUser;
 import io.ozone.wire.om.IdentityRow;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Creates and deletes users. */
@@ -28,12 +27,7 @@ public final class Users {
                         name);
             }
             Grants.attach(rows, Kind.USER, name, BuiltInPolicy.ADMINISTRATOR.arn());
-            rows.put(
-                    mark,
-                    IdentityRow.newBuilder()
-                            .setName(name)
-                            .setLink(Kind.USER.row(name))
-                            .build());
+            rows.put(mark, link(name));
         }
     }
 
@@ -45,9 +39,7 @@ public final class Users {
 
     /** Undoes {@link #makeFirstAdministrator}, so that it can take effect again. False = the user lacks the policy. */
     public static boolean withdrawFirstAdministrator(Rows rows, String name) {
-        boolean attached = rows.find(Kind.USER, name)
-                .filter(user -> user.getAttachedPoliciesList().contains(BuiltInPolicy.ADMINISTRATOR.arn()))
-                .isPresent();
+        boolean attached = hasAdministratorPolicy(rows, name);
         if (attached) {
             Grants.detach(rows, Kind.USER, name, BuiltInPolicy.ADMINISTRATOR.arn());
             rows.remove(IdentityNames.firstAdministrator(name));
@@ -55,25 +47,58 @@ public final class Users {
         return attached;
     }
 
-    /** The names that a start has made administrators, and that no later start has replaced. */
+    private static boolean hasAdministratorPolicy(Rows rows, String name) {
+        return rows.find(Kind.USER, name)
+                .filter(user -> user.getAttachedPoliciesList().contains(BuiltInPolicy.ADMINISTRATOR.arn()))
+                .isPresent();
+    }
+
+    /** The users that a start has made administrators, and that still are. Earlier releases may have left several. */
     public static List<String> firstAdministrators(Rows rows) {
         return rows.all(IdentityNames.firstAdministrator("")).stream()
                 .map(IdentityRow::getName)
+                .filter(name -> hasAdministratorPolicy(rows, name))
                 .toList();
     }
 
-    /** Withdraws all other first administrators. Returns those that still had the policy. */
-    public static List<String> replaceFirstAdministrators(Rows rows, String successor) {
-        List<String> withdrawn = new ArrayList<>();
-        for (String name : firstAdministrators(rows)) {
-            if (!name.equals(successor)) {
-                if (withdrawFirstAdministrator(rows, name)) {
-                    withdrawn.add(name);
-                }
-                rows.remove(IdentityNames.firstAdministrator(name));
-            }
+    /** Whether a start has made the user an administrator, even if it was replaced or deleted since. */
+    public static boolean wasFirstAdministrator(Rows rows, String name) {
+        return appointment(rows, name) > 0
+                || rows.find(IdentityNames.formerAdministrator(name)).isPresent();
+    }
+
+    /**
+     * Withdraws other first administrators, and returns them. A successor without the policy replaces nobody.
+     *
+     * @param alsoNewer false = only those that were appointed before the successor
+     */
+    public static List<String> replaceFirstAdministrators(Rows rows, String successor, boolean alsoNewer) {
+        if (!hasAdministratorPolicy(rows, successor)) {
+            return List.of();
         }
-        return withdrawn;
+        List<String> replaced = firstAdministrators(rows).stream()
+                .filter(name -> !name.equals(successor))
+                .filter(name -> alsoNewer || appointment(rows, name) < appointment(rows, successor))
+                .toList();
+        for (String name : replaced) {
+            withdrawFirstAdministrator(rows, name);
+            rows.put(IdentityNames.formerAdministrator(name), link(name));
+        }
+        return replaced;
+    }
+
+    /** The number of the command that appointed the user; 0 = none. */
+    private static long appointment(Rows rows, String name) {
+        return rows.find(IdentityNames.firstAdministrator(name))
+                .map(IdentityRow::getRevision)
+                .orElse(0L);
+    }
+
+    private static IdentityRow link(String name) {
+        return IdentityRow.newBuilder()
+                .setName(name)
+                .setLink(Kind.USER.row(name))
+                .build();
     }
 
     /** @throws io.ozone.s3.error.S3Exception DeleteConflict while the user has keys, groups or policies */

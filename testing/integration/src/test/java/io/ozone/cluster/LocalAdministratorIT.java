@@ -48,6 +48,9 @@ class LocalAdministratorIT {
             client.setS3Secret("next", "private", "");
             new LocalAdministrator(cluster, "next").appoint(() -> false);
             assertThat(rights(client, "ozone").isAdministrator()).isFalse();
+            assertThat(LocalAdministrator.isRevoked(cluster, "ozone"))
+                    .as("after a start with another key")
+                    .isTrue();
             new Iam(client.identities(), Clock.SYSTEM).change(rows -> {
                 Grants.detach(rows, Kind.USER, "next", BuiltInPolicy.ADMINISTRATOR.arn());
                 AccessKeys.delete(rows, "next", "next");

@@ -1,17 +1,31 @@
 package io.ozone.cluster.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.ozone.client.OzoneClient;
 import io.ozone.cluster.EmbeddedCluster;
+import io.ozone.common.time.Clock;
+import io.ozone.s3.iam.AccessKeys;
+import io.ozone.s3.iam.Iam;
 import io.ozone.s3.iam.Kind;
 import io.ozone.s3.iam.Rights;
+import io.ozone.s3.iam.Users;
 import io.ozone.wire.om.PrincipalRows;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.sts.StsClient;
+import software.amazon.awssdk.services.sts.model.Credentials;
 
 /** What the starts of peers with different key pairs do to the users of these pairs. */
 final class FirstAdministratorIT {
@@ -20,18 +34,55 @@ final class FirstAdministratorIT {
         try (EmbeddedCluster cluster = EmbeddedCluster.at(directory)
                         .ephemeralPorts()
                         .datanodes(1)
-                        .withoutS3()
                         .start();
                 OzoneClient client = cluster.client()) {
             assertThat(start(client, "first", "one")).containsExactly("first");
-            assertThat(start(client, "second", "two")).containsExactly("second");
+            try (S3Client session = session(cluster, "first", "one")) {
+                session.createBucket(request -> request.bucket("own"));
+                assertThat(start(client, "second", "two")).containsExactly("second");
+                await().atMost(Duration.ofMinutes(2))
+                        .untilAsserted(
+                                () -> assertThatThrownBy(() -> session.listObjectsV2(request -> request.bucket("own")))
+                                        .hasMessageContaining("Status Code: 403"));
+            }
             assertThat(start(client, "first", "one")).as("an outdated peer").containsExactly("second");
 
-            FirstAdministrator.appoint(client, "first");
+            // Earlier releases replaced nobody.
+            Iam iam = new Iam(client.identities(), Clock.SYSTEM);
+            iam.change(rows -> Users.makeFirstAdministrator(rows, "first"));
             assertThat(start(client, "second", "two"))
-                    .as("after a release that has left both")
-                    .containsExactly("second");
-            assertThat(start(client, "first", "three")).containsExactly("first");
+                    .as("the older appointment")
+                    .containsExactly("first", "second");
+            assertThat(start(client, "first", "one"))
+                    .as("the newer appointment")
+                    .containsExactly("first");
+            assertThat(start(client, "second", "three")).containsExactly("second");
+
+            iam.change(rows -> AccessKeys.update(
+                    rows,
+                    "first",
+                    AccessKeys.create(rows, "first", 0).key().getName(),
+                    key -> key.addAncestors("another")));
+            assertThat(start(client, "first", "four")).as("a refused successor").containsExactly("second");
+        }
+    }
+
+    private static S3Client session(EmbeddedCluster cluster, String user, String secret) {
+        try (StsClient sts = StsClient.builder()
+                .endpointOverride(cluster.s3Endpoint())
+                .region(Region.US_EAST_1)
+                .credentialsProvider(() -> AwsBasicCredentials.create(user, secret))
+                .httpClientBuilder(UrlConnectionHttpClient.builder())
+                .build()) {
+            Credentials issued = sts.getSessionToken().credentials();
+            return S3Client.builder()
+                    .endpointOverride(cluster.s3Endpoint())
+                    .region(Region.US_EAST_1)
+                    .forcePathStyle(true)
+                    .credentialsProvider(() -> AwsSessionCredentials.create(
+                            issued.accessKeyId(), issued.secretAccessKey(), issued.sessionToken()))
+                    .httpClientBuilder(UrlConnectionHttpClient.builder())
+                    .build();
         }
     }
 
