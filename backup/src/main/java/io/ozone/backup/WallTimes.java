@@ -18,22 +18,20 @@ record WallTimes(Archive archive, History history) {
      */
     long lastIndexBefore(long millis) {
         List<SegmentName> names = history.segments();
-        long index = -1;
-        for (int i = 0; i < names.size(); i++) {
+        // From the end, because the host may have shared the wrong clock when the standstill began.
+        for (int i = names.size() - 1; i >= 0; i--) {
             SegmentName name = names.get(i);
             boolean stoodStill = (i > 0 && names.get(i - 1).millis() == name.millis())
                     || (i + 1 < names.size() && names.get(i + 1).millis() == name.millis());
-            if (stoodStill && name.millis() > millis) {
-                Optional<Segment> segment = readTimed(name);
-                if (segment.isPresent()) {
-                    if (segment.get().getReceivedMillis() > millis) {
-                        break;
-                    }
-                    index = name.last();
-                }
+            if (stoodStill
+                    && name.millis() > millis
+                    && readTimed(name)
+                            .filter(segment -> segment.getReceivedMillis() <= millis)
+                            .isPresent()) {
+                return name.last();
             }
         }
-        return index;
+        return -1;
     }
 
     /**

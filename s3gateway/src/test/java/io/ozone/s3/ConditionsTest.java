@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ozone.s3.RawClient.Answer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -82,6 +83,22 @@ class ConditionsTest extends GatewayTest {
             })
     void conditionsAreReadAsHttpHasThem(String header, String value, int status) throws IOException {
         assertThat(ask("GET", Map.of(header, value)).status()).isEqualTo(status);
+    }
+
+    @Test
+    void aModificationTimeInTheFutureProvesNothing() throws IOException {
+        gateway.clock.move(Duration.ofMinutes(10));
+        try {
+            put("key", "0123456789");
+        } finally {
+            gateway.clock.move(Duration.ofMinutes(-10));
+        }
+        String modified = ask("HEAD", Map.of()).headers().get("last-modified");
+        assertThat(ask("GET", Map.of("if-modified-since", modified)).status()).isEqualTo(200);
+        assertThat(ask("GET", Map.of("if-unmodified-since", modified)).status()).isEqualTo(412);
+        assertThat(ask("GET", Map.of("if-range", modified, "range", "bytes=0-1"))
+                        .status())
+                .isEqualTo(200);
     }
 
     @Test

@@ -285,6 +285,11 @@ public final class Exchange {
         return Request.getRemoteAddr(request);
     }
 
+    /** When the request arrived, by the clock of the host. */
+    public long arrivalMillis() {
+        return Request.getTimeStamp(request);
+    }
+
     /** The same address, as policies compare it. */
     public String sourceIp() {
         return Transport.clientAddress(request);

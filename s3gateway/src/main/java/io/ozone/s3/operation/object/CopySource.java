@@ -136,20 +136,27 @@ public final class CopySource {
 
     /** An ETag condition overrides the date condition of the same sense. */
     private static void check(Exchange exchange, KeyInfo key) {
-        long modified = key.modifiedMillis() / 1000;
         String ifMatch = exchange.headerList(IF_MATCH);
         if (ifMatch != null) {
             require(ReadConditions.matches(ifMatch, key.etag()), IF_MATCH, ifMatch, key);
         } else {
             long since = seconds(exchange.header(IF_UNMODIFIED_SINCE));
-            require(since < 0 || modified <= since, IF_UNMODIFIED_SINCE, exchange.header(IF_UNMODIFIED_SINCE), key);
+            require(
+                    since < 0 || !ReadConditions.mayBeModifiedSince(exchange, key, since),
+                    IF_UNMODIFIED_SINCE,
+                    exchange.header(IF_UNMODIFIED_SINCE),
+                    key);
         }
         String ifNoneMatch = exchange.headerList(IF_NONE_MATCH);
         if (ifNoneMatch != null) {
             require(!ReadConditions.matches(ifNoneMatch, key.etag()), IF_NONE_MATCH, ifNoneMatch, key);
         } else {
             long since = seconds(exchange.header(IF_MODIFIED_SINCE));
-            require(since < 0 || modified > since, IF_MODIFIED_SINCE, exchange.header(IF_MODIFIED_SINCE), key);
+            require(
+                    since < 0 || ReadConditions.mayBeModifiedSince(exchange, key, since),
+                    IF_MODIFIED_SINCE,
+                    exchange.header(IF_MODIFIED_SINCE),
+                    key);
         }
     }
 

@@ -4,10 +4,14 @@ import io.ozone.client.KeyInfo;
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.error.S3Exception;
 import io.ozone.s3.http.Exchange;
+import java.time.Duration;
 import org.eclipse.jetty.http.HttpDateTime;
 
 /** The conditional headers of GET and HEAD, in the order that HTTP gives them. */
 public final class ReadConditions {
+    /** The clocks of OM and the gateway may differ by this much. */
+    private static final long SKEW_MILLIS = Duration.ofMinutes(1).toMillis();
+
     private ReadConditions() {}
 
     /**
@@ -17,14 +21,13 @@ public final class ReadConditions {
     static boolean hold(Exchange exchange, KeyInfo key) {
         String ifMatch = exchange.headerList("if-match");
         String ifNoneMatch = exchange.headerList("if-none-match");
-        long modified = key.modifiedMillis() / 1000;
         if (ifMatch != null) {
             if (!matches(ifMatch, key.etag())) {
                 throw failed("If-Match", ifMatch, key);
             }
         } else {
             long since = seconds(exchange.header("if-unmodified-since"));
-            if (since >= 0 && modified > since) {
+            if (since >= 0 && mayBeModifiedSince(exchange, key, since)) {
                 throw failed("If-Unmodified-Since", exchange.header("if-unmodified-since"), key);
             }
         }
@@ -32,7 +35,17 @@ public final class ReadConditions {
             return !matches(ifNoneMatch, key.etag());
         }
         long since = seconds(exchange.header("if-modified-since"));
-        return since < 0 || modified > since;
+        return since < 0 || mayBeModifiedSince(exchange, key, since);
+    }
+
+    static boolean mayBeModifiedSince(Exchange exchange, KeyInfo key, long sinceSeconds) {
+        long modified = key.modifiedMillis() / 1000;
+        return modified > sinceSeconds || (modified == sinceSeconds && isFromTheFuture(exchange, key));
+    }
+
+    /** After OM's clock was ahead, all writes get the same time in the future, which tells no two of them apart. */
+    private static boolean isFromTheFuture(Exchange exchange, KeyInfo key) {
+        return key.modifiedMillis() > exchange.arrivalMillis() + SKEW_MILLIS;
     }
 
     /** Whether If-Range matches, so that the range applies. */
@@ -43,7 +56,7 @@ public final class ReadConditions {
         }
         long date = seconds(ifRange);
         return date >= 0
-                ? key.modifiedMillis() / 1000 == date
+                ? key.modifiedMillis() / 1000 == date && !isFromTheFuture(exchange, key)
                 : !ifRange.startsWith("W/") && matches(ifRange, key.etag());
     }
 
