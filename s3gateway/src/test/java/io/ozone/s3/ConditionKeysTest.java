@@ -1,6 +1,7 @@
 package io.ozone.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ozone.common.settings.Settings;
@@ -8,6 +9,8 @@ import io.ozone.s3.iam.Kind;
 import io.ozone.s3.iam.Providers;
 import io.ozone.s3.iam.Roles;
 import io.ozone.s3.policy.ConditionKey;
+import io.ozone.s3.policy.IdentityPolicy;
+import io.ozone.s3.policy.TrustPolicy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -19,6 +22,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -38,7 +43,7 @@ final class ConditionKeysTest extends IamGatewayTest {
             aws:PrincipalType     Anonymous User        User        User        AssumedRole AssumedRole
             aws:PrincipalArn      -         *:user/USER *:user/USER *:user/USER *:role/USER *:role/USER
             aws:PrincipalTag/team -         red         red         red         blue        blue
-            aws:TokenIssueTime    -         -           2*Z         2*Z         2*Z         2*Z
+            aws:TokenIssueTime    -         -           2*Z         -           2*Z         2*Z
             aws:FederatedProvider -         -           -           -           -           *:oidc-provider/IDP
             IDP:sub               -         -           -           -           -           u-1
             aws:SourceIp          127.0.0.1 127.0.0.1   127.0.0.1   127.0.0.1   127.0.0.1   127.0.0.1
@@ -137,7 +142,7 @@ final class ConditionKeysTest extends IamGatewayTest {
                             .map(header -> header.split("=", 2))
                             .collect(Collectors.toMap(header -> header[0], header -> header[1]));
                     URI uri = URI.create(gateway.endpoint() + "/" + bucket + request.get(1));
-                    denyValue(row.get(0), "another");
+                    setBucketPolicy(OPEN);
                     assertThat(ConsoleClient.send(request.get(0), uri, headers, "")
                                     .statusCode())
                             .isNotEqualTo(403);
@@ -190,6 +195,11 @@ final class ConditionKeysTest extends IamGatewayTest {
         assertThat(rows("""
                 s3:*         sts:RoleSessionName     work
                 s3:GetObject s3:prefix               secret/*
+                s3:GetObject s3:ObjectCreationOperation true
+                s3:GetObject aws:SourceAccount       alice
+                s3:*         aws:PrincipalType       Role
+                s3:*         s3:authType             QUERY*
+                s3:*         s3:TlsVersion           TLSv1.2
                 s3:PutObject s3:ExistingObjectTag/a  b
                 s3:GetObject s3:RequestObjectTag/a   b
                 s3:*         aws:PrincipalArn        arn:aws:sts:::assumed-role/staff/*
@@ -201,6 +211,55 @@ final class ConditionKeysTest extends IamGatewayTest {
                     () -> setBucketPolicy(statement("Deny", row.get(0), "BUCKET/*", "'Principal':'*'," + condition)));
             assertFails("MalformedPolicyDocument", () -> give(statement("Deny", row.get(0), "*", condition)));
         });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "false, s3:*, StringLike, aws:SourceArn, *",
+        "false, s3:*, Null, aws:SourceArn, false",
+        "false, s3:*, StringEquals, aws:PrincipalType, Anonymous",
+        "false, iam:CreateUser, StringLike, s3:prefix, *",
+        "true, s3:*, Null, aws:SourceArn, true",
+        "true, s3:*, StringNotLike, aws:SourceArn, *",
+        "true, s3:*, StringLikeIfExists, aws:SourceArn, *",
+        "true, s3:*, ForAllValues:StringLike, aws:SourceArn, *",
+        "true, s3:*, Null, aws:PrincipalType, false",
+        "true, s3:*, ForAnyValue:StringNotEquals, aws:PrincipalType, Role",
+        "true, s3:*, StringEqualsIgnoreCase, aws:PrincipalType, user",
+        "true, s3:*, StringEquals, aws:PrincipalType, ${aws:PrincipalTag/type}",
+        "true, s3:*, NumericLessThan, s3:TlsVersion, 1.2",
+        "true, *:Delete*, StringLike, iam:PolicyARN, *"
+    })
+    void anIdentityPolicyTakesTheDeniesThatCanApply(
+            boolean taken, String action, String operator, String name, String value) {
+        String deny = statement("Deny", action, "*", "'Condition':{'%s':{'%s':'%s'}}".formatted(operator, name, value));
+        // Stored policies are only parsed.
+        IdentityPolicy parsed = IdentityPolicy.parse(policy(deny));
+        assertTaken(taken, parsed::requireSupported);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "false, sts:*, s3:prefix",
+        "false, sts:*, aws:SourceAccount",
+        "false, sts:AssumeRoleWithWebIdentity, aws:username",
+        "true, sts:*, aws:username",
+        "true, sts:AssumeRole, sts:ExternalId",
+        "true, sts:*, example.com:https://example.com/groups"
+    })
+    void aTrustPolicyTakesTheDeniesThatCanApply(boolean taken, String action, String name) {
+        String trust = policy("{'Effect':'Deny','Principal':'*','Action':'%s','Condition':{'StringLike':{'%s':'*'}}}"
+                .formatted(action, name));
+        TrustPolicy.parse(trust);
+        assertTaken(taken, () -> stored().change(rows -> Roles.create(rows, user, trust)));
+    }
+
+    private static void assertTaken(boolean taken, Runnable check) {
+        if (taken) {
+            check.run();
+        } else {
+            assertThatThrownBy(check::run).hasMessageContaining("can never apply");
+        }
     }
 
     private Map<String, BooleanSupplier> callers(LoopbackProvider provider) {

@@ -180,7 +180,7 @@ final class ConsoleRequestsTest extends GatewayTest {
                 .policy("{\"Statement\":{\"Effect\":\"Allow\",\"Principal\":\"*\",\"NotAction\":\"s3:Delete*\","
                         + "\"Resource\":\"arn:aws:s3:::" + bucket + "\"}}"));
         assertThat(allowedChanges(stranger)).isEmpty();
-        assertThat(allowedChanges(owner)).hasSameElementsAs(CHANGES.keySet());
+        assertThat(allowedChanges(owner)).containsExactly("PutBucketQuota");
         s3.deleteBucketPolicy(request -> request.bucket(bucket));
         assertThat(owner.get("api?/" + bucket + "?Action=DeleteSnapshot&Snapshot=s")
                         .body())

@@ -54,7 +54,7 @@ public enum Ground {
             return IDENTITY_ALLOW;
         }
         if (S3Actions.isManaging(question.action())) {
-            return owner ? DEFAULT_RIGHTS : NO_GRANT;
+            return owner && question.action().equals(S3Actions.PUT_BUCKET_QUOTA) ? DEFAULT_RIGHTS : NO_GRANT;
         }
         if (ofBucket == Verdict.ALLOWED) {
             return BUCKET_ALLOW;

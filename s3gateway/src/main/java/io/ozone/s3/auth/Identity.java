@@ -96,9 +96,10 @@ public final class Identity {
         return session != null && session.console();
     }
 
-    /** When the session began; empty = the caller uses an access key. */
+    /** When the session began; empty = the caller uses an access key, or has signed in to the console with one. */
     public Optional<Instant> sessionStart() {
         return Optional.ofNullable(session)
+                .filter(known -> known.role() != null || !known.console())
                 .map(known -> Instant.ofEpochMilli(
                         known.role() == null
                                 ? known.issuedMillis()

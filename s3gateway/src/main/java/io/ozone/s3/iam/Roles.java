@@ -58,7 +58,7 @@ public final class Roles {
 
     private static String checked(String trustPolicy) {
         Policies.checkSize(trustPolicy);
-        TrustPolicy.parse(trustPolicy);
+        TrustPolicy.parse(trustPolicy).requireSupported();
         return trustPolicy;
     }
 }

@@ -83,7 +83,7 @@ public final class BucketPolicy {
      * @throws io.ozone.s3.error.S3Exception MalformedPolicy
      */
     public void requireSupported() {
-        rules.statements().forEach(statement -> statement.requireEffectiveDeny(S3Actions.all()));
+        rules.statements().forEach(statement -> statement.requireEffectiveDeny(PolicyKind.BUCKET));
         if (rules.allowOthers()) {
             throw S3Error.MALFORMED_POLICY.failure(
                     "NotPrincipal can only be used with Deny: with Allow it would allow those, too, whom nobody knows");

@@ -158,14 +158,14 @@ final class Condition {
     }
 
     /** Why the condition holds in no request for these actions; empty = it may hold. */
-    Optional<String> whyNeverHolds(List<String> actions) {
+    Optional<String> whyNeverHolds(PolicyKind kind, List<String> actions) {
         if (holdsWithoutKey()) {
             return Optional.empty();
         }
-        if (actions.stream().noneMatch(key::canOccurWith)) {
+        if (actions.stream().noneMatch(action -> kind.canHave(action, key))) {
             return Optional.of("no request for its actions has the key " + key.text() + tag + ". Use another key");
         }
-        if (key == ConditionKey.CLAIM && tag.contains("://")) {
+        if (key == ConditionKey.CLAIM && tag.matches("https?://.*")) {
             return Optional.of("the key " + tag + " has a scheme. Name the provider without it");
         }
         if (key == ConditionKey.PRINCIPAL_ARN
@@ -173,7 +173,14 @@ final class Condition {
                 && values.stream().allMatch(value -> value.startsWith("arn:aws:sts:"))) {
             return Optional.of("aws:PrincipalArn is never a session's ARN. Write " + Arns.role("NAME"));
         }
-        return Optional.empty();
+        if (operator == ConditionOperator.NULL || values.stream().anyMatch(value -> value.contains("${"))) {
+            return Optional.empty();
+        }
+        // Only variables need a question.
+        return kind.valuesOf(key)
+                .filter(possible -> possible.stream().noneMatch(value -> passes(value, null)))
+                .map(possible -> "no value of " + key.text() + " fits " + operator.text() + " " + values
+                        + ". Its values are " + possible);
     }
 
     /** A statement that forbids a grantee also forbids each list with that grantee. Others compare the whole list. */

@@ -20,7 +20,7 @@ public enum ConditionKey {
     PRINCIPAL_TYPE("aws:PrincipalType", Type.TEXT),
     /** With the name of a tag behind it. */
     PRINCIPAL_TAG("aws:PrincipalTag/", Type.TEXT),
-    /** Present only for temporary credentials and in the console. */
+    /** Present only for temporary credentials and the sessions of roles. */
     TOKEN_ISSUE_TIME("aws:TokenIssueTime", Type.DATE),
     FEDERATED_PROVIDER("aws:FederatedProvider", Type.TEXT),
     /** The policy that a request attaches or detaches. */
@@ -140,19 +140,6 @@ public enum ConditionKey {
 
     Type type() {
         return type;
-    }
-
-    /** False if no request for the action has this key. */
-    boolean canOccurWith(String action) {
-        return switch (this) {
-            case POLICY_ARN -> action.startsWith("iam:");
-            case ROLE_SESSION_NAME, EXTERNAL_ID -> action.startsWith("sts:");
-            case PREFIX, DELIMITER, MAX_KEYS -> !S3Actions.isOfObjects(action);
-            case EXISTING_TAG -> S3Actions.isOfObjects(action) && !action.equals(S3Actions.PUT_OBJECT);
-            case REQUEST_TAG, REQUEST_TAG_KEYS, LOCK_MODE, LOCK_UNTIL, LOCK_DAYS, LEGAL_HOLD ->
-                !S3Actions.isInspecting(action) && !action.startsWith("s3:Delete");
-            default -> true;
-        };
     }
 
     /** Whether the value is a list of grantees. */

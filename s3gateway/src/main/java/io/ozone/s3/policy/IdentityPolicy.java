@@ -5,23 +5,12 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The policy of a user, a group, a role or temporary credentials. It has no principals, and applies to all buckets and
  * to IAM. Statements about other services have no effect.
  */
 public final class IdentityPolicy {
-    /** The actions of IAM and STS that have condition keys of their own. */
-    private static final List<String> WITH_OWN_KEYS = List.of(
-            "sts:AssumeRole",
-            "iam:AttachUserPolicy",
-            "iam:AttachGroupPolicy",
-            "iam:AttachRolePolicy",
-            "iam:DetachUserPolicy",
-            "iam:DetachGroupPolicy",
-            "iam:DetachRolePolicy");
-
     private final Rules rules;
 
     private IdentityPolicy(Rules rules) {
@@ -61,7 +50,7 @@ public final class IdentityPolicy {
     public void requireSupported() {
         for (Statement statement : rules.statements()) {
             statement.requireNoAccount();
-            statement.requireEffectiveDeny(Stream.concat(S3Actions.all(), WITH_OWN_KEYS.stream()));
+            statement.requireEffectiveDeny(PolicyKind.IDENTITY);
         }
     }
 }

@@ -22,6 +22,7 @@ public final class S3Actions {
     public static final String GET_BUCKET_POLICY = "s3:GetBucketPolicy";
     public static final String PUT_BUCKET_POLICY = "s3:PutBucketPolicy";
     public static final String DELETE_BUCKET_POLICY = "s3:DeleteBucketPolicy";
+    public static final String PUT_BUCKET_QUOTA = "ozone:PutBucketQuota";
 
     private static final String PREFIX = "s3:";
     /** Actions of other services. A wildcard before the colon is not one of these, since it may include S3. */
@@ -61,13 +62,17 @@ public final class S3Actions {
                     + " PutBucketObjectLockConfiguration PutBucketOwnershipControls PutBucketPolicy PutBucketPublicAccessBlock PutBucketTagging"
                     + " PutEncryptionConfiguration PutLifecycleConfiguration");
 
+    /** What the request for a new object can need. */
+    private static final Set<String> CREATING =
+            prefixed("PutObject PutObjectAcl PutObjectLegalHold PutObjectRetention PutObjectTagging");
+
     /** The console's actions on buckets, for which S3 has no names. */
     private static final Set<String> CONSOLE_READING = Set.of("ozone:GetBucketInfo", "ozone:ListSnapshots");
 
     private static final Set<String> CONSOLE_CONFIGURING = Set.of(
             "ozone:CreateSnapshot",
             "ozone:DeleteSnapshot",
-            "ozone:PutBucketQuota",
+            PUT_BUCKET_QUOTA,
             "ozone:PutBucketReplication",
             "ozone:PutSnapshotSchedule",
             "ozone:RestoreSnapshot");
@@ -111,8 +116,8 @@ public final class S3Actions {
     }
 
     /**
-     * Whether the action changes a bucket's quota, replication or snapshots. The bucket's owner may do so, as in
-     * the native interface, but can't pass that on with a bucket policy.
+     * Whether the action changes a bucket's quota, replication or snapshots. These are the operator's means against
+     * the bucket's users, so no bucket policy allows them, and ownership allows only the quota.
      */
     public static boolean isManaging(String action) {
         return CONSOLE_CONFIGURING.contains(action);
@@ -129,6 +134,10 @@ public final class S3Actions {
                 .flatMap(Set::stream)
                 .filter(anyCase::equalsIgnoreCase)
                 .findFirst();
+    }
+
+    static boolean isCreating(String action) {
+        return CREATING.contains(action);
     }
 
     static Stream<String> all() {

@@ -139,20 +139,25 @@ final class Statement {
     /**
      * Refuses a Deny that protects nothing, though its author relies on it.
      *
-     * @param known the actions that such a policy decides
      * @throws io.ozone.s3.error.S3Exception MalformedPolicy
      */
-    void requireEffectiveDeny(Stream<String> known) {
-        List<String> covered = known.filter(this::covers).toList();
+    void requireEffectiveDeny(PolicyKind kind) {
+        List<String> covered = kind.actions()
+                .filter(action -> action.endsWith(":") ? mayCoverSome(action) : covers(action))
+                .toList();
         if (allows || covered.isEmpty()) {
             return;
         }
         conditions.stream()
-                .flatMap(condition -> condition.whyNeverHolds(covered).stream())
+                .flatMap(condition -> condition.whyNeverHolds(kind, covered).stream())
                 .findFirst()
                 .ifPresent(reason -> {
                     throw S3Error.MALFORMED_POLICY.failure("A Deny statement can never apply: %s", reason);
                 });
+    }
+
+    private boolean mayCoverSome(String prefix) {
+        return otherActions || actions.stream().anyMatch(pattern -> pattern.matchesSomeBehind(prefix));
     }
 
     /** Reads a field or its negation, such as NotAction; exactly one must be present. */

@@ -44,6 +44,11 @@ public final class TrustPolicy {
                 Rules.parse(ByteBuffer.wrap(document.getBytes(StandardCharsets.UTF_8)), Statement::ofTrust));
     }
 
+    /** For new policies only. @throws io.ozone.s3.error.S3Exception MalformedPolicy if a Deny can never apply */
+    public void requireSupported() {
+        rules.statements().forEach(statement -> statement.requireEffectiveDeny(PolicyKind.TRUST));
+    }
+
     /** @param own what the user's own policies say */
     public boolean admitsUser(Question question, Verdict own) {
         Verdict named = rules.decide(question);

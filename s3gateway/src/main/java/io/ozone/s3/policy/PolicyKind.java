@@ -1,0 +1,94 @@
+package io.ozone.s3.policy;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** The requests that each kind of policy decides: their actions, keys and values. In doubt, a request is possible. */
+@NullMarked
+enum PolicyKind {
+    BUCKET,
+    IDENTITY,
+    TRUST;
+
+    private static final String WEB_IDENTITY = "sts:AssumeRoleWithWebIdentity";
+
+    /** A prefix with its colon stands for any action of that service. */
+    Stream<String> actions() {
+        return switch (this) {
+            case BUCKET -> S3Actions.all();
+            case IDENTITY -> Stream.concat(S3Actions.all(), Stream.of("iam:", "sts:"));
+            case TRUST -> Stream.of("sts:AssumeRole", WEB_IDENTITY);
+        };
+    }
+
+    /** False if no request for the action has the key. Without a default, so that each new key needs a decision. */
+    boolean canHave(String action, ConditionKey key) {
+        boolean ofS3 = action.startsWith("s3:");
+        boolean isPut = action.equals(S3Actions.PUT_OBJECT);
+        return switch (key) {
+            case SOURCE_IP,
+                    SECURE_TRANSPORT,
+                    REFERER,
+                    USER_AGENT,
+                    CURRENT_TIME,
+                    EPOCH_TIME,
+                    FEDERATED_PROVIDER,
+                    CLAIM -> true;
+            case USERNAME, USERID, PRINCIPAL_ARN, PRINCIPAL_TYPE, PRINCIPAL_TAG, TOKEN_ISSUE_TIME ->
+                !action.equals(WEB_IDENTITY);
+            case POLICY_ARN -> action.startsWith("iam:");
+            case ROLE_SESSION_NAME -> action.startsWith("sts:");
+            case EXTERNAL_ID -> action.startsWith("sts:") && !action.equals(WEB_IDENTITY);
+            // Only the delivery of access logs has these.
+            case SOURCE_ARN, SOURCE_ACCOUNT -> this == BUCKET && isPut;
+            case TLS_VERSION, SIGNATURE_VERSION, SIGNATURE_AGE, AUTH_TYPE -> S3Actions.isKnown(action);
+            case PREFIX, DELIMITER, MAX_KEYS -> ofS3 && !S3Actions.isOfObjects(action);
+            case VERSION_ID -> ofS3 && !isPut;
+            case EXISTING_TAG -> S3Actions.isOfObjects(action) && !isPut;
+            case CREATES_OBJECT -> S3Actions.isCreating(action);
+            case REQUEST_TAG, REQUEST_TAG_KEYS ->
+                S3Actions.isCreating(action) || action.equals("s3:PutObjectVersionTagging");
+            case LOCK_MODE, LOCK_UNTIL, LOCK_DAYS, LEGAL_HOLD ->
+                S3Actions.isCreating(action) || action.equals(S3Actions.BYPASS_GOVERNANCE);
+            // A client can add a header to any request.
+            case ACL,
+                    GRANT_READ,
+                    GRANT_WRITE,
+                    GRANT_READ_ACP,
+                    GRANT_WRITE_ACP,
+                    GRANT_FULL_CONTROL,
+                    COPY_SOURCE,
+                    METADATA_DIRECTIVE,
+                    STORAGE_CLASS,
+                    ENCRYPTION,
+                    ENCRYPTION_KEY_ID,
+                    ENCRYPTION_BY_CUSTOMER,
+                    CONTENT_SHA256,
+                    REDIRECT,
+                    IF_MATCH,
+                    IF_NONE_MATCH -> ofS3;
+        };
+    }
+
+    /** All values that the key can have; empty = they can't be listed. */
+    Optional<List<String>> valuesOf(ConditionKey key) {
+        return switch (key) {
+            case PRINCIPAL_TYPE ->
+                this == BUCKET ? only("User", "AssumedRole", "Anonymous") : only("User", "AssumedRole");
+            case SECURE_TRANSPORT, CREATES_OBJECT -> only("true", "false");
+            case TLS_VERSION -> only("1", "1.1", "1.2", "1.3");
+            case SIGNATURE_VERSION -> only("AWS", "AWS4-HMAC-SHA256");
+            case AUTH_TYPE -> only("REST-HEADER", "REST-QUERY-STRING", "POST");
+            case LOCK_MODE -> only("GOVERNANCE", "COMPLIANCE");
+            case LEGAL_HOLD -> only("ON", "OFF");
+            case IF_NONE_MATCH -> only("*");
+            default -> Optional.empty();
+        };
+    }
+
+    private static Optional<List<String>> only(String... values) {
+        return Optional.of(List.of(values));
+    }
+}
