@@ -269,6 +269,8 @@ public final class OmService extends OzoneManagerImplBase {
         CompletableFuture<OmCommand> completed =
                 command.hasCreateSnapshot() ? recovery.withSyncedEnds(command, listThreads) : recovery.prepare(command);
         return completed
+                .thenCompose(ready -> UserRemoval.prepare(node, ready, listThreads))
+                .thenApply(ready -> TimeAdmission.prepare(node, ready))
                 .thenCompose(ready -> staleWrites.submit(ready, checkRights))
                 .thenCompose(reply -> replyOrFailure(reply, prepared.blocks()));
     }
