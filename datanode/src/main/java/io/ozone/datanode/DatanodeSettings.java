@@ -214,6 +214,10 @@ public final class DatanodeSettings {
             "2GB",
             "A pipeline keeps at most this many bytes of log for a member that is down. A member that falls"
                     + " further behind leaves the pipeline.");
+    public static final Setting<Duration> DEAD_NODE_INTERVAL = Setting.duration(
+            "ozone.scm.dead.node.interval",
+            "10m",
+            "A pipeline keeps the bytes of deleted blocks for this long for a member that is down and lacks them.");
 
     // Copies of containers
     public static final Setting<Integer> REPLICATION_PORT = Setting.integer(
@@ -379,6 +383,7 @@ public final class DatanodeSettings {
             SNAPSHOT_INTERVAL,
             LOG_KEPT_ENTRIES,
             LOG_KEPT_BYTES,
+            DEAD_NODE_INTERVAL,
             REPLICATION_PORT,
             DISK_BALANCER,
             DISK_BALANCER_THRESHOLD,

@@ -51,7 +51,7 @@ class ContainerLifeTest {
                 .build();
     }
 
-    private static DatanodeCommand delete(long transaction, long container, long... localIds) {
+    static DatanodeCommand delete(long transaction, long container, long... localIds) {
         DeletedBlocksTx.Builder blocks =
                 DeletedBlocksTx.newBuilder().setId(transaction).setContainerId(container);
         for (long id : localIds) {

@@ -6,8 +6,11 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import com.google.protobuf.ByteString;
+import io.ozone.common.checksum.Checksums;
 import io.ozone.raft.PausingAppender;
 import io.ozone.wire.Block;
+import io.ozone.wire.Checksum;
+import io.ozone.wire.ChecksumType;
 import io.ozone.wire.Pipeline;
 import io.ozone.wire.datanode.WriteRequest;
 import java.io.IOException;
@@ -25,6 +28,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 @Tag("slow")
@@ -110,6 +115,77 @@ class DeadMemberTest {
                             .failures(nodes.server(dead).uuid())
                             .getOrDefault(pipeline.getId(), "")
                             .contains("after the last entry of this member"));
+        }
+    }
+
+    @Test
+    void aMemberThatIsDownKeepsItsPlaceInTheLogAndNoSpaceOfChunksThatItHas() throws Exception {
+        try (Datanodes nodes = new Datanodes(directory, 3, Map.of("ozone.datanode.snapshot.interval", "1h"))) {
+            Pipeline pipeline = nodes.pipeline();
+            nodes.write(pipeline, 6, 1, Datanodes.data(1 << 20, 1));
+            writeMany(nodes, pipeline, 1);
+            int down = nodes.awaitLeader(pipeline);
+            List<Integer> living = List.of((down + 1) % 3, (down + 2) % 3);
+            Block last = nodes.write(pipeline, 5, 2, Datanodes.data(1_000, 2));
+            living.forEach(node -> WriteAndReadTest.readWhenThere(nodes, node, last));
+            // The next term begins a new file of the log, right behind this member's last entry.
+            nodes.server(down).kill();
+
+            deleteAndAwaitSpace(nodes, living);
+            nodes.restart(down);
+
+            writeAndReadAt(nodes, down, pipeline, 3);
+            assertThat(nodes.scm.failures(nodes.server(down).uuid())).isEmpty();
+        }
+    }
+
+    /** Without checksums, the leader could take the hole for the chunk. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void chunksThatADeadMemberLacksAreFreedAndItGetsNoZeros(boolean checksums) throws Exception {
+        try (Datanodes nodes = new Datanodes(directory, 3, Map.of("ozone.scm.dead.node.interval", "1ms"))) {
+            Pipeline pipeline = nodes.pipeline();
+            int leader = nodes.awaitLeader(pipeline);
+            int next = (leader + 1) % 3;
+            int dead = (leader + 2) % 3;
+            writeAndReadAt(nodes, dead, pipeline, 1);
+            nodes.server(dead).kill();
+            WriteRequest chunk = Datanodes.chunk(pipeline, 6, 1, 0, Datanodes.data(1 << 20, 1), true);
+            Checksum none = Checksums.compute(
+                    ChecksumType.CHECKSUM_NONE, 16 << 10, chunk.getData().asReadOnlyByteBuffer());
+            nodes.stream(
+                    pipeline,
+                    List.of(
+                            checksums
+                                    ? chunk
+                                    : chunk.toBuilder().setChecksum(none).build()));
+
+            deleteAndAwaitSpace(nodes, List.of(leader, next));
+            // The first leader may still have the chunk in its memory.
+            nodes.server(leader).kill();
+            nodes.restart(dead);
+
+            Datanodes.await()
+                    .untilAsserted(() -> assertThat(nodes.scm
+                                    .failures(nodes.server(dead).uuid())
+                                    .get(pipeline.getId()))
+                            .contains("the leader no longer has the bytes"));
+        }
+    }
+
+    /** Deletes the only block of container 6. */
+    private static void deleteAndAwaitSpace(Datanodes nodes, List<Integer> living) throws IOException {
+        for (int node : living) {
+            DatanodeServer server = nodes.server(node);
+            Datanodes.await().pollInterval(Duration.ofMillis(100)).until(() -> {
+                living.forEach(one -> nodes.scm.send(nodes.server(one).uuid(), ContainerLifeTest.delete(77, 6, 1)));
+                return nodes.scm.deleted(server.uuid()).contains(77L);
+            });
+            Path file = ContainerLifeTest.find(nodes.homes.get(node), "6.data");
+            Datanodes.await().pollInterval(Duration.ofMillis(100)).untilAsserted(() -> {
+                server.runNow("reclaim");
+                assertThat(ContainerLifeTest.allocated(file) * 512).isLessThan(1 << 16);
+            });
         }
     }
 

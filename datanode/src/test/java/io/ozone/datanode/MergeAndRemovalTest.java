@@ -169,6 +169,34 @@ class MergeAndRemovalTest {
     }
 
     @Test
+    void aFetchThatFailsHalfwayKeepsNoSpace() throws Exception {
+        fill(0, 1);
+        int half = 1 << 20;
+        nodes.stream(
+                pipelines.get(1),
+                List.of(
+                        Datanodes.chunk(pipelines.get(1), container, 2, 0, Datanodes.data(half, 1), false),
+                        Datanodes.chunk(pipelines.get(1), container, 2, half, Datanodes.data(half, 2), true)));
+        fill(1, 3);
+        Path source = ContainerLifeTest.find(nodes.homes.get(1), container + ".data");
+        byte[] bytes = Files.readAllBytes(source);
+        bytes[half] ^= 1;
+        Files.write(source, bytes);
+        Path file = ContainerLifeTest.find(nodes.homes.get(0), container + ".data");
+
+        Datanodes.await().until(() -> {
+            merge(0, 1);
+            return report(0).orElseThrow().getKeyCount() == 2 && Files.size(file) > half;
+        });
+
+        Datanodes.await().untilAsserted(() -> {
+            nodes.server(0).runNow("reclaim");
+            assertThat(ContainerLifeTest.allocated(file) * 512).isLessThan(half);
+        });
+        assertReads(0, 1, 3);
+    }
+
+    @Test
     void aLateCommandForADamagedReplicaLeavesAnIntactOneAlone() {
         fill(0, 1, 2);
         fill(1, 1, 2);

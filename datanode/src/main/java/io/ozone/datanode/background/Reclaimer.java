@@ -3,12 +3,13 @@ package io.ozone.datanode.background;
 import io.ozone.common.error.OzoneException;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
+import io.ozone.datanode.container.FreeSpace;
 import io.ozone.datanode.pipeline.Pipelines;
 import io.ozone.datanode.volume.RowKey;
 import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.VolumeTables;
-import io.ozone.kv.Batch;
 import io.ozone.kv.Cursor;
+import io.ozone.wire.datanode.Extent;
 import io.ozone.wire.datanode.ReclaimRow;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -24,9 +25,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Frees the space of deleted blocks in the container files.
  *
- * <p>An extent is freed when no row names it, no member of the pipeline can request its bytes, and no restart
- * replays its entry. Adjacent extents are freed as one range, because a file system frees whole blocks only
- * ({@link Fragments}). Freeing a range twice is harmless, so an interrupted run is repeated.
+ * <p>An extent is freed when no row names it, every member of the pipeline has the entry that wrote it or is dead, and
+ * no restart replays that entry. Adjacent extents are freed as one range ({@link FreeSpace}). Freeing a range twice is
+ * harmless, so an interrupted run is repeated.
  */
 public final class Reclaimer {
     private static final Logger LOG = LoggerFactory.getLogger(Reclaimer.class);
@@ -45,6 +46,7 @@ public final class Reclaimer {
 
     /** Runs for different volumes may overlap. */
     public void run(Volume volume) throws IOException {
+        pipelines.observeMembers();
         Set<String> behind = new HashSet<>();
         reclaim(volume, behind);
         if (!behind.isEmpty()) {
@@ -81,17 +83,11 @@ public final class Reclaimer {
         } while (last != null && done < limit && !Thread.currentThread().isInterrupted());
     }
 
-    private record FreeExtent(RowKey key, long length) {
-        long containerId() {
-            return key.part(0);
-        }
-
-        long position() {
-            return key.part(1);
-        }
-
-        long end() {
-            return position() + length;
+    private record FreeExtent(Container replica, ReclaimRow row) {
+        boolean follows(FreeExtent other) {
+            Extent before = other.row.getExtent();
+            return replica.equals(other.replica)
+                    && row.getExtent().getPosition() == before.getPosition() + before.getLength();
         }
     }
 
@@ -111,19 +107,20 @@ public final class Reclaimer {
                 }
                 last = rows.key();
                 ReclaimRow row = rows.value();
+                Optional<Container> found = containers.find(last.part(0)).filter(one -> one.volume() == volume);
+                if (found.isEmpty()) {
+                    FreeSpace.forgetOrphan(volume, last);
+                    continue;
+                }
+                Container replica = found.get();
                 long upTo = reclaimable.computeIfAbsent(row.getPipelineId(), pipelines::reclaimableIndex);
                 // A restart may replay the log of a replica that is away, or is still open after Raft has stopped for
                 // it. That reads the extents of deleted blocks too.
-                if (containers
-                        .find(last.part(0))
-                        .filter(replica -> replica.isExported()
-                                || replica.isAway()
-                                || (replica.isOpen() && upTo == Long.MAX_VALUE))
-                        .isPresent()) {
+                if (replica.isExported() || replica.isAway() || (replica.isOpen() && upTo == Long.MAX_VALUE)) {
                     continue;
                 }
                 if (row.getIndex() <= upTo) {
-                    extents.add(new FreeExtent(last, row.getExtent().getLength()));
+                    extents.add(new FreeExtent(replica, row));
                 } else {
                     behind.add(row.getPipelineId());
                 }
@@ -134,19 +131,24 @@ public final class Reclaimer {
 
     /** A container whose file can't be changed keeps its rows, and holds up no others. */
     private void free(Volume volume, List<FreeExtent> extents) {
+        if (extents.isEmpty()) {
+            return;
+        }
+        // Otherwise a crash could bring back the row of a block whose bytes are gone.
+        volume.store().flush();
         long bytes = 0;
         int start = 0;
         for (int i = 1; i <= extents.size(); i++) {
             FreeExtent last = extents.get(i - 1);
-            boolean joins = i < extents.size()
-                    && extents.get(i).containerId() == last.containerId()
-                    && extents.get(i).position() == last.end();
-            if (!joins) {
+            if (i == extents.size() || !extents.get(i).follows(last)) {
                 try {
-                    free(volume, extents.subList(start, i), extents.get(start).position(), last.end());
-                    bytes += last.end() - extents.get(start).position();
+                    bytes += FreeSpace.reclaim(
+                            last.replica,
+                            extents.subList(start, i).stream()
+                                    .map(FreeExtent::row)
+                                    .toList());
                 } catch (IOException e) {
-                    LOG.warn("Container {} keeps the space of deleted blocks: {}", last.containerId(), e.getMessage());
+                    LOG.warn("Container {} keeps the space of deleted blocks: {}", last.replica.id(), e.getMessage());
                 }
                 start = i;
             }
@@ -154,16 +156,5 @@ public final class Reclaimer {
         if (bytes > 0) {
             LOG.info("Freed {} bytes of {} deleted extents on {}", bytes, extents.size(), volume);
         }
-    }
-
-    private void free(Volume volume, List<FreeExtent> joined, long from, long to) throws IOException {
-        Batch batch = volume.store().batch();
-        Optional<Container> container =
-                containers.find(joined.get(0).containerId()).filter(found -> found.volume() == volume);
-        if (container.isPresent()) {
-            Fragments.free(container.get(), from, to, batch);
-        }
-        joined.forEach(extent -> batch.delete(VolumeTables.RECLAIM, extent.key()));
-        volume.store().write(batch);
     }
 }

@@ -8,6 +8,7 @@ import io.ozone.datanode.volume.VolumeTables;
 import io.ozone.kv.Batch;
 import io.ozone.kv.Store;
 import io.ozone.wire.BlockId;
+import io.ozone.wire.ContainerState;
 import io.ozone.wire.datanode.AppliedIndex;
 import io.ozone.wire.datanode.BlockRow;
 import io.ozone.wire.datanode.ChunkRow;
@@ -92,9 +93,9 @@ public final class BlockChanges {
             ContainerStats.Builder stats) {
         long end = chunk.getExtent().getPosition() + chunk.getExtent().getLength();
         container.reserveUpTo(end);
-        // The file of a closed container did not get these bytes, so its expected length stays.
-        boolean hasBytes = container.isOpen();
-        if (hasBytes) {
+        // The file of a closed container need not have these bytes, so its expected length stays.
+        boolean open = container.isOpen();
+        if (open) {
             stats.setEnd(Math.max(stats.getEnd(), end));
         }
         try {
@@ -105,11 +106,23 @@ public final class BlockChanges {
             if (!isRefusal(e)) {
                 throw e;
             }
-            if (hasBytes) {
+            if (open || isWrittenAfterClose(container, chunk, pipelineId, index)) {
                 free(container, chunk.getExtent(), pipelineId, index, batch, stats);
             }
             return ChunkResult.refused(e);
         }
+    }
+
+    /** A large chunk is written before its entry is applied, also when an earlier entry closes the container. */
+    private static boolean isWrittenAfterClose(Container container, WriteChunk chunk, String pipelineId, long index) {
+        long closedAt = container.provenance().logIndex();
+        return chunk.getData().isEmpty()
+                && container.isWrittenBy(pipelineId)
+                && container.state() == ContainerState.CONTAINER_CLOSED
+                && !container.provenance().incomplete()
+                && closedAt > 0
+                && index > closedAt
+                && chunk.getExtent().getPosition() >= container.stats().getEnd();
     }
 
     /** Whether a failure is about the chunk, so that all members of the pipeline have it. */
@@ -262,9 +275,9 @@ public final class BlockChanges {
     }
 
     /**
-     * Deletes blocks and skips missing ones. Their extents are queued in {@link VolumeTables#RECLAIM} and freed when
-     * every member of the pipeline has applied {@code index}.
+     * Deletes blocks and skips missing ones. Their extents are queued in {@link VolumeTables#RECLAIM}.
      *
+     * @param index no later entry has written these blocks
      * @param applied null when the deletion does not come from the pipeline's log
      * @return false when an earlier deletion is missing here, or the replica is gone or awaits its log; nothing is
      *     deleted then
@@ -326,6 +339,18 @@ public final class BlockChanges {
         }
     }
 
+    /** Frees extents that the caller has allocated in a detached replica, and that no row has ever named. */
+    public static void discard(Container container, Collection<Extent> extents) {
+        synchronized (container) {
+            if (!extents.isEmpty() && !container.isDeleted()) {
+                Batch batch = container.volume().store().batch();
+                ContainerStats.Builder stats = container.stats().toBuilder();
+                extents.forEach(extent -> free(container, extent, "", 0, batch, stats));
+                container.commit(batch, stats.build());
+            }
+        }
+    }
+
     /** Records that the replica has all deletions up to this transaction, and all blocks up to this commit. */
     public static void caughtUp(Container container, long deletedTransaction, long bcsid) {
         synchronized (container) {
@@ -368,7 +393,9 @@ public final class BlockChanges {
                     SegmentRuns.remove(container, localId, batch);
                 }
                 ContentChecksum.remove(stats, localId, block.get());
-                free(container, block.get().getChunksList(), pipelineId, index, batch, stats);
+                long bcsid = block.get().getBcsid();
+                long written = bcsid > 0 ? Math.min(bcsid, index) : index;
+                free(container, block.get().getChunksList(), pipelineId, written, batch, stats);
             } else {
                 free(container, container.openBlocks().remove(batch, localId), pipelineId, index, batch, stats);
             }

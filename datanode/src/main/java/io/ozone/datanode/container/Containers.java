@@ -237,6 +237,7 @@ public final class Containers {
     private IncomingReplica prepare(Volume volume, long id, long bytes) {
         try {
             requireNoDuplicate(volume, id);
+            removal.requireErased(volume, id);
             return new IncomingReplica(this, volume, id, bytes);
         } catch (RuntimeException e) {
             incoming.remove(id);
@@ -378,21 +379,18 @@ public final class Containers {
         return new Container(descriptor, volume, directory, dataFile(volume, directory, descriptor.containerId()));
     }
 
-    /** Deletes a replica with its rows. Does nothing when there is none. */
-    public void delete(long id) {
-        delete(id, false);
+    /** Deletes a replica with its rows. Does nothing when it is gone, even if another has taken its place. */
+    public void delete(Container replica) {
+        delete(replica, false);
     }
 
     /** Deletes a replica that has no block. Its own block table decides, because reports may be old. */
-    public void deleteEmpty(long id) {
-        delete(id, true);
+    public void deleteEmpty(Container replica) {
+        delete(replica, true);
     }
 
-    private void delete(long id, boolean onlyIfEmpty) {
-        Container container = containers.get(id);
-        if (container == null) {
-            return;
-        }
+    private void delete(Container container, boolean onlyIfEmpty) {
+        long id = container.id();
         Optional<Path> leftover;
         synchronized (container) {
             if (container.isDeleted()) {

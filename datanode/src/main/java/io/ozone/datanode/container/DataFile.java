@@ -28,6 +28,7 @@ public final class DataFile {
     /** {@link #writeDirect} writes multiples of this, aligned in the file and in memory. */
     private static final int BLOCK_BYTES = 4096;
 
+    private static final byte[] ZEROS = new byte[BLOCK_BYTES];
     private static final int DIRECT_BYTES = 1 << 20;
     private static final ThreadLocal<ByteBuffer> DIRECT_BUFFER = ThreadLocal.withInitial(
             () -> ByteBuffer.allocateDirect(DIRECT_BYTES + BLOCK_BYTES).alignedSlice(BLOCK_BYTES));
@@ -240,8 +241,52 @@ public final class DataFile {
     }
 
     /** Frees the space of a range, which reads as zeros afterwards. */
-    public void punch(long position, long length) throws IOException {
+    void punch(long position, long length) throws IOException {
         holePunch.punch(path, position, length);
+    }
+
+    /** Frees the file system's block that is unused up to this position, if the rest of the block is zeros. */
+    void punchIfPadded(long position) throws IOException {
+        if (position == blockEnd(position)) {
+            return;
+        }
+        // The hole goes into the file that has the path now, which may not be the one that is open.
+        try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ)) {
+            // The first look waits for the disk, and holds up nobody. The second one excludes writes.
+            if (isPadding(file, position)) {
+                lock.writeLock().lock();
+                try {
+                    if (isPadding(file, position)) {
+                        punch(blockStart(position), BLOCK_BYTES);
+                    }
+                } finally {
+                    lock.writeLock().unlock();
+                }
+            }
+        }
+    }
+
+    private static boolean isPadding(FileChannel file, long position) throws IOException {
+        ByteBuffer rest = ByteBuffer.allocate((int) (blockEnd(position) - position));
+        int read = 0;
+        while (rest.hasRemaining() && read >= 0) {
+            read = file.read(rest, position + rest.position());
+        }
+        return isZeros(rest.flip());
+    }
+
+    /** Whether bytes that were read from the start of a file system's block may include a freed block. */
+    public static boolean mayHaveHole(ByteBuffer bytes) {
+        for (int at = bytes.position(); at < bytes.limit(); at += BLOCK_BYTES) {
+            if (isZeros(bytes.slice(at, Math.min(BLOCK_BYTES, bytes.limit() - at)))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isZeros(ByteBuffer bytes) {
+        return bytes.equals(ByteBuffer.wrap(ZEROS, 0, bytes.remaining()));
     }
 
     /** Cuts off what lies behind this position. */

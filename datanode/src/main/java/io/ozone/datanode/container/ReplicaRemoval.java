@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
@@ -31,6 +32,8 @@ final class ReplicaRemoval {
     private final Clock clock;
     private final LongConsumer changed;
     private final Map<Volume, Failures> failures = new ConcurrentHashMap<>();
+    /** Replicas between {@link #withdraw} and the end of {@link #erase}. */
+    private final Set<Container> withdrawn = ConcurrentHashMap.newKeySet();
 
     /** A series of failed renames on one disk. */
     private record Failures(long firstNanos, long lastNanos) {
@@ -68,7 +71,15 @@ final class ReplicaRemoval {
                 throw notDeleted(replica, e);
             }
             replica.markDeleted();
+            withdrawn.add(replica);
             return leftover;
+        }
+    }
+
+    /** Rows are erased by the container's id, which would also take those of a new copy on the same volume. */
+    void requireErased(Volume volume, long id) {
+        if (withdrawn.stream().anyMatch(replica -> replica.id() == id && replica.volume() == volume)) {
+            throw ErrorCode.INVALID_STATE.failure("Container %d is still being deleted from %s; try again", id, volume);
         }
     }
 
@@ -100,6 +111,7 @@ final class ReplicaRemoval {
         } catch (IOException e) {
             throw notDeleted(replica, e);
         } finally {
+            withdrawn.remove(replica);
             changed.accept(id);
         }
     }

@@ -49,11 +49,11 @@ public final class Detachment {
         // A new leader may have shortened the log.
         long index = lastEntries.merge(container.id(), latest, Math::min);
 
-        if (pipelines.reclaimableIndex(pipeline) < index) {
+        if (pipelines.unneededIndex(pipeline) < index) {
             // It fails if a replica lacks entries, and that ends the pipeline.
             snapshot(pipeline);
         }
-        return pipelines.reclaimableIndex(pipeline) >= index;
+        return pipelines.unneededIndex(pipeline) >= index;
     }
 
     /** Forgets a replica that is gone. */

@@ -102,7 +102,8 @@ final class EntryApplier {
         if (!known && snapshot.add(containerId)) {
             containers.changed(containerId);
         }
-        return Optional.of(container);
+        // A copy may have taken its place since the first look, and the log's extents mean nothing in that file.
+        return snapshot.isDropped(containerId) ? Optional.empty() : Optional.of(container);
     }
 
     /**

@@ -3,9 +3,11 @@ package io.ozone.datanode.pipeline;
 import io.ozone.common.raftlog.RaftLogFiles;
 import io.ozone.common.settings.Settings;
 import io.ozone.datanode.DatanodeSettings;
+import io.ozone.raft.ManualPurge;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,28 +21,32 @@ import org.slf4j.LoggerFactory;
  *
  * @param entries most entries
  * @param bytes most bytes of log files
+ * @param deadAfter how long the member holds up the freeing of deleted chunks that it lacks
  */
-record LogRetention(long entries, long bytes) {
+record LogRetention(long entries, long bytes, Duration deadAfter) {
     private static final Logger LOG = LoggerFactory.getLogger(LogRetention.class);
     private static final Pattern CLOSED = Pattern.compile("log_\\d+-(\\d+)");
 
     static LogRetention of(Settings settings) {
         return new LogRetention(
-                settings.get(DatanodeSettings.LOG_KEPT_ENTRIES), settings.get(DatanodeSettings.LOG_KEPT_BYTES));
+                settings.get(DatanodeSettings.LOG_KEPT_ENTRIES),
+                settings.get(DatanodeSettings.LOG_KEPT_BYTES),
+                settings.get(DatanodeSettings.DEAD_NODE_INTERVAL));
     }
 
     /**
-     * Purges entries beyond the limits for a member that is down; Ratis itself purges only entries that every member
-     * has. A member that lacks purged entries is told that it can't catch up ({@link
-     * PipelineStateMachine#notifyInstallSnapshotFromLeader}).
+     * Purges the entries that no member needs, and those beyond the limits for a member that is down. A member that
+     * lacks purged entries leaves the pipeline ({@link PipelineStateMachine#notifyInstallSnapshotFromLeader}).
      *
      * @param directory of the pipeline
      * @param applied last entry that the latest snapshot covers
      * @param everywhere last entry that every member has committed
      */
     void purge(String pipelineId, RaftLog log, Path directory, long applied, long everywhere) throws IOException {
+        // A leader needs a member's last entry to send it the next one.
+        long unneeded = Math.min(applied, everywhere - 1);
         long excess = Math.min(applied, excess(directory, log.getNextIndex() - 1));
-        if (excess - log.getStartIndex() >= RaftTuning.PURGE_GAP && excess > everywhere) {
+        if (excess - log.getStartIndex() >= RaftTuning.PURGE_GAP && excess > unneeded) {
             LOG.warn(
                     "Pipeline {} has members that lack over {} entries or {} bytes of its log; entries up to {} are"
                             + " purged, and members that lack them leave the pipeline",
@@ -48,7 +54,9 @@ record LogRetention(long entries, long bytes) {
                     entries,
                     bytes,
                     excess);
-            log.purge(excess);
+            ManualPurge.purge(log, excess);
+        } else if (unneeded >= log.getStartIndex()) {
+            ManualPurge.purge(log, unneeded);
         }
     }
 

@@ -7,6 +7,7 @@ import io.ozone.common.lane.RawBytes;
 import io.ozone.common.lane.SharedBuffer;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.DataFile;
+import io.ozone.wire.ChecksumType;
 import io.ozone.wire.datanode.LogEntry;
 import io.ozone.wire.datanode.WriteChunk;
 import java.io.EOFException;
@@ -42,6 +43,8 @@ final class PipelineData implements StateMachine.DataApi {
     private final Set<Container> unsynced = ConcurrentHashMap.newKeySet();
     private final RecentChunks recent = new RecentChunks(Runtime.getRuntime().maxMemory() / 32);
     private volatile long applied = -1;
+    /** Set by a placeholder. The log ends there, so no entry would ever name or free the bytes of later chunks. */
+    private volatile IOException gap;
 
     PipelineData(PipelineStateMachine state, PipelineOptions options) {
         this.state = state;
@@ -82,8 +85,11 @@ final class PipelineData implements StateMachine.DataApi {
                     new IOException("container " + container.id() + " is damaged on this member"));
         }
         if (Placeholders.isOne(bytes.bytes(), chunk)) {
-            return CompletableFuture.failedFuture(new IOException("the leader no longer has the bytes of entry "
-                    + entry.getIndex() + ", which this member lacks in container " + container.id()));
+            gap = new IOException("the leader no longer has the bytes of entry " + entry.getIndex()
+                    + ", which this member lacks in container " + container.id());
+        }
+        if (gap != null) {
+            return CompletableFuture.failedFuture(gap);
         }
         container.reserveUpTo(
                 chunk.getExtent().getPosition() + chunk.getExtent().getLength());
@@ -150,23 +156,44 @@ final class PipelineData implements StateMachine.DataApi {
             container.writesDone().join();
             SharedBuffer bytes =
                     SharedBuffer.allocate(Math.toIntExact(chunk.getExtent().getLength()));
-            readWhole(container, chunk, bytes.bytes());
+            requireNoHole(container, chunk, entry.getIndex(), readWhole(container, chunk, bytes.bytes()));
             return bytes;
         });
     }
 
     /**
-     * A leader that does not know a follower's progress sends entries again that the follower has. Their blocks may
-     * have been deleted and their space freed. The follower ignores such entries, so it gets a placeholder.
+     * A chunk whose space may be freed is sent as a placeholder. A follower that has the entry ignores it, and one that
+     * lacks the entry leaves the pipeline.
      */
     private ByteBuffer readForFollower(Container container, WriteChunk chunk, long index) {
         try {
-            return readWhole(container, chunk);
+            ByteBuffer bytes = readWhole(container, chunk);
+            requireNoHole(container, chunk, index, bytes);
+            return bytes;
         } catch (OzoneException e) {
-            if (index <= state.progress().committedEverywhere()) {
+            if (index <= state.progress().committedEverywhere()
+                    || (DataFile.showsDamage(e) && mayBeFreed(container, chunk, index))) {
                 return Placeholders.of(chunk);
             }
             throw e;
+        }
+    }
+
+    /** Without checksums, the zeros of a hole would pass for the chunk. */
+    private void requireNoHole(Container container, WriteChunk chunk, long index, ByteBuffer bytes) {
+        if (chunk.getChecksum().getType() == ChecksumType.CHECKSUM_NONE
+                && DataFile.mayHaveHole(bytes)
+                && mayBeFreed(container, chunk, index)) {
+            throw ErrorCode.CHECKSUM_MISMATCH.failure(
+                    "the chunk of entry %d is deleted in container %d", index, container.id());
+        }
+    }
+
+    private boolean mayBeFreed(Container container, WriteChunk chunk, long index) {
+        synchronized (container) {
+            return index <= state.snapshot().index()
+                    && !container.hasOpenChunk(chunk)
+                    && !container.hasCommittedChunk(chunk);
         }
     }
 

@@ -443,11 +443,11 @@ final class PipelineStateMachine extends BaseStateMachine {
             }
             return snapshot.index();
         }
-        purgeExcess(applied.getIndex());
+        purge(applied.getIndex());
         return applied.getIndex();
     }
 
-    private void purgeExcess(long applied) {
+    private void purge(long applied) {
         try {
             RaftLog log = server.getDivision(groupId).getRaftLog();
             Path directory = storage.getStorageDir().getRoot().toPath();

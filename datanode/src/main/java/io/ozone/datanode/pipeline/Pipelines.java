@@ -39,6 +39,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ToLongFunction;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupManagementRequest;
@@ -53,6 +54,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.ExitUtils;
+import org.apache.ratis.util.LifeCycle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -452,18 +454,39 @@ public final class Pipelines implements AutoCloseable {
 
     // ---------------------------------------------------------------- progress
 
+    /** Looks for dead members. Call it periodically. */
+    public void observeMembers() {
+        stateMachines.forEach((id, stateMachine) -> division(id)
+                .filter(found -> found.getInfo().getLifeCycleState() == LifeCycle.State.RUNNING)
+                .ifPresent(found -> stateMachine
+                        .progress()
+                        .observe(found, clock.nanos(), options.retention().deadAfter())));
+    }
+
     /**
-     * Last entry whose overwritten or deleted bytes can be freed: no member can request them, and a restart does not
-     * replay it. {@link Long#MAX_VALUE} for an unknown pipeline.
+     * Last entry whose chunk can be freed once it is deleted. It is {@link #unneededIndex} without regard to dead
+     * members, which leave the pipeline if they lack a freed chunk ({@link Placeholders}).
      */
     public long reclaimableIndex(String pipelineId) {
+        return upToSnapshot(pipelineId, progress -> Math.max(progress.unneededIndex(), progress.committedByLiving()));
+    }
+
+    /**
+     * Last entry whose bytes no member can request, and that a restart does not replay. {@link Long#MAX_VALUE} for an
+     * unknown pipeline.
+     */
+    long unneededIndex(String pipelineId) {
+        return upToSnapshot(pipelineId, MemberProgress::unneededIndex);
+    }
+
+    private long upToSnapshot(String pipelineId, ToLongFunction<MemberProgress> index) {
         Optional<RaftServer.Division> division = division(pipelineId);
         PipelineStateMachine stateMachine = stateMachines.get(pipelineId);
         if (division.isEmpty() || stateMachine == null) {
             return Long.MAX_VALUE;
         }
         return Math.min(
-                stateMachine.progress().reclaimableIndex(),
+                index.applyAsLong(stateMachine.progress()),
                 stateMachine.snapshot().index());
     }
 

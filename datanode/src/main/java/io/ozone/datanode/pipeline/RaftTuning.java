@@ -4,6 +4,7 @@ import io.ozone.common.settings.Setting;
 import io.ozone.common.settings.Settings;
 import io.ozone.datanode.DatanodeSettings;
 import io.ozone.raft.DurableReplies;
+import io.ozone.raft.ManualPurge;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -105,7 +106,7 @@ final class RaftTuning {
         RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(
                 properties, settings.get(DatanodeSettings.SNAPSHOT_THRESHOLD));
         RaftServerConfigKeys.Snapshot.setCreationGap(properties, 1);
-        RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, false);
+        ManualPurge.enable(properties);
         RaftServerConfigKeys.Log.setPurgeGap(properties, PURGE_GAP);
     }
 

@@ -20,9 +20,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,6 +57,8 @@ final class Merge {
     private final DiskPace pace;
     private final Map<Long, BlockRow> fetched = new LinkedHashMap<>();
     private final List<Long> deleted = new ArrayList<>();
+    /** Extents that this merge has written, and that no row names. */
+    private final Set<Extent> unused = new LinkedHashSet<>();
 
     private boolean detached;
     private boolean complete = true;
@@ -203,11 +207,14 @@ final class Merge {
             throw new IOException(e.getMessage(), e);
         }
         long position = container.allocate(length);
+        Extent extent =
+                Extent.newBuilder().setPosition(position).setLength(length).build();
         container.data().write(position, data);
+        unused.add(extent);
         return ChunkRow.newBuilder()
                 .setOffset(offset)
                 .setChecksum(checksum)
-                .setExtent(Extent.newBuilder().setPosition(position).setLength(length))
+                .setExtent(extent)
                 .build();
     }
 
@@ -221,12 +228,19 @@ final class Merge {
             fetched.clear();
             container.data().sync();
             rows.forEach((localId, row) -> {
+                List<Extent> extents =
+                        row.getChunksList().stream().map(ChunkRow::getExtent).toList();
+                // Before the row, which may be stored although its write fails.
+                extents.forEach(unused::remove);
                 if (BlockChanges.restore(container, localId, row)) {
                     restored++;
                 } else {
+                    unused.addAll(extents);
                     complete &= DeletedBlocks.contains(container, localId) && !row.getContested();
                 }
             });
         }
+        BlockChanges.discard(container, unused);
+        unused.clear();
     }
 }

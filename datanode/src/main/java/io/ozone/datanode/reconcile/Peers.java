@@ -155,7 +155,7 @@ final class Peers {
 
             @Override
             public void dropChunks(List<ChunkRow> chunks) {
-                // No row names them, and the next copy of the replica leaves them out.
+                // A merge frees the chunks that get no row.
             }
         };
         try {

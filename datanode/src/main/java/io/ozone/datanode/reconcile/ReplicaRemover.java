@@ -55,9 +55,9 @@ public final class ReplicaRemover implements AutoCloseable {
             LOG.debug("Container {} is kept until all members of its pipeline have its entries", id);
         } else if (container.isOffline()) {
             // This only takes it off the list; nothing is erased.
-            containers.delete(id);
+            containers.delete(container);
         } else if (command.getSurvivorsCount() == 0) {
-            containers.deleteEmpty(id);
+            containers.deleteEmpty(container);
         } else {
             container.setLeaving(true);
             containers.changed(id);
@@ -80,12 +80,12 @@ public final class ReplicaRemover implements AutoCloseable {
     }
 
     private void delete(Container container, DeleteReplicaCommand command, BooleanSupplier isCurrent) {
-        // The lock keeps a move to another disk from putting a replica in its place that was not proved.
+        // The lock keeps the state of the replica from changing after the last check.
         synchronized (container) {
             container.requirePresent();
             RemovalProof.requireStillDamaged(container, command);
             if (isCurrent.getAsBoolean()) {
-                containers.delete(container.id());
+                containers.delete(container);
             }
         }
     }

@@ -5,6 +5,7 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
+import io.ozone.datanode.container.FreeSpace;
 import io.ozone.datanode.volume.ClientDelay;
 import io.ozone.datanode.volume.DiskPace;
 import io.ozone.datanode.volume.Volume;
@@ -224,6 +225,7 @@ public final class Scrubber implements AutoCloseable {
                 } else {
                     container.scanned(clock.millis());
                     updateChecksum(container);
+                    FreeSpace.reclaimPadding(container);
                 }
                 failedMillis.remove(container.id());
             } catch (IOException | RuntimeException e) {

@@ -212,9 +212,7 @@ class BlockChangesTest {
             BlockChanges.delete(container, new BlockDeletion(List.of(1L, 3L, 99L), 0, 0), PIPELINE, 50, null);
             assertThat(container.stats().getBlockCount()).isEqualTo(1);
             assertThat(container.stats().getUsedBytes()).isEqualTo(6);
-            assertThat(toReclaim())
-                    .hasSize(2)
-                    .allSatisfy(row -> assertThat(row.getIndex()).isEqualTo(50));
+            assertThat(toReclaim()).extracting(ReclaimRow::getIndex).containsExactly(1L, 50L);
         }
         assertThatThrownBy(() -> row(1)).satisfies(e -> is(e, ErrorCode.BLOCK_NOT_FOUND));
         assertThat(row(2).getLength()).isEqualTo(6);
@@ -260,7 +258,7 @@ class BlockChangesTest {
         assertThat(row(3)).isEqualTo(missing);
         assertThat(container.stats().getUsedBytes()).isEqualTo(9);
         assertThat(container.report().getDataChecksum()).isEqualTo(ContentChecksum.ofAll(container));
-        containers.delete(1);
+        containers.delete(containers.get(1));
         assertThat(BlockChanges.restore(container, 4, missing))
                 .as("in a deleted replica")
                 .isFalse();

@@ -1,11 +1,15 @@
 package io.ozone.datanode.container;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ozone.common.time.Clock;
 import io.ozone.datanode.volume.SpaceGuard;
 import io.ozone.datanode.volume.Volumes;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
@@ -61,10 +65,37 @@ class ContainersTest {
             Container container = containers.getOrCreate(1, "5c1a5a0e-93a7-4ac2-9c5e-111111111111", 0);
             container.damage("a scan has found wrong bytes");
 
-            containers.delete(1);
+            containers.delete(container);
 
             assertThat(container.isAway()).isFalse();
             containers.close();
+        }
+    }
+
+    /** The erasure would take the rows of the copy. */
+    @Test
+    void noCopyBeginsOnADiskThatStillErasesTheContainer() throws Exception {
+        try (Volumes volumes = volumes()) {
+            Containers containers = Containers.load(volumes, Clock.SYSTEM);
+            Container container = containers.getOrCreate(1, "5c1a5a0e-93a7-4ac2-9c5e-111111111111", 0);
+            container.write(0, ByteBuffer.allocate(1));
+            FutureTask<Boolean> deletion = new FutureTask<>(() -> containers.delete(container), true);
+            // The erasure waits for this reader of the file.
+            OutputStream reader = new OutputStream() {
+                @Override
+                public void write(int value) {
+                    new Thread(deletion).start();
+                    Awaitility.await().until(() -> containers.find(1).isEmpty());
+                    assertThatThrownBy(() -> containers.receive(1, 0)).hasMessageContaining("still being deleted");
+                }
+            };
+            try {
+                container.data().sendTo(Channels.newChannel(reader), 0, 1);
+            } finally {
+                deletion.get();
+            }
+
+            containers.receive(1, 0).close();
         }
     }
 
@@ -74,7 +105,7 @@ class ContainersTest {
         try (Volumes volumes = volumes()) {
             Containers containers = Containers.load(volumes, Clock.SYSTEM);
             Container container = containers.getOrCreate(1, "5c1a5a0e-93a7-4ac2-9c5e-111111111111", 0);
-            containers.delete(1);
+            containers.delete(container);
             container.scanned(5);
             container.damage("a late reader has found its data missing");
             assertThat(container.directory()).doesNotExist();

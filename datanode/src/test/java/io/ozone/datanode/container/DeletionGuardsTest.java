@@ -41,11 +41,11 @@ class DeletionGuardsTest {
         open("a");
         Container replica = containers.getOrCreate(1, PIPELINE, 0);
 
-        containers.deleteEmpty(1);
+        containers.deleteEmpty(containers.get(1));
         assertThat(replica.directory()).exists();
 
         replica.change(ReplicaEvent.CLOSE);
-        containers.deleteEmpty(1);
+        containers.deleteEmpty(containers.get(1));
         assertThat(replica.directory()).doesNotExist();
     }
 
@@ -56,7 +56,7 @@ class DeletionGuardsTest {
         replica.change(ReplicaEvent.CLOSE);
         BlockChanges.markLost(replica, 7);
 
-        containers.deleteEmpty(1);
+        containers.deleteEmpty(containers.get(1));
 
         assertThat(replica.directory()).exists();
     }

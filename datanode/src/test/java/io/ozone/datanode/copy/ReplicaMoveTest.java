@@ -186,7 +186,7 @@ class ReplicaMoveTest {
     @Test
     void aReplicaThatIsDeletedMeanwhileStaysDeleted() throws IOException {
         try (ReplicaMove move = copied()) {
-            containers.delete(1);
+            containers.delete(containers.get(1));
             assertThatThrownBy(move::finish).hasMessageContaining("deleted");
         }
 
@@ -480,7 +480,7 @@ class ReplicaMoveTest {
         containers.purge();
         assertThat(remarks()).singleElement().asString().contains("unused replicas", "[1]");
 
-        containers.delete(1);
+        containers.delete(containers.get(1));
         assertAfterAKill(second, 1L, 2L, 3L);
     }
 
@@ -550,7 +550,7 @@ class ReplicaMoveTest {
     @Test
     void aReplicaThatIsDeletedUnderItsExportDoesNotPassForAnEmptyOne() {
         ReplicaPages pages = new ReplicaPages(old, 0, Long.MAX_VALUE);
-        containers.delete(1);
+        containers.delete(containers.get(1));
 
         assertThatThrownBy(pages::next).hasMessageContaining("deleted");
     }
@@ -559,11 +559,11 @@ class ReplicaMoveTest {
     void aReplicaThatCanNotBeErasedStaysReported() throws IOException {
         Files.delete(old.volume().deletedContainers());
 
-        assertThatThrownBy(() -> containers.delete(1)).hasMessageContaining("can't be deleted");
+        assertThatThrownBy(() -> containers.delete(containers.get(1))).hasMessageContaining("can't be deleted");
         assertThat(containers.reports()).hasSize(1);
 
         Files.createDirectory(old.volume().deletedContainers());
-        containers.delete(1);
+        containers.delete(containers.get(1));
         assertThat(dataFiles()).isEmpty();
     }
 
@@ -588,7 +588,7 @@ class ReplicaMoveTest {
     void aDamagedReplicaIsErasedAfterAPassingError() throws IOException {
         old.damage("a bit has flipped");
         Files.delete(old.volume().deletedContainers());
-        assertThatThrownBy(() -> containers.delete(1)).hasMessageContaining("can't be deleted");
+        assertThatThrownBy(() -> containers.delete(containers.get(1))).hasMessageContaining("can't be deleted");
         Files.createDirectory(old.volume().deletedContainers());
         clock.advance(Duration.ofDays(1));
 
@@ -600,9 +600,9 @@ class ReplicaMoveTest {
         old.damage("a bit has flipped");
         Files.delete(old.volume().deletedContainers());
 
-        assertThatThrownBy(() -> containers.delete(1)).hasMessageContaining("can't be deleted");
+        assertThatThrownBy(() -> containers.delete(containers.get(1))).hasMessageContaining("can't be deleted");
         clock.advance(Duration.ofMinutes(10));
-        assertThatThrownBy(() -> containers.delete(1)).hasMessageContaining("can't be deleted");
+        assertThatThrownBy(() -> containers.delete(containers.get(1))).hasMessageContaining("can't be deleted");
 
         assertThat(containers.find(1)).isEmpty();
         assertThat(containers.duplicates()).extracting(Container::id).containsExactly(1L);

@@ -183,7 +183,7 @@ class FailedSyncTest implements PipelineEvents {
         container().change(ReplicaEvent.DAMAGE);
         duringSync = () -> {
             pipelines.drop(1);
-            containers.delete(1);
+            containers.delete(containers.get(1));
         };
 
         pipelines.snapshot(pipeline.getId());

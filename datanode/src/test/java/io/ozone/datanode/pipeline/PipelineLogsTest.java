@@ -310,7 +310,7 @@ class PipelineLogsTest extends OneMemberPipeline {
         assertThat(container().report().getDiskFailed()).isTrue();
         assertThat(BlockChanges.delete(container(), new BlockDeletion(List.of(7L), 1, 0), id, 0, null))
                 .isFalse();
-        containers.delete(1);
+        containers.delete(containers.get(1));
         assertThatThrownBy(() -> containers.receive(1, 0)).hasMessageContaining("another replica");
 
         restartWith(log());

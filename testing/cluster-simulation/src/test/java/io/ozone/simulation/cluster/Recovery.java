@@ -86,6 +86,7 @@ final class Recovery {
             if (!cluster.hasPostponedDeletions && !cluster.plan.faults().contains(Fault.DISTURBED_BACKUP)) {
                 deleteSnapshots();
                 await("the disks have only blocks of keys", this::findLeak);
+                checkFreedSpace();
             }
         } else {
             Scheduler.delay(Duration.ofMinutes(2));
@@ -95,6 +96,20 @@ final class Recovery {
             }
         }
         await("all keys can still be read", this::findUnreadableKey);
+    }
+
+    /** The other half of the keys stays, so that containers remain, and a hole in a neighbour is noticed. */
+    private void checkFreedSpace() {
+        if (!journal.isClean()) {
+            return;
+        }
+        SpaceWatch watch = new SpaceWatch(cluster);
+        ledger.keys().stream()
+                .filter(key -> key.value != Ledger.ABSENT && cluster.random.nextBoolean())
+                .forEach(key -> reader.change(key, Ledger.ABSENT));
+        await("the blocks of further keys are deleted", this::findLeak);
+        await("their pages are freed", watch::findKeptPage);
+        await("the other blocks still have their full reserve", () -> auditor.findWeakBlock(any -> true));
     }
 
     /** A restore gives the keys of its time, and new writes and the deletions of garbage harm none of them. */

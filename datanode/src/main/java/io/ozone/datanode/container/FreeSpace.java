@@ -1,0 +1,149 @@
+package io.ozone.datanode.container;
+
+import io.ozone.common.error.OzoneException;
+import io.ozone.datanode.volume.RowKey;
+import io.ozone.datanode.volume.Volume;
+import io.ozone.datanode.volume.VolumeTables;
+import io.ozone.kv.Batch;
+import io.ozone.kv.Cursor;
+import io.ozone.kv.Store;
+import io.ozone.wire.datanode.Extent;
+import io.ozone.wire.datanode.ReclaimRow;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Punches the holes into data files.
+ *
+ * <p>A file system frees only whole blocks, and small chunks share them. So the freed bytes of a block are remembered
+ * as a <i>fragment</i>, until its other bytes are freed as well. Aligned writes leave padding at the end of a block,
+ * which no row names. So a block is also freed when only zeros follow a fragment at its start. These zeros may be live
+ * data, but a hole reads the same.
+ *
+ * <p>The next replica of a container has the same path and row keys, and another layout. So rows are checked and holes
+ * are punched under the lock of one replica, which keeps that replica from being deleted.
+ */
+public final class FreeSpace {
+    private static final Logger LOG = LoggerFactory.getLogger(FreeSpace.class);
+    private static final long BYTES_AT_A_TIME = 16 << 20;
+
+    private FreeSpace() {}
+
+    /**
+     * Frees extents, and deletes their rows. The deletion of their blocks must be on stable storage.
+     *
+     * @param adjacent in order, and without gaps
+     * @return the freed bytes; 0 when the rows are not those of this replica
+     */
+    public static long reclaim(Container replica, List<ReclaimRow> adjacent) throws IOException {
+        Store store = replica.volume().store();
+        synchronized (replica) {
+            if (replica.isDeleted()
+                    || !adjacent.stream()
+                            .allMatch(row -> store.get(VolumeTables.RECLAIM, key(replica, row))
+                                    .equals(Optional.of(row)))) {
+                return 0;
+            }
+            long from = adjacent.get(0).getExtent().getPosition();
+            long to = end(adjacent.get(adjacent.size() - 1).getExtent());
+            Batch batch = store.batch();
+            free(replica, from, to, batch);
+            adjacent.forEach(row -> batch.delete(VolumeTables.RECLAIM, key(replica, row)));
+            store.write(batch);
+            return to - from;
+        }
+    }
+
+    private static RowKey key(Container replica, ReclaimRow row) {
+        return RowKey.of(replica.id(), row.getExtent().getPosition());
+    }
+
+    /** Deletes a row whose file is gone. A replica that is on the volume and not in use keeps its rows for later. */
+    public static void forgetOrphan(Volume volume, RowKey key) {
+        if (Files.notExists(Containers.directory(volume, key.part(0)))) {
+            Batch batch = volume.store().batch();
+            batch.delete(VolumeTables.RECLAIM, key);
+            volume.store().write(batch);
+        }
+    }
+
+    /** Frees the padded blocks that earlier releases have kept. It reads the file, so only scans call it. */
+    public static void reclaimPadding(Container replica) {
+        try {
+            for (long from = 0; from < replica.stats().getEnd(); from += BYTES_AT_A_TIME) {
+                for (Extent fragment : in(replica.volume().store(), replica.id(), from, from + BYTES_AT_A_TIME)) {
+                    synchronized (replica) {
+                        if (!replica.isDeleted() && fragment.getPosition() == DataFile.blockStart(end(fragment))) {
+                            replica.data().punchIfPadded(end(fragment));
+                        }
+                    }
+                }
+            }
+        } catch (IOException | OzoneException e) {
+            LOG.warn("Container {} keeps the space of deleted blocks: {}", replica.id(), e.getMessage());
+        }
+    }
+
+    /** Frees a range together with the fragments beside it. */
+    private static void free(Container container, long from, long to, Batch batch) throws IOException {
+        Store store = container.volume().store();
+        long start = from;
+        long end = to;
+        List<Extent> before = in(store, container.id(), DataFile.blockStart(from), from);
+        for (int i = before.size() - 1; i >= 0 && end(before.get(i)) == start; i--) {
+            start = before.get(i).getPosition();
+            batch.delete(VolumeTables.FRAGMENTS, RowKey.of(container.id(), start));
+        }
+        for (Extent next : in(store, container.id(), to, DataFile.blockEnd(to))) {
+            if (next.getPosition() != end) {
+                break;
+            }
+            end = end(next);
+            batch.delete(VolumeTables.FRAGMENTS, RowKey.of(container.id(), next.getPosition()));
+        }
+        long firstWhole = DataFile.blockEnd(start);
+        long lastWhole = DataFile.blockStart(end);
+        if (firstWhole > lastWhole) {
+            keep(container.id(), start, end, batch);
+            return;
+        }
+        container.data().punch(firstWhole, lastWhole - firstWhole);
+        container.data().punchIfPadded(end);
+        keep(container.id(), start, firstWhole, batch);
+        // Also for a block that is freed: a chunk may use its rest, now or later.
+        keep(container.id(), lastWhole, end, batch);
+    }
+
+    private static void keep(long container, long from, long to, Batch batch) {
+        if (from < to) {
+            batch.put(
+                    VolumeTables.FRAGMENTS,
+                    RowKey.of(container, from),
+                    Extent.newBuilder().setPosition(from).setLength(to - from).build());
+        }
+    }
+
+    /** Fragments that begin in this range, in order. */
+    private static List<Extent> in(Store store, long container, long from, long to) {
+        List<Extent> found = new ArrayList<>();
+        if (from == to) {
+            return found;
+        }
+        try (Cursor<RowKey, Extent> rows =
+                store.scanRange(VolumeTables.FRAGMENTS, RowKey.of(container, from), RowKey.of(container, to))) {
+            while (rows.next()) {
+                found.add(rows.value());
+            }
+        }
+        return found;
+    }
+
+    private static long end(Extent extent) {
+        return extent.getPosition() + extent.getLength();
+    }
+}

@@ -1,0 +1,171 @@
+package io.ozone.datanode.pipeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.ozone.datanode.background.Reclaimer;
+import io.ozone.datanode.container.BlockChanges;
+import io.ozone.datanode.container.Container;
+import io.ozone.datanode.container.FreeSpace;
+import io.ozone.datanode.container.IncomingReplica;
+import io.ozone.datanode.volume.Volume;
+import io.ozone.wire.Checksum;
+import io.ozone.wire.datanode.AppliedIndex;
+import io.ozone.wire.datanode.BlockRow;
+import io.ozone.wire.datanode.ChunkRow;
+import io.ozone.wire.datanode.DeleteBlocksEntry;
+import io.ozone.wire.datanode.Extent;
+import io.ozone.wire.datanode.WriteChunk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Only a hole turns the random bytes of these blocks into zeros. */
+class ReclaimerTest extends OneMemberPipeline {
+    private static final int PAGE = 4096;
+
+    private long transaction;
+
+    @Test
+    void paddingKeepsNoPage() throws IOException {
+        write(LARGE + 1);
+        write(SMALL + 1);
+        write(SMALL + 2);
+
+        delete(LARGE);
+        delete(SMALL + 1);
+        assertIntact(SMALL, LARGE + 1, SMALL + 2);
+        delete(SMALL);
+        delete(SMALL + 2);
+        assertIntact(LARGE + 1);
+        assertThat(pagesWithData()).isEqualTo(LARGE / PAGE + 1);
+    }
+
+    @Test
+    void theFreedLastPageOfAnOpenReplicaTakesMoreChunks() throws IOException {
+        delete(SMALL);
+        write(100);
+        delete(LARGE);
+        assertIntact(100);
+
+        delete(100);
+        assertThat(pagesWithData()).isZero();
+    }
+
+    @Test
+    void aLargeChunkBehindTheClosingEntryIsFreed() throws IOException {
+        pipelines.close(id, 1).join();
+        long before = pagesWithData();
+        long position = container().allocateBlocks(LARGE);
+        container().writeInOrder(position, data(LARGE).asReadOnlyByteBuffer()).join();
+        WriteChunk late = WriteChunk.newBuilder()
+                .setBlock(block(7))
+                .setExtent(Extent.newBuilder().setPosition(position).setLength(LARGE))
+                .build();
+        long index = pipelines.close(id, 1).join();
+        BlockChanges.addChunks(
+                container(),
+                List.of(late),
+                id,
+                index,
+                AppliedIndex.newBuilder().setIndex(index).build());
+
+        reclaim(container().volume());
+
+        assertThat(pagesWithData()).isEqualTo(before);
+        assertIntact(SMALL, LARGE);
+    }
+
+    @Test
+    void theExtentsOfAReplacedReplicaAreNotFreedInItsSuccessor() throws Exception {
+        pipelines.remove(id);
+        Container old = container();
+        BlockChanges.deleteAsPeer(old, List.of((long) LARGE));
+        // The reclaimer takes the lock of a damaged replica while it reads the rows.
+        old.damage("a test says so");
+        FutureTask<Boolean> run = new FutureTask<>(() -> {
+            reclaim(old.volume());
+            return true;
+        });
+        synchronized (old) {
+            Thread thread = new Thread(run);
+            thread.start();
+            await().until(() -> thread.getState() == Thread.State.BLOCKED);
+            replace(old);
+        }
+        run.get();
+
+        assertIntact(SMALL);
+    }
+
+    @Test
+    void theDeletionOfAReplacedReplicaSparesItsSuccessor() throws IOException {
+        pipelines.remove(id);
+        Container old = container();
+        replace(old);
+
+        containers.delete(old);
+
+        assertIntact(SMALL);
+    }
+
+    @Test
+    void theLastPageThatAnEarlierReleaseHasKeptIsFreed() throws IOException {
+        write(100);
+        delete(LARGE);
+        delete(SMALL);
+        container().write(LARGE - 10, data(10).asReadOnlyByteBuffer());
+
+        FreeSpace.reclaimPadding(container());
+
+        assertThat(pagesWithData()).isOne();
+        assertIntact(100);
+    }
+
+    private void replace(Container old) {
+        containers.delete(old);
+        try (IncomingReplica copy = containers.receive(1, 0)) {
+            copy.begin(old.describe());
+            ChunkRow chunk =
+                    copy.addChunk(0, Checksum.getDefaultInstance(), data(SMALL).asReadOnlyByteBuffer());
+            copy.addBlock(
+                    SMALL,
+                    BlockRow.newBuilder().setLength(SMALL).addChunks(chunk).build());
+            copy.finish();
+        }
+    }
+
+    private void delete(int length) throws IOException {
+        DeleteBlocksEntry entry = DeleteBlocksEntry.newBuilder()
+                .setContainerId(1)
+                .setTransactionId(++transaction)
+                .addLocalIds(length)
+                .build();
+        pipelines.delete(id, entry).join();
+        reclaim(container().volume());
+    }
+
+    private void reclaim(Volume volume) throws IOException {
+        new Reclaimer(containers, pipelines, 100).run(volume);
+    }
+
+    private void assertIntact(int... lengths) throws IOException {
+        for (int length : lengths) {
+            Extent extent = container().block(block(length), 0).getChunks(0).getExtent();
+            assertThat(ByteString.copyFrom(container().data().read(extent.getPosition(), length)))
+                    .isEqualTo(data(length));
+        }
+    }
+
+    private long pagesWithData() throws IOException {
+        byte[] bytes = Files.readAllBytes(dataFile);
+        return IntStream.range(0, bytes.length)
+                .filter(i -> bytes[i] != 0)
+                .map(i -> i / PAGE)
+                .distinct()
+                .count();
+    }
+}
