@@ -106,7 +106,10 @@ public final class Output {
     }
 
     private static String text(Object value) {
-        if (value == null || value instanceof Iterable<?> || value instanceof Map<?, ?> map && map.isEmpty()) {
+        if (value == null
+                || value instanceof Unreported
+                || value instanceof Iterable<?>
+                || value instanceof Map<?, ?> map && map.isEmpty()) {
             return "-";
         }
         if (value instanceof Instant time) {
@@ -139,7 +142,10 @@ public final class Output {
             if (json) {
                 Map<String, Object> fields = new LinkedHashMap<>();
                 for (int i = 0; i < columns.length; i++) {
-                    fields.put(columns[i], values[i]);
+                    fields.put(columns[i], values[i] instanceof Unreported figure ? figure.zero() : values[i]);
+                }
+                if (Arrays.stream(values).anyMatch(Unreported.class::isInstance)) {
+                    fields.put("reported", false);
                 }
                 writer.value(fields);
                 return;
@@ -201,4 +207,7 @@ public final class Output {
             return heading;
         }
     }
+
+    /** A figure in a row that is not known. Scripts expect a number, so JSON has the zero and "reported": false. */
+    public record Unreported(Object zero) {}
 }

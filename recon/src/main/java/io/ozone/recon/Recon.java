@@ -201,6 +201,7 @@ public final class Recon implements AutoCloseable {
                                 + " or other (other files on the same file systems).",
                         () -> scm.status()
                                 .overview()
+                                .filter(overview -> Space.isKnown(overview.getDatanodesList()))
                                 .map(overview -> Space.of(overview.getDatanodesList()))
                                 .map(figure)
                                 .orElse(Double.NaN),

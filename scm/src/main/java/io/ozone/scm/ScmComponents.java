@@ -1,5 +1,6 @@
 package io.ozone.scm;
 
+import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.storage.Space;
 import io.ozone.common.time.Clock;
@@ -42,10 +43,12 @@ import io.ozone.server.HttpConsole;
 import io.ozone.server.Metrics;
 import io.ozone.server.PeriodicTasks;
 import io.ozone.server.VersionFile;
+import io.ozone.wire.scm.DatanodeInfo;
 import io.ozone.wire.scm.NodeRow;
 import io.ozone.wire.scm.PipelineRow;
 import io.ozone.wire.scm.ScmInfo;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
@@ -236,7 +239,7 @@ public final class ScmComponents {
                 finalization,
                 () -> tasks.trigger(ScmTasks.DELETION),
                 this::info,
-                () -> Space.of(nodes.registeredNodes()));
+                this::reportedSpace);
     }
 
     /** Why this SCM allocates no blocks now; empty = it does. */
@@ -288,6 +291,17 @@ public final class ScmComponents {
                 .setSafeMode(safeMode.on())
                 .setLeader(gate.isOpen())
                 .build();
+    }
+
+    /** One absent datanode must not fail clients, so a partial sum is given once the cluster can take writes. */
+    private Space reportedSpace() {
+        List<DatanodeInfo> all = nodes.describe();
+        Space sum = Space.of(all);
+        if (!Space.isKnown(all) && (safeMode.on() || sum.remaining() == 0)) {
+            throw ErrorCode.NOT_READY.failure(
+                    "Some datanodes have not reported their space since SCM started; try again later");
+        }
+        return sum;
     }
 
     private static SafeMode.Limits safeModeLimits(Settings settings) {

@@ -78,12 +78,14 @@ final class ScmConsole {
     }
 
     private String space() {
-        Space space = Space.of(nodes.describe());
-        return "%s used, %s free; other files take %s"
+        List<DatanodeInfo> all = nodes.describe();
+        Space space = Space.of(all);
+        return "%s used, %s free; other files take %s%s"
                 .formatted(
                         Units.formatSize(space.used()),
                         Units.formatSize(space.remaining()),
-                        Units.formatSize(space.otherUsed()));
+                        Units.formatSize(space.otherUsed()),
+                        Space.isKnown(all) ? "" : " (some datanodes have not reported yet)");
     }
 
     /** Datanodes that need attention come first. */

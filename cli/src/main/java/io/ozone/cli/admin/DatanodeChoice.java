@@ -86,7 +86,8 @@ final class DatanodeChoice {
         if (order.mostUsed || order.leastUsed) {
             Comparator<DatanodeInfo> emptiest =
                     Comparator.comparingDouble(info -> Space.of(info).usedShare());
-            chosen = chosen.sorted(order.mostUsed ? emptiest.reversed() : emptiest);
+            chosen = chosen.sorted(Comparator.comparing((DatanodeInfo info) -> !info.hasReport())
+                    .thenComparing(order.mostUsed ? emptiest.reversed() : emptiest));
         }
         List<DatanodeInfo> found = (count == null ? chosen : chosen.limit(Math.max(0, count))).toList();
         if (found.isEmpty() && named != null) {

@@ -4,6 +4,7 @@ import io.ozone.cli.Output;
 import io.ozone.cli.Size;
 import io.ozone.common.storage.Space;
 import io.ozone.wire.scm.DatanodeInfo;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -26,15 +27,16 @@ final class DatanodeUsage extends ScmAction {
                         "uuid", "address", "capacity", "used", "usedPercent", "remaining", "containers", "otherUsed")) {
             for (DatanodeInfo info : choice.from(scm)) {
                 Space usage = Space.of(info);
+                UnaryOperator<Object> reported = figure -> info.hasReport() ? figure : new Output.Unreported(figure);
                 rows.add(
                         info.getDatanode().getUuid(),
                         Wire.host(info.getDatanode()),
-                        new Size(usage.capacity()),
-                        new Size(usage.used()),
-                        Math.round(usage.usedShare() * 1000) / 10.0,
-                        new Size(usage.remaining()),
-                        info.getContainers(),
-                        new Size(usage.otherUsed()));
+                        reported.apply(new Size(usage.capacity())),
+                        reported.apply(new Size(usage.used())),
+                        reported.apply(Math.round(usage.usedShare() * 1000) / 10.0),
+                        reported.apply(new Size(usage.remaining())),
+                        reported.apply(info.getContainers()),
+                        reported.apply(new Size(usage.otherUsed())));
             }
         }
     }

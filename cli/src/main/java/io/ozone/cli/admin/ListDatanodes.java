@@ -40,7 +40,7 @@ final class ListDatanodes extends ScmAction {
                 List<VolumeReport> volumes = info.getReport().getVolumesList();
                 Space usage = Space.of(info);
                 // A restarted SCM knows nothing about the disks of an absent datanode.
-                UnaryOperator<Object> reported = figure -> info.hasReport() ? figure : null;
+                UnaryOperator<Object> reported = figure -> info.hasReport() ? figure : new Output.Unreported(figure);
                 rows.add(
                         info.getDatanode().getUuid(),
                         Wire.host(info.getDatanode()),

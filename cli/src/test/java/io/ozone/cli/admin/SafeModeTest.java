@@ -9,6 +9,8 @@ import io.ozone.cli.Shell;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.wire.scm.ExitSafeModeRequest;
+import io.ozone.wire.scm.ListDatanodesReply;
+import io.ozone.wire.scm.ListDatanodesRequest;
 import io.ozone.wire.scm.SafeModeRequest;
 import io.ozone.wire.scm.SafeModeRule;
 import io.ozone.wire.scm.SafeModeStatus;
@@ -86,6 +88,16 @@ class SafeModeTest {
         assertThat(shell.out()).contains("CID-7");
     }
 
+    @Test
+    void aDatanodeWithoutAReportIsNotShownAsEmpty() {
+        assertThat(scm("datanode usageinfo --least-used")).as(shell.err()).isZero();
+        assertThat(shell.out()).containsPattern("heard .*\\Rabsent +\\S+( +-){6}");
+        for (String command : List.of("usageinfo", "list")) {
+            assertThat(scm("datanode " + command + " --id absent --json")).isZero();
+            assertThat(shell.out()).contains("\"used\" : 0", "\"reported\" : false");
+        }
+    }
+
     private int scm(String line) {
         List<String> words = new ArrayList<>(List.of("admin"));
         words.addAll(List.of(line.split(" ")));
@@ -128,6 +140,15 @@ class SafeModeTest {
             Rpc.reply(observer, ScmInfo.newBuilder().setClusterId("CID-7").build());
         }
 
+        @Override
+        public void listDatanodes(ListDatanodesRequest request, StreamObserver<ListDatanodesReply> observer) {
+            ListDatanodesReply.Builder reply = ListDatanodesReply.newBuilder();
+            reply.addDatanodesBuilder().getDatanodeBuilder().setUuid("absent").setHost("a");
+            reply.addDatanodesBuilder().getDatanodeBuilder().setUuid("heard").setHost("b");
+            reply.getDatanodesBuilder(1).getReportBuilder().addVolumesBuilder().setUsed(1);
+            Rpc.reply(observer, reply.build());
+        }
+
         private SafeModeStatus status() {
             return SafeModeStatus.newBuilder()
                     .setOn(on)
@@ -140,6 +161,11 @@ class SafeModeTest {
     }
 
     private final class Follower extends ScmAdminGrpc.ScmAdminImplBase {
+        @Override
+        public void listDatanodes(ListDatanodesRequest request, StreamObserver<ListDatanodesReply> observer) {
+            Rpc.fail(observer, OzoneException.notLeader("s2 leads", addresses.get(1)));
+        }
+
         @Override
         public void getSafeMode(SafeModeRequest request, StreamObserver<SafeModeStatus> observer) {
             Rpc.fail(observer, OzoneException.notLeader("s2 leads", addresses.get(1)));

@@ -32,6 +32,7 @@ final class DatanodeRoutes {
 
     record Nodes(long totalCount, List<Node> datanodes) {}
 
+    /** @param reported false while SCM has no report, so that the space, containers and disks are not known */
     record Node(
             String uuid,
             String hostname,
@@ -39,6 +40,7 @@ final class DatanodeRoutes {
             String state,
             String opState,
             long lastHeartbeat,
+            boolean reported,
             Space storageReport,
             List<Membership> pipelines,
             long containers,
@@ -75,6 +77,7 @@ final class DatanodeRoutes {
                 info.getHealth().name(),
                 info.getOperationalState().name(),
                 info.getLastHeartbeatMillis(),
+                info.hasReport(),
                 Space.of(info),
                 pipelines.stream().map(DatanodeRoutes::membership).toList(),
                 info.getContainers(),

@@ -121,6 +121,7 @@ final class StateRoutes {
             long totalDatanodes,
             long healthyDatanodes,
             Space storageReport,
+            boolean allReported,
             long containers,
             long missingContainers,
             Optional<Long> volumes,
@@ -139,6 +140,7 @@ final class StateRoutes {
                         .filter(node -> node.getHealth() == NodeHealth.HEALTHY)
                         .count(),
                 Space.of(overview.getDatanodesList()),
+                Space.isKnown(overview.getDatanodesList()),
                 overview.getContainers().getContainers(),
                 ContainerRoutes.count(overview.getContainers(), ContainerHealth.CONTAINER_MISSING),
                 count(Source.VOLUMES),
@@ -183,15 +185,19 @@ final class StateRoutes {
                 .toArray(BackupState[]::new);
     }
 
-    record Capacity(Space now, Optional<CapacityHistory.Forecast> forecast, List<Sample> samples) {}
+    record Capacity(
+            Space now, boolean allReported, Optional<CapacityHistory.Forecast> forecast, List<Sample> samples) {}
 
     record Sample(long time, long capacity, long used, long remaining) {}
 
     private Capacity capacity(Map<String, String> request) {
-        Space now = Space.of(scm.overview().getDatanodesList());
+        ScmOverview overview = scm.overview();
+        Space now = Space.of(overview.getDatanodesList());
+        boolean allReported = Space.isKnown(overview.getDatanodesList());
         return new Capacity(
                 now,
-                history.forecast(now),
+                allReported,
+                allReported ? history.forecast(now) : Optional.empty(),
                 history.last(Duration.ofDays(Math.min(DAYS.in(request), 3650))).stream()
                         .map(row ->
                                 new Sample(row.getTimeMillis(), row.getCapacity(), row.getUsed(), row.getRemaining()))

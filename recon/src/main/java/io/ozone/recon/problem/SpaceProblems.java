@@ -33,10 +33,11 @@ final class SpaceProblems {
 
     static Optional<Problem> of(ScmOverview scm, Optional<Long> fullAtMillis, long nowMillis) {
         Space space = Space.of(scm.getDatanodesList());
-        if (scm.getDatanodesList().stream()
-                .filter(Space::takesData)
-                .flatMap(node -> node.getReport().getVolumesList().stream())
-                .allMatch(disk -> disk.getFailed() || disk.getCapacity() == 0)) {
+        if (!Space.isKnown(scm.getDatanodesList())
+                || scm.getDatanodesList().stream()
+                        .filter(Space::takesData)
+                        .flatMap(node -> node.getReport().getVolumesList().stream())
+                        .allMatch(disk -> disk.getFailed() || disk.getCapacity() == 0)) {
             return Optional.empty();
         }
         String detail = "%s are free; blocks take %s, and other files %s"

@@ -6,16 +6,17 @@ const MARGIN = { left: 64, right: 20, top: 22, bottom: 26 };
 const DAY_MILLIS = 86_400_000;
 
 export async function capacity() {
-  const { now: space, forecast, samples } = await api('capacity');
+  const { now: space, allReported, forecast, samples } = await api('capacity');
   const points = [...samples, { time: now(), ...space }];
   const days = d3.rollups(points, ofDay => ofDay.at(-1).used, point => day(point.time));
   return [
+    !allReported && h('p.faint', 'These figures lack datanodes that have not reported since SCM started.'),
     tiles(
       ['Used', size(space.used), `of ${size(space.capacity)}`],
       ['Free', size(space.remaining)],
       ['Other files', size(space.otherUsed)],
       ['Growth a day', forecast ? size(forecast.bytesPerDay) : '–', 'trend of 14 days'],
-      ['Full on', ...whenFull(forecast)]),
+      ['Full on', ...(allReported ? whenFull(forecast) : ['–'])]),
     h('div.card', chart(points, forecast)),
     h('p.faint', 'Used space is the size of the blocks with all copies. The trend includes other files.'),
     h('h2', 'By day (UTC)'),

@@ -20,7 +20,7 @@ export async function datanodes(parameters) {
       Disks: node => [node.state === 'HEALTHY' ? `${node.disks.length - impaired(node).length} good` : '–',
         d3.groups(impaired(node), disk => disk.state).map(([state, some]) => h('div.address', `${some.length} `, badge(state)))],
       '#Used': node => space(node.storageReport),
-      '#Containers': node => node.disks.length > 0 ? number(node.containers) : '–',
+      '#Containers': node => node.reported ? number(node.containers) : '–',
       '#Heard': node => ago(node.lastHeartbeat),
     }),
     h('h2', all.length === 1 ? `Disks of ${all[0].uuid}` : 'Disks that are failed, full or slow'),

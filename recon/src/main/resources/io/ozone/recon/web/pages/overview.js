@@ -28,7 +28,7 @@ function problem({ severity, title, detail, nextStep, since, page }, more) {
 function cluster(state) {
   const { remaining, capacity } = state.storageReport;
   return tiles(
-    ['Free space', size(remaining), `of ${size(capacity)}`, 'capacity'],
+    ['Free space', size(remaining), state.allReported ? `of ${size(capacity)}` : 'some datanodes have not reported', 'capacity'],
     ['Datanodes', number(state.totalDatanodes), `${number(state.healthyDatanodes)} answer`, 'datanodes'],
     ['Containers', number(state.containers), '', 'containers'],
     ['Pipelines', number(state.pipelines), '', 'pipelines'],

@@ -79,10 +79,10 @@ function problemList({ totalCount, problems }) {
     totalCount > SHOWN_PROBLEMS && h('p.faint', `Recon shows ${count(totalCount - SHOWN_PROBLEMS, 'more problem')}.`)];
 }
 
-function capacity({ storageReport: { used, remaining, capacity: total }, healthyDatanodes, totalDatanodes, buckets, keys }) {
+function capacity({ storageReport: { used, remaining, capacity: total }, allReported, healthyDatanodes, totalDatanodes, buckets, keys }) {
   return tiles([
     ['Used', size(used), [`of ${size(total)}`, bar(used / (total || 1), used > 0.9 * total ? 'risk' : '')]],
-    ['Free', size(remaining)],
+    ['Free', size(remaining), allReported === false ? 'some datanodes have not reported' : ''],
     ['Datanodes', number(totalDatanodes), `${number(healthyDatanodes)} healthy`],
     ['Buckets', number(buckets), 'in all volumes'],
     ['Objects', number(keys), 'with versions']]);
