@@ -26,6 +26,8 @@ x-settings: &settings
   OZONE-SITE.XML_ozone.om.address.omservice.om2: om2
   OZONE-SITE.XML_ozone.om.address.omservice.om3: om3
 
+# To use a host's disk, bind a directory below its mount point like this. The container then needs the disk to start.
+#   volumes: [{type: bind, source: /disk1/ozone, target: /data, bind: {create_host_path: false}}]
 services:
   scm:
     <<: *daemon

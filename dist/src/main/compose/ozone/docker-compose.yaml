@@ -13,6 +13,8 @@ x-node: &node
   restart: unless-stopped
   stop_grace_period: 1m
 
+# To use a host's disk, bind a directory below its mount point like this. The container then needs the disk to start.
+#   volumes: [{type: bind, source: /disk1/ozone, target: /data, bind: {create_host_path: false}}]
 services:
   node1:
     <<: *node

@@ -52,6 +52,11 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations: {summary: "A member that the settings lack still counts for its group's majority"}
+      - alert: OzoneMemberMissing
+        expr: ozone_om_members_missing > 0 or ozone_scm_members_missing > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: "A group lacks a member that the settings list, so it survives fewer failures"}
       - alert: OzoneDatanodeRunsTwice
         expr: ozone_scm_datanodes_duplicate > 0
         for: 1m

@@ -13,9 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +35,9 @@ abstract class DaemonCommand implements Callable<Integer> {
     /** Parts of the cluster's security, which are all on with it. */
     private static final List<String> PROTECTIONS =
             List.of("hdds.grpc.tls.enabled", "hdds.block.token.enabled", "hdds.container.token.enabled");
+
+    /** As long as systemd waits for a device by default. */
+    private static final int SPARE_DISK_SECONDS = 90;
 
     @Spec
     private CommandSpec spec;
@@ -69,6 +74,20 @@ abstract class DaemonCommand implements Callable<Integer> {
     /** The {@link #directories} without which this start is refused, if this host has used them before. */
     List<Path> requiredDirectories(Settings settings) {
         return directories(settings);
+    }
+
+    /** The {@link #directories} in which this start would begin anew, so that their disks must be mounted. */
+    List<Path> newDirectories(Settings settings) {
+        return withoutFiles(requiredDirectories(settings));
+    }
+
+    private static List<Path> withoutFiles(List<Path> directories) {
+        return directories.stream()
+                .filter(path -> {
+                    String[] files = path.toFile().list();
+                    return files == null || files.length == 0;
+                })
+                .toList();
     }
 
     /** The directories of an OM or SCM. */
@@ -115,8 +134,6 @@ abstract class DaemonCommand implements Callable<Integer> {
             }
             ServiceNodes.strays(settings).forEach(LOG::warn);
             refuseMissingProtection(settings);
-            // Scripts run --init or --bootstrap before each start, and these create directories.
-            used.requireMounted(requiredDirectories(settings));
             return run(name, settings);
         } catch (Exception e) {
             failed = true;
@@ -146,7 +163,8 @@ abstract class DaemonCommand implements Callable<Integer> {
     /** Runs the command. Subclasses override it for options that do not start the daemon. */
     int run(String name, Settings settings) throws Exception {
         audited(name).forEach(daemon -> DaemonLog.auditToFile(logDirectory(), daemon));
-        used.requirePresent(requiredDirectories(settings));
+        awaitDisks(settings);
+        requireDirectories(settings);
         Running running;
         try {
             running = start(settings);
@@ -171,6 +189,47 @@ abstract class DaemonCommand implements Callable<Integer> {
         return 0;
     }
 
+    /** systemd does not wait for disks with "nofail". A disk that the daemon can do without may have failed for good. */
+    private void awaitDisks(Settings settings) throws InterruptedException {
+        Thread onSignal = new Thread(this::reportSignal, "stop");
+        Runtime.getRuntime().addShutdownHook(onSignal);
+        try {
+            for (int seconds = 0; ; seconds++) {
+                Optional<String> disk = MountTable.OF_HOST.findUnmounted(newDirectories(settings));
+                if (disk.isEmpty() && seconds < SPARE_DISK_SECONDS) {
+                    disk = MountTable.OF_HOST.findUnmounted(withoutFiles(directories(settings)));
+                }
+                if (disk.isEmpty()) {
+                    return;
+                }
+                if (seconds % 60 == 0) {
+                    report(spec.name() + " waits for " + disk.get());
+                }
+                TimeUnit.SECONDS.sleep(1);
+            }
+        } finally {
+            Runtime.getRuntime().removeShutdownHook(onSignal);
+        }
+    }
+
+    /** Enough for a restore, which is meant to create lost directories. */
+    final void requireDisks(Settings settings) {
+        MountTable.OF_HOST.findUnmounted(newDirectories(settings)).ifPresent(disk -> {
+            throw ErrorCode.CONFIGURATION.failure("Mount %s", disk);
+        });
+        used.requireMounted(requiredDirectories(settings));
+    }
+
+    /** Also for --init and --bootstrap, because scripts run these before each start. */
+    final void requireDirectories(Settings settings) {
+        requireDisks(settings);
+        used.requirePresent(requiredDirectories(settings));
+    }
+
+    private void reportSignal() {
+        report(spec.name() + " stops because it has received a signal");
+    }
+
     /** The daemons whose audit logs this process writes. */
     List<String> audited(String name) {
         return List.of(name);
@@ -184,7 +243,7 @@ abstract class DaemonCommand implements Callable<Integer> {
                         () -> {
                             stopping = true;
                             if (!failed) {
-                                report(spec.name() + " stops because it has received a signal");
+                                reportSignal();
                             }
                             DaemonLog.nothingToConsole();
                             close(daemon);

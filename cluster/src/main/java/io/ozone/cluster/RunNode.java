@@ -99,6 +99,7 @@ final class RunNode extends DaemonCommand {
         Addresses addresses = node.start(settings);
         return new Running(node, addresses.s3().get(0), () -> {
             greet(addresses, options, node.groups());
+            node.diskWarnings().forEach(this::warn);
             node.startRecon(addresses);
         });
     }
@@ -112,6 +113,11 @@ final class RunNode extends DaemonCommand {
     @Override
     List<Path> requiredDirectories(Settings settings) {
         return NodeDirectories.of(data, metadata).isEmpty() ? directories(settings) : List.of();
+    }
+
+    @Override
+    List<Path> newDirectories(Settings settings) {
+        return NodeDirectories.hasMetadata(data, metadata) ? List.of() : directories(settings);
     }
 
     @Override

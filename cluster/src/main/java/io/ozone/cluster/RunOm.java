@@ -74,6 +74,7 @@ final class RunOm extends DaemonCommand {
                     "--until needs --restore, which replaces --init, --bootstrap and --take-over");
         }
         if (restore.isGiven()) {
+            requireDisks(settings);
             long untilMillis = PointInTime.parse(until);
             say(restore.run("OM", settings, force, backup -> backup.om(untilMillis)));
             return 0;
@@ -81,6 +82,9 @@ final class RunOm extends DaemonCommand {
         if (takeOver && bootstrap) {
             throw ErrorCode.INVALID_ARGUMENT.failure(
                     "--bootstrap joins a group and --take-over replaces one: choose one");
+        }
+        if (init || bootstrap || takeOver) {
+            requireDirectories(settings);
         }
         if (init) {
             OmServer.init(settings);

@@ -103,6 +103,7 @@ final class RunScm extends DaemonCommand {
             throw ErrorCode.INVALID_ARGUMENT.failure("--force needs --restore, which goes with no other action");
         }
         if (restore.isGiven()) {
+            requireDisks(settings);
             say(restore.run("SCM", settings, force, Restore::scm));
             return 0;
         }
@@ -115,6 +116,7 @@ final class RunScm extends DaemonCommand {
             return 0;
         }
         if (init || bootstrap) {
+            requireDirectories(settings);
             prepare(settings);
             return 0;
         }

@@ -94,6 +94,20 @@ class DaemonExitTest {
                 .contains("are missing: " + log);
     }
 
+    @Test
+    void initialisingDoesNotCreateAUsedDirectory() throws Exception {
+        Path metadata = lostDirectory();
+        for (String daemon : List.of("scm", "om")) {
+            assertThat(outputOf(
+                            Main.class,
+                            daemon,
+                            "--init",
+                            "-Dozone.scm.names=127.0.0.71",
+                            "-Dozone.metadata.dirs=" + metadata))
+                    .contains("are missing: " + metadata);
+        }
+    }
+
     private Path lostDirectory() throws Exception {
         Path directory = Files.createDirectory(root.resolve("disk"));
         assertThat(outputOf(Stopped.class, directory.toString())).contains("has received a signal");

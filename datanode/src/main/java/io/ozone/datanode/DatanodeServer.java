@@ -382,6 +382,15 @@ public final class DatanodeServer implements AutoCloseable {
         }
     }
 
+    /** Includes missing disks. Empty until the volumes are open. */
+    public synchronized List<VolumeReport> failedDisks() {
+        return volumes == null
+                ? List.of()
+                : volumes.report().getVolumesList().stream()
+                        .filter(VolumeReport::getFailed)
+                        .toList();
+    }
+
     /** The console listens on this datanode's host unless {@code hdds.datanode.http-address} is set. */
     private InetSocketAddress consoleAddress(Settings values) {
         InetSocketAddress configured = values.get(DatanodeSettings.HTTP_ADDRESS);

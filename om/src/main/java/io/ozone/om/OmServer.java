@@ -631,6 +631,10 @@ public final class OmServer implements AutoCloseable {
                 "ozone.om.members.unlisted",
                 "Shows the number of members of the OM group that this OM's settings do not list.",
                 () -> members.unlisted().size());
+        metrics.gauge(
+                "ozone.om.members.missing",
+                "Shows the number of OMs in this OM's settings that are not members of the group.",
+                () -> members.countMissing());
         HttpConsole started = new HttpConsole("Ozone Manager", settings, OmSettings.ALL, metrics)
                 .readiness(this::notReady)
                 .securedBy(security)

@@ -126,7 +126,8 @@ class OmGroupTest {
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> page("/ready").startsWith("ready"));
         assertThat(page("/ready")).contains("'ozone admin om decommission --nodeid om2'", "Only 2 of the 3 OMs");
-        assertThat(page("/prom")).contains("ozone_om_members 3", "ozone_om_members_unlisted 1");
+        assertThat(page("/prom"))
+                .contains("ozone_om_members 3", "ozone_om_members_unlisted 1", "ozone_om_members_missing 1");
     }
 
     private String page(String path) throws IOException {

@@ -34,6 +34,16 @@ public final class GroupMembers {
         return service + " group: " + (addresses.isEmpty() ? "not known yet" : addresses);
     }
 
+    /** Empty unless this peer is a member with a leader, because its list may be outdated otherwise. */
+    public List<Peer> current() {
+        return node.isMember() && node.leaderId().isPresent() ? List.copyOf(node.peers()) : List.of();
+    }
+
+    /** The number of peers in the settings that are not in the group. */
+    public long countMissing() {
+        return Math.max(0, listedCount - node.peers().stream().filter(isListed).count());
+    }
+
     public List<Peer> unlisted() {
         return node.peers().stream().filter(isListed.negate()).toList();
     }
@@ -46,7 +56,7 @@ public final class GroupMembers {
         List<String> warnings = new ArrayList<>();
         unlisted()
                 .forEach(member -> warnings.add(new UnlistedMember(service, member.id(), member.address()).warning()));
-        long joined = node.peers().stream().filter(isListed).count();
+        long joined = listedCount - countMissing();
         if (joined < listedCount) {
             warnings.add(
                     "Only %d of the %d %ss in the settings %s in the group. Start the others, or take them out of the settings"

@@ -16,6 +16,8 @@ import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Supplier;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
@@ -38,10 +40,11 @@ final class RaftStart {
     }
 
     static <C extends MessageLite, R extends MessageLite> RaftNode<C, R> start(
-            RaftOptions options,
+            RaftOptions given,
             Replica<C, R, ReplicatedStore> replica,
             ReplicatedStoreOptions storeOptions,
             LeaderListener listener) {
+        RaftOptions options = withStoredSize(given);
         String id = options.self().id();
         try {
             PrivateDirectories.createMissing(options.raftDirectory());
@@ -85,6 +88,24 @@ final class RaftStart {
                     ErrorCode.IO_ERROR,
                     "cannot start Raft peer %s in %s: %s".formatted(id, options.raftDirectory(), IoReason.of(e)),
                     e);
+        }
+    }
+
+    /** Settings that list one peer remove no member, and only a peer that is really alone may ignore leases. */
+    static RaftOptions withStoredSize(RaftOptions options) {
+        Path file =
+                options.raftDirectory().resolve(options.groupId().toString()).resolve("current/raft-meta.conf");
+        if (!options.isSinglePeer() || Files.notExists(file)) {
+            return options;
+        }
+        try {
+            RaftConfigurationProto group =
+                    LogEntryProto.parseFrom(Files.readAllBytes(file)).getConfigurationEntry();
+            int size = Math.max(group.getPeersCount(), group.getOldPeersCount());
+            return size > 1 ? options.withGroupSize(size) : options;
+        } catch (IOException e) {
+            log.warn("cannot read {}, so this peer assumes that it is not alone", file, e);
+            return options.withGroupSize(2);
         }
     }
 

@@ -398,6 +398,10 @@ public final class ScmServer implements AutoCloseable {
                 "ozone.scm.members.unlisted",
                 "Shows the number of members of the SCM group that this SCM's settings do not list.",
                 () -> members.unlisted().size());
+        metrics.gauge(
+                "ozone.scm.members.missing",
+                "Shows the number of SCMs in this SCM's settings that are not members of the group.",
+                () -> members.countMissing());
         HttpConsole page = new HttpConsole("Storage Container Manager", settings, ScmSettings.ALL, metrics)
                 .readiness(this::notReady)
                 .securedBy(security.own())

@@ -1,8 +1,12 @@
 package io.ozone.cluster.node;
 
+import io.ozone.common.error.ErrorCode;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Decides what a peer without an SCM does. It can't tell by itself whether the cluster is new or it has lost its disks.
@@ -14,7 +18,15 @@ final class Founding {
     /** What asking another peer has shown. */
     sealed interface Answer {}
 
-    record Report(Peers peers, boolean isEmpty) implements Answer {}
+    /**
+     * @param members the hosts in the SCM group; none while the sender is in no group with a leader; absent from an
+     *     earlier release
+     */
+    record Report(Peers peers, boolean isEmpty, Optional<List<String>> members) implements Answer {
+        Report(Peers peers, boolean isEmpty) {
+            this(peers, isEmpty, Optional.empty());
+        }
+    }
 
     /** @param reason follows the peer's name in a sentence */
     record Silence(String reason) implements Answer {}
@@ -59,5 +71,32 @@ final class Founding {
         return self.equals(peers.first())
                 ? new Decision(Step.FOUND, "")
                 : new Decision(Step.WAIT, peers.first() + " to found the cluster");
+    }
+
+    /**
+     * Only a peer that is no member yet may create its data directories. A member's disks may just not be mounted.
+     *
+     * @return what to wait for; empty when the peer may create them
+     * @throws io.ozone.common.error.OzoneException CONFIGURATION when the peer is a member
+     */
+    static Optional<String> checkCreation(List<Path> missing, Peers peers, String self, Map<String, Answer> answers) {
+        List<List<String>> groups = answers.values().stream()
+                .flatMap(answer -> answer instanceof Report report && !report.isEmpty()
+                        ? report.members().stream()
+                        : Stream.empty())
+                .toList();
+        if (groups.stream().anyMatch(members -> members.contains(self))) {
+            throw ErrorCode.CONFIGURATION.failure(
+                    "%s is a member of the cluster, but its directories %s are missing. Mount their disks, and start"
+                            + " again. Only if their data is lost or was deleted on purpose, create them as user %s",
+                    self, missing, System.getProperty("user.name"));
+        }
+        Decision decision = decide(peers, self, true, answers);
+        if (decision.step() == Step.WAIT) {
+            return Optional.of(decision.awaited());
+        }
+        return !groups.isEmpty() && groups.stream().allMatch(List::isEmpty)
+                ? Optional.of("SCM's leader, before it creates the missing directories " + missing)
+                : Optional.empty();
     }
 }

@@ -23,7 +23,9 @@ import io.ozone.server.Metrics;
 import io.ozone.server.OpenParts;
 import io.ozone.server.ServerSettings;
 import io.ozone.server.security.ClusterSecret;
+import io.ozone.wire.scm.VolumeReport;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -37,6 +39,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -99,6 +102,7 @@ public final class Node implements AutoCloseable {
 
     private final List<GroupMembers> groups = new CopyOnWriteArrayList<>();
     private volatile @Nullable String host;
+    private volatile Supplier<List<VolumeReport>> failedDisks = List::of;
     private volatile boolean up;
     private volatile boolean closed;
     /** Whether the parts were closed; guarded by them. */
@@ -123,19 +127,38 @@ public final class Node implements AutoCloseable {
 
     private Addresses startAll(Settings given) {
         Settings common = NodeSettings.withDefaults(given, peers);
+        // The lock creates directories, which the next start would take for empty disks.
+        boolean isAbsent = lacksDirectories();
+        if (!isAbsent) {
+            keep(directories.lock());
+        }
         PeerReports reports = begin(common);
 
-        boolean isNew = directories.beginStart();
         String self = findSelf();
         Settings settings = NodeSettings.of(
                 common, peers, self, directories, options.administrator().map(FirstAdministrator::accessKey));
-        NodeFiles.writeSettings(directories, settings);
         host = self;
         progress.waitsFor("its peers");
+        if (isAbsent) {
+            progress.until(() -> peers.has(self) && lacksDirectories()
+                    ? Founding.checkCreation(directories.missing(), peers, self, askPeers(self, reports))
+                    : Optional.empty());
+            // Disks that were mounted meanwhile have not been checked.
+            keep(NodeDirectories.of(directories.data(), Optional.of(directories.metadata()))
+                    .lock());
+        }
+        boolean isNew = directories.beginStart();
+        // A start that addGroup refuses must leave the settings for commands as they were.
+        if (peers.hosts().size() > 1) {
+            NodeFiles.writeSettings(directories, settings);
+        }
 
         boolean isPeer = peers.has(self);
         if (isPeer) {
             startScm(settings, self, reports);
+        }
+        if (peers.hosts().size() == 1) {
+            NodeFiles.writeSettings(directories, settings);
         }
         CompletableFuture<Void> om = CompletableFuture.runAsync(isPeer ? () -> startOm(settings) : () -> {}, threads);
         CompletableFuture<Void> datanode = CompletableFuture.runAsync(() -> startDatanode(settings), threads);
@@ -162,6 +185,7 @@ public final class Node implements AutoCloseable {
     /** For a separate daemon: only founds or joins, with the SCMs of the settings as peers. */
     public ScmServer startOnlyScm(Settings settings) {
         return untilClosed(() -> {
+            keep(directories.lock());
             PeerReports reports = begin(settings);
             String self = options.host().orElseThrow();
             host = self;
@@ -184,6 +208,13 @@ public final class Node implements AutoCloseable {
         return List.copyOf(groups);
     }
 
+    /** Names each disk that the node runs without. */
+    public List<String> diskWarnings() {
+        return failedDisks.get().stream()
+                .map(disk -> "This node runs without the disk %s: %s".formatted(disk.getPath(), disk.getReason()))
+                .toList();
+    }
+
     /** Recon only reads, so the node serves without it if it can't start. */
     public void startRecon(Addresses addresses) {
         try {
@@ -196,7 +227,6 @@ public final class Node implements AutoCloseable {
     }
 
     private PeerReports begin(Settings settings) {
-        keep(directories.lock());
         ScheduledFuture<?> unused = threads.scheduleWithFixedDelay(
                 () -> {
                     if (!up) {
@@ -211,16 +241,46 @@ public final class Node implements AutoCloseable {
         Settings plain = settings.with(ServerSettings.HTTP_POLICY, HttpPolicy.HTTP_ONLY);
         keep(new HttpConsole("Node", plain, NodeSettings.ALL, keep(new Metrics())))
                 .readiness(this::findObstacle)
-                .remarks(() ->
-                        groups.stream().flatMap(group -> group.lines().stream()).toList())
+                .remarks(() -> Stream.concat(
+                                groups.stream().flatMap(group -> group.lines().stream()), diskWarnings().stream())
+                        .toList())
                 .routeWithoutLogin(PeerReports.PATH, query -> {
                     String self = host;
                     return self == null
                             ? ConsoleResponse.text(503, "This node does not know its name yet\n")
-                            : reports.answer(query, self, new Report(peers, directories.isEmpty()));
+                            : reports.answer(
+                                    query, self, new Report(peers, directories.isEmpty(), Optional.of(scmHosts())));
                 })
                 .start(NodeSettings.HTTP_ADDRESS.name(), settings.get(NodeSettings.HTTP_ADDRESS));
         return reports;
+    }
+
+    private boolean lacksDirectories() {
+        return !directories.missing().isEmpty() && directories.isEmpty();
+    }
+
+    private Map<String, Founding.Answer> askPeers(String self, PeerReports reports) {
+        return peers.without(self).stream().collect(Collectors.toMap(peer -> peer, reports::ask));
+    }
+
+    /** SCM starts first. */
+    private List<String> scmHosts() {
+        return groups.stream()
+                .limit(1)
+                .flatMap(group -> group.current().stream())
+                .map(member -> Peers.host("A member", member.address().replaceFirst(":\\d+$", "")))
+                .toList();
+    }
+
+    /** A single peer has other defaults, which a larger group must not get. */
+    private void addGroup(GroupMembers group) {
+        if (peers.hosts().size() == 1 && !group.unlisted().isEmpty()) {
+            throw ErrorCode.CONFIGURATION.failure(
+                    "%s is listed as the only peer, but there are more members (%s). List all peers again, and remove"
+                            + " the other members first; see docs/operating/membership.md",
+                    peers, group.summary());
+        }
+        groups.add(group);
     }
 
     private Optional<String> findObstacle() {
@@ -254,7 +314,7 @@ public final class Node implements AutoCloseable {
         ScmServer scm = keep(ScmServer.start(settings, onFailure));
         handOvers.add(scm.node()::handOver);
         obstacles.add(scm::findOutsideGroup);
-        groups.add(scm.members());
+        addGroup(scm.members());
         progress.until(() -> scm.findOutsideGroup()
                 .map(reason ->
                         "its SCM: %s (%s)".formatted(reason, scm.members().summary())));
@@ -263,11 +323,7 @@ public final class Node implements AutoCloseable {
 
     /** @return what to wait for before the next attempt; empty when SCM is initialised */
     private Optional<String> foundOrJoin(Settings settings, String self, PeerReports reports) {
-        Decision decision = Founding.decide(
-                peers,
-                self,
-                directories.isEmpty(),
-                peers.without(self).stream().collect(Collectors.toMap(peer -> peer, reports::ask)));
+        Decision decision = Founding.decide(peers, self, directories.isEmpty(), askPeers(self, reports));
         if (decision.step() == Step.WAIT) {
             return Optional.of(decision.awaited());
         }
@@ -289,7 +345,7 @@ public final class Node implements AutoCloseable {
         om.serveLocally();
         handOvers.add(om::handOver);
         obstacles.add(om::notReady);
-        groups.add(om.members());
+        addGroup(om.members());
         progress.until(() -> om.notReady()
                 .map(reason -> "its OM: %s (%s)".formatted(reason, om.members().summary())));
     }
@@ -297,6 +353,7 @@ public final class Node implements AutoCloseable {
     private void startDatanode(Settings settings) {
         DatanodeServer datanode = keep(progress.repeat("SCM's leader", () -> DatanodeServer.start(settings)));
         datanode.serveLocally();
+        failedDisks = datanode::failedDisks;
         handOvers.add(datanode::handOver);
         Supplier<Optional<String>> obstacle = () -> datanode.findUnreadiness().map(reason -> "its datanode " + reason);
         obstacles.add(obstacle);

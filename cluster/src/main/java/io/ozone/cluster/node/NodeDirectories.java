@@ -15,6 +15,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A node's directories. They have the layout of separate daemons that share {@code ozone.metadata.dirs}.
@@ -57,6 +58,17 @@ public record NodeDirectories(Path metadata, List<Path> data) {
         NodeDirectories directories = new NodeDirectories(metadata, data);
         directories.requireMetadataForData();
         return directories;
+    }
+
+    /** Unlike {@link #of}, accepts that only some of the disks are mounted yet. */
+    public static boolean hasMetadata(List<Path> data, Optional<Path> ownMetadata) {
+        return Stream.concat(ownMetadata.stream(), data.stream().map(directory -> directory.resolve(METADATA)))
+                .anyMatch(directory -> hasFiles(directory, OF_NO_CLUSTER));
+    }
+
+    /** The data directories that don't exist. */
+    List<Path> missing() {
+        return data.stream().filter(Files::notExists).toList();
     }
 
     private static Path absolute(Path path) {

@@ -35,13 +35,14 @@ record PeerReports(ClusterSecret secret, int port) {
     private static final int TIMEOUT_MILLIS = 2_000;
     private static final int LARGEST_REPORT_BYTES = 8 << 10;
 
-    /** The lines of a report are: the sender, its peers, whether it is empty, and the HMAC. */
+    /** The lines of a report are: the sender, its peers, whether it is empty, the members, and the HMAC. */
     ConsoleResponse answer(HttpConsole.Query query, String self, Report report) {
         String challenge = query.parameter("challenge").orElse("");
         if (!isSame(query.parameter("proof").orElse(""), proof(QUESTION, challenge, ""))) {
             return ConsoleResponse.text(HttpURLConnection.HTTP_FORBIDDEN, "This page is for the cluster's nodes\n");
         }
-        String text = String.join("\n", self, report.peers().toString(), report.isEmpty() ? EMPTY : "used") + "\n";
+        String text = String.join("\n", self, report.peers().toString(), report.isEmpty() ? EMPTY : "used") + "\n"
+                + report.members().map(hosts -> String.join(",", hosts) + "\n").orElse("");
         return ConsoleResponse.text(text + proof(REPORT, challenge, text));
     }
 
@@ -86,7 +87,12 @@ record PeerReports(ClusterSecret secret, int port) {
         List<String> lines = text.lines().toList();
         return lines.get(0).equals(peer)
                 ? new Report(
-                        Peers.of(List.of(lines.get(1).split(","))), lines.get(2).equals(EMPTY))
+                        Peers.of(List.of(lines.get(1).split(","))),
+                        lines.get(2).equals(EMPTY),
+                        lines.stream()
+                                .skip(3)
+                                .findFirst()
+                                .map(hosts -> hosts.isEmpty() ? List.of() : List.of(hosts.split(","))))
                 : new Silence("calls itself " + lines.get(0) + "; correct its address or its --host");
     }
 

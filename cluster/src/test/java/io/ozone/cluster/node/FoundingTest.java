@@ -8,8 +8,10 @@ import io.ozone.cluster.node.Founding.Decision;
 import io.ozone.cluster.node.Founding.Report;
 import io.ozone.cluster.node.Founding.Silence;
 import io.ozone.cluster.node.Founding.Step;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -66,5 +68,20 @@ class FoundingTest {
     void addressesArePeersToo() {
         assertThat(peers("[2001:DB8::1],192.0.2.1,my_host.example.com,").hosts())
                 .containsExactly("192.0.2.1", "2001:db8::1", "my_host.example.com");
+    }
+
+    @Test
+    void onlyAPeerThatIsKnownToBeNoMemberCreatesItsDirectories() {
+        assertThat(creationWithMembers("a", "b")).isEmpty();
+        assertThat(creationWithMembers()).isPresent();
+        assertThatThrownBy(() -> creationWithMembers("a", "b", "c")).hasMessageContaining("c is a member");
+    }
+
+    private static Optional<String> creationWithMembers(String... members) {
+        return Founding.checkCreation(
+                List.of(Path.of("/disk")),
+                PEERS,
+                "c",
+                Map.of("a", new Report(PEERS, false, Optional.of(List.of(members)))));
     }
 }

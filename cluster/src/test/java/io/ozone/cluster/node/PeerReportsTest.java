@@ -13,6 +13,7 @@ import io.ozone.server.Metrics;
 import io.ozone.server.security.ClusterSecret;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -38,7 +39,10 @@ class PeerReportsTest {
 
     @Test
     void aReportArrivesAsItWasGiven() {
-        for (Report report : List.of(EMPTY, new Report(EMPTY.peers(), false))) {
+        for (Report report : List.of(
+                EMPTY,
+                new Report(EMPTY.peers(), false, Optional.of(List.of())),
+                new Report(EMPTY.peers(), false, Optional.of(List.of("b", "::1"))))) {
             console.route(PeerReports.PATH, query -> reports.answer(query, HOST, report));
             assertThat(reports.ask(HOST)).isEqualTo(report);
         }

@@ -235,13 +235,24 @@ final class NodeIT {
                         || health.getValue().get("count").asInt() == 0);
     }
 
-    private void replace(NamedHost node, S3Load load) {
+    private void replace(NamedHost node, S3Load load) throws IOException {
         node.kill();
         node.wipe();
         load.awaitProgress();
         start(node);
+        node.awaitEnd();
+        assertThat(node.output()).contains("are missing");
+        assertThat(node.home().resolve("disk1")).doesNotExist();
+
+        createDisks(node);
+        start(node);
         awaitReady(node);
         load.awaitProgress();
+    }
+
+    private static void createDisks(NamedHost node) throws IOException {
+        Files.createDirectories(node.home().resolve("disk1"));
+        Files.createDirectories(node.home().resolve("disk2"));
     }
 
     @Test
@@ -262,8 +273,13 @@ final class NodeIT {
             load.readBack(a);
             load.writeAgain(c);
 
-            // The manual's steps, on one host.
             b.stop();
+            peers = "b";
+            start(b);
+            b.awaitEnd();
+            assertThat(b.output()).contains("b is listed as the only peer");
+
+            // The manual's steps, on one host.
             environment.put("OZONE_CONF_DIR", metadata(b).resolve("conf").toString());
             Stream.of("scm", "om", "datanode", "s3g").forEach(daemon -> b.start(ozone(daemon), environment));
             Stream.of(9874, 9882, 19878).forEach(console -> b.awaitOk(console, "/ready"));
@@ -341,6 +357,7 @@ final class NodeIT {
         awaitReady(a, b, c);
         c.kill();
         Path old = Files.move(c.home(), directory.resolve("unmounted"));
+        createDisks(c);
         start(c);
         awaitReady(c);
         c.kill();

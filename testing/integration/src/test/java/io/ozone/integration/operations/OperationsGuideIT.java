@@ -146,7 +146,7 @@ final class OperationsGuideIT {
     }
 
     private void aDeadNodeIsReplaced() {
-        on("host3", "kill -9 $(cat /data/run/*.pid); rm -rf /data/run /data/metadata");
+        on("host3", "kill -9 $(cat /data/run/*.pid); rm -rf /data/run /data/metadata; mkdir /data/metadata");
         awaitRole("om", "host3", "UNREACHABLE");
         awaitRole("scm", "host3", "UNREACHABLE");
         readAll();

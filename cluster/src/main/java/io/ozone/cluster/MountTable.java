@@ -1,0 +1,66 @@
+package io.ozone.cluster;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Compares the file systems that a host should mount with those that it has mounted. Both files are in fstab format. */
+record MountTable(Path expected, Path mounted) {
+    static final MountTable OF_HOST = new MountTable(Path.of("/etc/fstab"), Path.of("/proc/self/mounts"));
+
+    private static final Logger LOG = LoggerFactory.getLogger(MountTable.class);
+    private static final Pattern FIELD = Pattern.compile("^\\s*[^#\\s]\\S*\\s+(/\\S+)\\s+(?!swap\\s)");
+    private static final Pattern ESCAPE = Pattern.compile("\\\\([0-7]{3})");
+    private static final int MOST_LINKS = 40;
+
+    /** Describes the first disk that is not mounted. A host without these files expects none. */
+    Optional<String> findUnmounted(List<Path> directories) {
+        try {
+            for (Path directory : directories) {
+                String real = resolve(directory.toAbsolutePath(), MOST_LINKS) + "/";
+                for (String listed : mountPoints(expected)) {
+                    String point = resolve(Path.of(listed), MOST_LINKS).toString();
+                    if (real.startsWith(point + "/") && !mountPoints(mounted).contains(point)) {
+                        return Optional.of("the disk of %s: %s lists %s, which is not mounted"
+                                .formatted(directory, expected, listed));
+                    }
+                }
+            }
+        } catch (IOException | InvalidPathException e) {
+            LOG.debug("The mounts of this host are not known", e);
+        }
+        return Optional.empty();
+    }
+
+    /** Leaves out the root, which is always there. */
+    private static List<String> mountPoints(Path table) throws IOException {
+        return new String(Files.readAllBytes(table), StandardCharsets.UTF_8)
+                .lines()
+                .map(FIELD::matcher)
+                .filter(Matcher::find)
+                .map(line -> ESCAPE.matcher(line.group(1))
+                        .replaceAll(code ->
+                                Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 8)))))
+                .toList();
+    }
+
+    /** Unlike {@link Path#toRealPath}, also follows a link to a disk that is away. */
+    private static Path resolve(Path path, int linksLeft) throws IOException {
+        Path parent = path.getParent();
+        if (parent == null || linksLeft == 0) {
+            return path;
+        }
+        Path real = resolve(parent, linksLeft).resolve(path.getFileName()).normalize();
+        return Files.isSymbolicLink(real)
+                ? resolve(real.resolveSibling(Files.readSymbolicLink(real)), linksLeft - 1)
+                : real;
+    }
+}

@@ -1,0 +1,30 @@
+package io.ozone.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MountTableTest {
+    @Test
+    void aListedDiskIsMissingUntilItIsMounted(@TempDir Path root) throws IOException {
+        MountTable table = new MountTable(root.resolve("fstab"), root.resolve("mounts"));
+        Path data = Path.of("/disk 1/ozone");
+        Path link = Files.createSymbolicLink(root.resolve("link"), data);
+        assertThat(table.findUnmounted(List.of(data))).isEmpty();
+
+        Files.writeString(table.expected(), "a / xfs rw\n#b /old xfs rw\n\nc\t/disk\\0401/ xfs nofail 0 0\n");
+        Files.writeString(table.mounted(), "");
+        assertThat(table.findUnmounted(List.of(data))).isPresent();
+        assertThat(table.findUnmounted(List.of(link))).isPresent();
+        assertThat(table.findUnmounted(List.of(Path.of("/old"), Path.of("/disk 10"))))
+                .isEmpty();
+
+        Files.writeString(table.mounted(), "c /disk\\0401 xfs rw 0 0\n");
+        assertThat(table.findUnmounted(List.of(data, link))).isEmpty();
+    }
+}
