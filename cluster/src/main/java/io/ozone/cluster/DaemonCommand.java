@@ -189,7 +189,7 @@ abstract class DaemonCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** systemd does not wait for disks with "nofail". A disk that the daemon can do without may have failed for good. */
+    /** systemd does not wait for disks with "nofail". The wait for a spare disk ends, as it may have failed. */
     private void awaitDisks(Settings settings) throws InterruptedException {
         Thread onSignal = new Thread(this::reportSignal, "stop");
         Runtime.getRuntime().addShutdownHook(onSignal);

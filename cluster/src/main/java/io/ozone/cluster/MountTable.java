@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Compares the file systems that a host should mount with those that it has mounted. Both files are in fstab format. */
+/** Compares the file systems that a host should mount with those that it has mounted. Both in fstab format. */
 record MountTable(Path expected, Path mounted) {
     static final MountTable OF_HOST = new MountTable(Path.of("/etc/fstab"), Path.of("/proc/self/mounts"));
 
