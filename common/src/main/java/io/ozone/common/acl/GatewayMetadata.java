@@ -9,7 +9,7 @@ public final class GatewayMetadata {
     public static final String ACL = "ozone-acl";
     public static final String OWNER = "ozone-owner";
 
-    /** OM's record that the ACL is not from the bucket's owner. The value is the bucket's owner at that time. */
+    /** OM's record that the ACL is not from the bucket's owner. It names the content and that owner at the time. */
     public static final String GUEST_OF = "ozone-acl-guest-of";
 
     public static final Set<String> NAMES = Set.of(ACL, OWNER, GUEST_OF);

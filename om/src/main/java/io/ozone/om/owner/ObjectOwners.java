@@ -21,9 +21,24 @@ public final class ObjectOwners {
     public static boolean isOutdated(Bucket bucket, Key key) {
         String owner = namedOwner(key);
         boolean reopened = key.getReopenedId() != 0;
+        String guest = value(key, GUEST_OF);
+        if (!guest.isEmpty() && !guest.equals(guestRecord(key, hostOf(key)))) {
+            return true;
+        }
         return owner.equals(bucket.getOwner())
-                ? reopened && (!value(key, GUEST_OF).isEmpty() || hasUnknownWriter(bucket, key))
+                ? reopened && hasUnknownWriter(bucket, key)
                 : reopened || !owner.equals(key.getOwner());
+    }
+
+    /** Binds a guest's ACL to the key's content. Each append, truncation and concatenation changes the number. */
+    static String guestRecord(Key key, String host) {
+        return key.getReopenedId() + " " + host;
+    }
+
+    /** The bucket's owner when a guest set the ACL; empty = no guest did. */
+    static String hostOf(Key key) {
+        String guest = value(key, GUEST_OF);
+        return guest.substring(guest.indexOf(' ') + 1);
     }
 
     static String ownerOf(Bucket bucket, Key key, boolean hasAcls) {

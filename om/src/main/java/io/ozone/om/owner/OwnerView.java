@@ -85,7 +85,7 @@ public record OwnerView(boolean forGateway, boolean hasAcls) {
         if (!forGateway) {
             return shown;
         }
-        String host = value(key, GUEST_OF);
+        String host = ObjectOwners.hostOf(key);
         String owner = ObjectOwners.ownerOf(bucket, key, hasAcls);
         if (!host.isEmpty() && !host.equals(bucket.getOwner())) {
             shown = with(shown, ACL, S3Acls.without(value(shown, ACL), host));
@@ -102,7 +102,8 @@ public record OwnerView(boolean forGateway, boolean hasAcls) {
     }
 
     private Key withoutRecords(Key key) {
-        return with(hasAcls && !forGateway ? with(key, OWNER, "") : key, GUEST_OF, "");
+        boolean hidesOwner = (hasAcls && !forGateway) || value(key, OWNER).equals(key.getOwner());
+        return with(hidesOwner ? with(key, OWNER, "") : key, GUEST_OF, "");
     }
 
     private static Bucket withoutRecords(Bucket bucket) {

@@ -113,18 +113,18 @@ public final class Revocations {
         boolean passed =
                 ObjectOwners.isOutdated(bucket, key) || (byOwner && ObjectOwners.hasUnknownWriter(bucket, key));
         boolean ownersAcl = byOwner && (passed || ObjectOwners.namedOwner(key).equals(bucket.getOwner()));
-        // On a file that was reopened, a guest's ACL would be void at once.
-        String host = ownersAcl || key.getReopenedId() != 0 ? "" : bucket.getOwner();
-        String formerHost = value(key, GUEST_OF);
+        String guest = ownersAcl ? "" : ObjectOwners.guestRecord(key, bucket.getOwner());
+        String formerGuest = value(key, GUEST_OF);
         List<OmCommand> commands = new ArrayList<>();
-        if (passed || !(formerHost.isEmpty() || formerHost.equals(host))) {
+        if (passed || !(formerGuest.isEmpty() || formerGuest.equals(guest))) {
             commands.add(setting(cause, set, ACL, ""));
         }
-        if (passed) {
+        if (passed
+                || (ownersAcl && Directories.areIn(bucket) && value(key, OWNER).isEmpty())) {
             commands.add(setting(cause, set, OWNER, bucket.getOwner()));
         }
-        if (!formerHost.equals(host)) {
-            commands.add(setting(cause, set, GUEST_OF, host));
+        if (!formerGuest.equals(guest)) {
+            commands.add(setting(cause, set, GUEST_OF, guest));
         }
         return commands;
     }

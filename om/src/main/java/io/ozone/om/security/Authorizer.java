@@ -107,13 +107,12 @@ public final class Authorizer {
     public OmCommand checkRights(Subject subject, Reader rows, OmCommand command) {
         Rule rule = rule(command);
         if (options.administrators().include(subject)) {
+            checkLinkChange(rows, command);
             return command;
         }
         Decision decision = check(subject, rows, rule, inside(command));
         GatewayFields.refuse(rows, inside(command));
-        if (command.hasSetBucketProperty()) {
-            linkCheck(rows, inside(command)).requireMayChange(subject);
-        }
+        checkLinkChange(rows, command);
         if (decision.allowsOnlyOwn()) {
             return command.toBuilder()
                     .setSetAttributes(command.getSetAttributes().toBuilder().setOnlyOwn(true))
@@ -169,6 +168,12 @@ public final class Authorizer {
         return linkCheck(rows, inside(query))
                 .requireExposed()
                 .thenApply(id -> query.toBuilder().setBucketId(id).build());
+    }
+
+    private void checkLinkChange(Reader rows, OmCommand command) {
+        if (command.hasSetBucketProperty()) {
+            linkCheck(rows, inside(command)).requireChangeable();
+        }
     }
 
     private LinkCheck linkCheck(Reader rows, Message message) {

@@ -6,6 +6,7 @@ import io.ozone.common.acl.GatewayMetadata;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Reader;
 import io.ozone.om.owner.ObjectOwners;
+import io.ozone.om.owner.WriteRecords;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
@@ -55,7 +56,9 @@ final class GatewayFields {
                                 Rows.key(
                                         Demand.text(command, "volume"),
                                         Demand.text(command, "bucket"),
-                                        Demand.text(command, "key")))
+                                        command instanceof CommitKeyCommand commit
+                                                ? WriteRecords.targetOf(stored, commit)
+                                                : Demand.text(command, "key")))
                         .filter(key -> key.getMetadataList().contains(entry))
                         .filter(key -> !ObjectOwners.isOutdated(
                                 Namespace.bucket(

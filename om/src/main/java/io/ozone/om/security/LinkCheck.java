@@ -7,8 +7,6 @@ import io.ozone.om.state.BucketLinks;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.RememberedRows;
-import io.ozone.wire.om.AclEntry;
-import io.ozone.wire.om.AclType;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.BucketName;
 import io.ozone.wire.om.Volume;
@@ -44,20 +42,22 @@ final class LinkCheck {
     CompletableFuture<Long> requireExposed() {
         Bucket bucket = bucket();
         Set<String> grantors = new HashSet<>();
+        Bucket outer = named;
         for (Bucket link = named; link.hasSource(); ) {
             Bucket source = Namespace.bucketOrLink(
                     rows, link.getSource().getVolume(), link.getSource().getBucket());
             if (source.getObjectId() > link.getObjectId() && !isExpected(link, source)) {
                 throw refusal("another user has created its source since");
             }
-            grantors.addAll(grantorsOf(link));
+            grantorOf(link, outer).ifPresent(grantors::add);
+            outer = link;
             link = source;
         }
         CompletableFuture<Long> checked = CompletableFuture.completedFuture(bucket.getObjectId());
         for (String user : grantors) {
             checked = checked.thenCombine(options.groups().of(user), (id, groups) -> {
                 if (!mayExpose(new Subject(user, groups), bucket)) {
-                    throw refusal("the creator of a link on the way may lack 'write_acl' on the bucket");
+                    throw refusal("the creator of a link on the way lacks 'write_acl' on the bucket");
                 }
                 return id;
             });
@@ -66,12 +66,12 @@ final class LinkCheck {
     }
 
     /** A change of a link without a recorded origin hides who has created the link. */
-    void requireMayChange(Subject subject) {
-        if (named.hasSource() && BucketOrigin.of(named).isEmpty() && !mayExpose(subject, bucket())) {
+    void requireChangeable() {
+        if (named.hasSource() && BucketOrigin.of(named).isEmpty()) {
             throw new Refusal(
-                    ErrorCode.PERMISSION_DENIED,
-                    subject + " needs 'write_acl' on the bucket to change its link " + address()
-                            + ". Delete the link and create it again");
+                    ErrorCode.INVALID_BUCKET_STATE,
+                    "The link " + address() + " is from an earlier release and can't be changed. Check which bucket"
+                            + " it leads to, then delete the link and create it again");
         }
     }
 
@@ -82,10 +82,8 @@ final class LinkCheck {
 
     private boolean isExpected(Bucket link, Bucket source) {
         Volume volume = Namespace.volume(rows, source.getVolume());
-        BucketOrigin made = BucketOrigin.of(source).orElseGet(() -> {
-            String owner = source.hasSource() ? creatorOf(source).orElse("") : source.getOwner();
-            return new BucketOrigin(owner, false, owner, volume.getOwner(), "");
-        });
+        BucketOrigin made = BucketOrigin.of(source)
+                .orElseGet(() -> new BucketOrigin(source.getOwner(), false, source.getOwner(), volume.getOwner(), ""));
         String user = made.createdFor();
         return BucketOrigin.of(link)
                 .map(origin -> origin.sourceOwner().isEmpty()
@@ -95,38 +93,24 @@ final class LinkCheck {
                         || (user.equals(made.volumeOwner()) && volume.getObjectId() < link.getObjectId()));
     }
 
-    /** Without a record, the owner is the creator until the link is changed. */
-    private static Optional<String> creatorOf(Bucket link) {
-        boolean unchanged = link.getModifiedMillis() == link.getCreatedMillis();
-        return BucketOrigin.of(link)
-                .map(BucketOrigin::creator)
-                .or(() -> unchanged ? Optional.of(link.getOwner()) : Optional.empty());
-    }
-
-    /** The users who need the right to expose the bucket: the creator, or all users who could be the creator. */
-    private Set<String> grantorsOf(Bucket link) {
+    /**
+     * The user who needs the right to expose the bucket; empty for an administrator's link. Without a record, the owner
+     * of an unchanged link counts. A link can be created for any owner, though, so inside a chain it counts only if an
+     * earlier release has built the chain on it.
+     *
+     * @param outer the link that leads to this one; for the first link, itself
+     */
+    private Optional<String> grantorOf(Bucket link, Bucket outer) {
         Optional<BucketOrigin> origin = BucketOrigin.of(link);
         if (origin.isPresent()) {
-            return origin.get().byAdministrator()
-                    ? Set.of()
-                    : Set.of(origin.get().creator());
+            return origin.filter(made -> !made.byAdministrator()).map(BucketOrigin::creator);
         }
-        // A link can also be created for another owner, so the owner of a link that was inserted later is not trusted.
-        if (creatorOf(link).isPresent() && link.getObjectId() <= named.getObjectId()) {
-            return Set.of(link.getOwner());
+        if (link.getModifiedMillis() != link.getCreatedMillis()
+                || link.getObjectId() > outer.getObjectId()
+                || BucketOrigin.of(outer).isPresent()) {
+            throw refusal("the creator of a link on the way is unknown");
         }
-        Volume volume = Namespace.volume(rows, link.getVolume());
-        Set<String> users = new HashSet<>(Set.of(volume.getOwner()));
-        creatorOf(link).ifPresent(users::add);
-        for (AclEntry entry : volume.getAclsList()) {
-            if (!entry.getDefaultScope() && Right.CREATE.isIn(entry.getRights())) {
-                if (entry.getType() != AclType.ACL_USER) {
-                    throw refusal("the creator of a link on the way is unknown");
-                }
-                users.add(entry.getName());
-            }
-        }
-        return users;
+        return Optional.of(link.getOwner());
     }
 
     private boolean mayExpose(Subject subject, Bucket bucket) {
@@ -150,8 +134,8 @@ final class LinkCheck {
         return new Refusal(
                 ErrorCode.BUCKET_NOT_FOUND,
                 "The link " + address() + " leads S3 clients to no bucket: " + reason
-                        + ". An administrator can delete the link, and link the bucket itself with 'ozone sh bucket"
-                        + " link'");
+                        + ". An administrator can check where the link ends, delete it, and link the bucket itself"
+                        + " with 'ozone sh bucket link'");
     }
 
     private String address() {

@@ -21,6 +21,7 @@ import io.ozone.om.tree.TreeTx;
 import io.ozone.raft.CommandLog;
 import io.ozone.wire.om.AclObject;
 import io.ozone.wire.om.Bucket;
+import io.ozone.wire.om.BucketConfigurationKind;
 import io.ozone.wire.om.ChangeAclCommand;
 import io.ozone.wire.om.CheckFileQuery;
 import io.ozone.wire.om.CreateKeyCommand;
@@ -109,7 +110,9 @@ final class StaleWrites {
         OmCommand command = withFence(withWriterOrder(withStart(admitted)));
         Write write = Write.of(node.store().reader(), command);
         if (write == null) {
-            return append(command);
+            return findBucketOfAclChange(command)
+                    .map(row -> locks.run(Map.of(node.term() + row, true), () -> append(command)))
+                    .orElseGet(() -> append(command));
         }
         Optional<Bucket> bucket = write.findBucket(node.store().reader());
         bucket.ifPresent(found -> deferDuringRestore(command, found));
@@ -130,6 +133,22 @@ final class StaleWrites {
                         tree.get(),
                         Stream.concat(Stream.of(write.key), write.vacates.stream()),
                         () -> submit(command, write, true));
+    }
+
+    /** A change of the owner rewrites the bucket's S3 ACL, and must not undo a concurrent change of that ACL. */
+    private static Optional<String> findBucketOfAclChange(OmCommand command) {
+        var set = command.getSetBucketProperty();
+        if (set.hasOwner()) {
+            return Optional.of(Rows.bucket(set.getVolume(), set.getBucket()));
+        }
+        var put = command.getPutBucketConfiguration();
+        if (put.getConfiguration().getKind() == BucketConfigurationKind.ACL) {
+            return Optional.of(Rows.bucket(put.getVolume(), put.getBucket()));
+        }
+        var delete = command.getDeleteBucketConfiguration();
+        return delete.getKind() == BucketConfigurationKind.ACL
+                ? Optional.of(Rows.bucket(delete.getVolume(), delete.getBucket()))
+                : Optional.empty();
     }
 
     /** The client repeats the call and so waits, while a refusal in the log would be final. */

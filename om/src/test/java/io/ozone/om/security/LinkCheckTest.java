@@ -103,8 +103,13 @@ class LinkCheckTest {
         link("admin", "alice", "bob", recorded);
         link("admin", "bob", S3, recorded);
         om.must(giving("alice", "carol"));
-        om.must(giving(S3, "dave"));
         assertLeadsTo("alice");
+        om.must(giving(S3, "dave"));
+        if (recorded) {
+            assertLeadsTo("alice");
+        } else {
+            assertRefused();
+        }
     }
 
     @Test
@@ -114,12 +119,41 @@ class LinkCheckTest {
         assertLeadsTo("alice");
     }
 
-    @Test
-    void aUserCannotHideWhoCreatedAnEarlierLink() {
+    @ParameterizedTest
+    @ValueSource(strings = {"bob", "admin"})
+    void nobodyCanHideWhoCreatedAnEarlierLink(String user) {
         link("bob", "alice", S3, false);
         assertThatThrownBy(() -> Authorizer.withAcls(options)
-                        .checkRights(new Subject("bob", List.of()), om.reader(), giving(S3, "alice")))
-                .hasMessageContaining("needs 'write_acl'");
+                        .checkRights(new Subject(user, List.of()), om.reader(), giving(S3, "alice")))
+                .hasMessageContaining("create it again");
+    }
+
+    @Test
+    void aChangedEarlierLinkStaysRefused() {
+        setAcl(AclObject.VOLUME_ACL, S3, "", "user:bob:c");
+        link("bob", "alice", S3, false);
+        om.must(giving(S3, "alice"));
+        assertRefused();
+        setAcl(AclObject.VOLUME_ACL, S3, "", "user:bob:l");
+        assertRefused();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anInsertedEarlierLinkStaysRefused(boolean linkedAgain) {
+        link("admin", "bob", S3, false);
+        // Bob could name Alice as the owner of his link.
+        link("alice", "alice", "bob", false);
+        assertRefused();
+        if (linkedAgain) {
+            delete(S3);
+            link("admin", "bob", S3, true);
+        } else {
+            OmCommand.Builder giving = OmCommand.newBuilder();
+            giving.getSetVolumePropertyBuilder().setVolume("bob").setOwner("alice");
+            om.must(giving.build());
+        }
+        assertRefused();
     }
 
     private AccessOptions withAdministrator(String user) {

@@ -2,6 +2,7 @@ package io.ozone.om.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.ozone.om.Commands;
 import io.ozone.om.HeldLog;
 import io.ozone.om.NoDatanodes;
@@ -10,6 +11,7 @@ import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
 import io.ozone.om.tree.TreeReader;
 import io.ozone.wire.om.AttributeChange;
+import io.ozone.wire.om.BucketConfigurationKind;
 import io.ozone.wire.om.BucketLayout;
 import io.ozone.wire.om.DeletePathCommand;
 import io.ozone.wire.om.FileCreation;
@@ -171,6 +173,33 @@ class WritesInFlightTest {
 
     private Optional<Key> find(String name) {
         return new TreeReader(replica.reader()).get(OmTables.KEYS, Rows.key(V, B, name));
+    }
+
+    @Test
+    void aChangeOfTheOwnerDoesNotBringBackARevokedGrant() {
+        replica.must(bucketAcl("READ all"));
+        OmCommand.Builder giving = OmCommand.newBuilder();
+        giving.getSetBucketPropertyBuilder().setVolume(V).setBucket(B).setOwner("successor");
+
+        var results = List.of(submitted(bucketAcl("READ user:dave")), submitted(giving.build()));
+        applyAll();
+
+        assertThat(results).allMatch(reply -> reply.join().getError().isEmpty());
+        var acl = replica.reader()
+                .get(OmTables.BUCKET_CONFIGURATIONS, Rows.bucketConfiguration(V, B, BucketConfigurationKind.ACL));
+        assertThat(acl.orElseThrow().getDocument().toStringUtf8()).isEqualTo("READ user:dave");
+    }
+
+    private OmCommand bucketAcl(String grants) {
+        OmCommand.Builder command = OmCommand.newBuilder();
+        command.getPutBucketConfigurationBuilder()
+                .setVolume(V)
+                .setBucket(B)
+                .setUser(replica.bucket(V, B).getOwner())
+                .getConfigurationBuilder()
+                .setKind(BucketConfigurationKind.ACL)
+                .setDocument(ByteString.copyFromUtf8(grants));
+        return command.build();
     }
 
     private long lengthOfPart() {

@@ -234,22 +234,19 @@ final class AuthorizationIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"chown-append", "append-chown"})
-    void aRewriteKeepsAWritersAclOnlyUntilTheFileChanges(String bucket) throws IOException {
+    void aGuestsAclOnAnAppendedFileEndsWithTheNextChange(String bucket) throws IOException {
         BucketFiles files = sharedFiles(bucket);
-        bob.putObject(
-                r -> r.bucket(bucket).key("file").grantRead("id=bob").grantWriteACP("id=bob"),
-                RequestBody.fromString("text"));
-        assertThat(ozone("alice", "sh key rewrite --replication 1 s3v/" + bucket + "/file"))
-                .isZero();
+        put(alice, bucket, "file", null);
+        append(files);
+        alice.putObjectAcl(r -> r.bucket(bucket).key("file").grantWriteACP("id=bob"));
+        bob.putObjectAcl(r -> r.bucket(bucket).key("file").grantFullControl("id=bob"));
         read(bob, bucket, "file");
         for (String step : List.of(bucket.split("-", -1))) {
             if (step.equals("chown")) {
                 files.attributes("file")
                         .change(AttributeChange.newBuilder().setOwner("alice").build());
             } else {
-                try (OutputStream appended = files.append("file")) {
-                    appended.write('x');
-                }
+                append(files);
             }
             assertBobHasNoRight(bucket, "file");
         }
@@ -332,6 +329,64 @@ final class AuthorizationIT {
         root.change(AttributeChange.newBuilder().setEnforced(false).build());
         assertBobHasNoRight(name, "file");
         assertThat(administrator.bucket("s3v", name).head("file").metadata()).isEmpty();
+    }
+
+    @Test
+    void anOverwriteWithTheOldMetadataKeepsOnlyTheOwnersAcl() throws IOException {
+        sharedFiles("copied");
+        put(bob, "copied", "guest", PUBLIC_READ);
+        put(alice, "copied", "own", PUBLIC_READ);
+        var bucket = administrator.as("alice").bucket("s3v", "copied");
+        for (String key : List.of("guest", "own")) {
+            bucket.put(
+                    key,
+                    ByteString.copyFromUtf8("secret"),
+                    PutOptions.DEFAULT.withMetadata(bucket.head(key).metadata()));
+        }
+        read(bob, "copied", "own");
+        assertBobHasNoRight("copied", "guest");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"public-log", "untouched"})
+    void enforcingModesRevokesNothing(String bucket) throws IOException {
+        BucketFiles files = sharedFiles(bucket);
+        if (bucket.equals("untouched")) {
+            put(bob, bucket, "file", null);
+        } else {
+            put(alice, bucket, "file", PUBLIC_READ);
+            append(files);
+        }
+        files.attributes("file")
+                .change(AttributeChange.newBuilder().setMode(0644).build());
+        files.attributes("")
+                .change(AttributeChange.newBuilder().setEnforced(true).build());
+        read(bob, bucket, "file");
+    }
+
+    @Test
+    void anUploadThatAnotherUserCompletesBelongsToTheBucketsOwner() {
+        bob.createBucket(r -> r.bucket("started"));
+        String id = bob.createMultipartUpload(
+                        r -> r.bucket("started").key("file").grantFullControl("id=bob"))
+                .uploadId();
+        assertThat(ozone("", "sh bucket update s3v/started --user alice")).isZero();
+        String etag = alice.uploadPart(
+                        r -> r.bucket("started").key("file").uploadId(id).partNumber(1),
+                        RequestBody.fromString("secret"))
+                .eTag();
+        alice.completeMultipartUpload(r -> r.bucket("started")
+                .key("file")
+                .uploadId(id)
+                .multipartUpload(m -> m.parts(p -> p.partNumber(1).eTag(etag))));
+        assertBobHasNoRight("started", "file");
+        read(alice, "started", "file");
+    }
+
+    private static void append(BucketFiles files) throws IOException {
+        try (OutputStream appended = files.append("file")) {
+            appended.write('x');
+        }
     }
 
     /** A bucket of Alice, to which Bob may write through S3. */
