@@ -77,6 +77,10 @@ final class RaftTuning {
         RaftServerConfigKeys.Rpc.setTimeoutMin(properties, TimeDuration.valueOf(shortest, TimeUnit.MILLISECONDS));
         RaftServerConfigKeys.Rpc.setTimeoutMax(
                 properties, TimeDuration.valueOf(shortest * 3 / 2, TimeUnit.MILLISECONDS));
+        // By default a leader that has lost its majority does not stand for ten seconds, although only its log may be
+        // long enough to win.
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
+                properties, RaftServerConfigKeys.Rpc.timeoutMax(properties));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(
                 properties, TimeDuration.valueOf(FIRST_ELECTION_MIN_MILLIS, TimeUnit.MILLISECONDS));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(

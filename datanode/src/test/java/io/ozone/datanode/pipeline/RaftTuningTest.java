@@ -25,6 +25,12 @@ class RaftTuningTest {
                 .isGreaterThan(TimeDuration.valueOf(365, TimeUnit.DAYS));
     }
 
+    @Test
+    void aLeaderThatHasLostItsMajorityStandsInTheNextElection() {
+        assertThat(RaftServerConfigKeys.LeaderElection.leaderStepDownWaitTime(properties))
+                .isLessThanOrEqualTo(RaftServerConfigKeys.Rpc.timeoutMax(properties));
+    }
+
     /** Ratis by itself may acknowledge entries that it has not written. */
     @Test
     void whatMembersReplyIsDurable() {
