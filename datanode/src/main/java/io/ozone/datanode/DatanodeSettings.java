@@ -212,12 +212,12 @@ public final class DatanodeSettings {
     public static final Setting<Long> LOG_KEPT_BYTES = Setting.size(
             "ozone.datanode.raft.log.kept.bytes",
             "2GB",
-            "A pipeline keeps at most this many bytes of log for a member that is down. A member that falls"
-                    + " further behind leaves the pipeline.");
+            "A pipeline keeps at most this many bytes of log for a member that is down, and as many bytes of"
+                    + " deleted blocks on each disk. A member that falls further behind leaves the pipeline.");
     public static final Setting<Duration> DEAD_NODE_INTERVAL = Setting.duration(
             "ozone.scm.dead.node.interval",
             "10m",
-            "A pipeline keeps the bytes of deleted blocks for this long for a member that is down and lacks them.");
+            "A pipeline keeps deleted blocks for at least this long for a member that is down and lacks them.");
 
     // Copies of containers
     public static final Setting<Integer> REPLICATION_PORT = Setting.integer(

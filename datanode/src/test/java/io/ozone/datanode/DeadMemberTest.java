@@ -34,6 +34,9 @@ import org.slf4j.LoggerFactory;
 
 @Tag("slow")
 class DeadMemberTest {
+    private static final Map<String, String> KEEPS_NOTHING =
+            Map.of("ozone.scm.dead.node.interval", "1ms", "ozone.datanode.raft.log.kept.bytes", "512KB");
+
     private static final int CHUNKS = 400;
 
     @TempDir
@@ -143,7 +146,7 @@ class DeadMemberTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void chunksThatADeadMemberLacksAreFreedAndItGetsNoZeros(boolean checksums) throws Exception {
-        try (Datanodes nodes = new Datanodes(directory, 3, Map.of("ozone.scm.dead.node.interval", "1ms"))) {
+        try (Datanodes nodes = new Datanodes(directory, 3, KEEPS_NOTHING)) {
             Pipeline pipeline = nodes.pipeline();
             int leader = nodes.awaitLeader(pipeline);
             int next = (leader + 1) % 3;
@@ -173,14 +176,49 @@ class DeadMemberTest {
         }
     }
 
+    /** Two datanodes can't form a new pipeline, so a deleted key must not cost the returning member its place. */
+    @Test
+    void aDeadMemberThatLacksFewDeletedChunksReturnsAndFormsAMajority() throws Exception {
+        try (Datanodes nodes = new Datanodes(
+                directory,
+                3,
+                Map.of(
+                        "ozone.scm.dead.node.interval",
+                        "1ms",
+                        "hdds.datanode.volume.min.free.space",
+                        "1MB",
+                        "ozone.datanode.raft.log.kept.bytes",
+                        "16MB"))) {
+            Pipeline pipeline = nodes.pipeline();
+            int leader = nodes.awaitLeader(pipeline);
+            int next = (leader + 1) % 3;
+            int dead = (leader + 2) % 3;
+            writeAndReadAt(nodes, dead, pipeline, 1);
+            nodes.server(dead).kill();
+            nodes.write(pipeline, 6, 1, Datanodes.data(1 << 20, 1));
+            delete(nodes, List.of(leader, next), nodes.server(next));
+            nodes.server(next).runNow("reclaim");
+            nodes.server(leader).kill();
+            nodes.server(next).runNow("reclaim");
+
+            nodes.restart(dead);
+
+            writeAndReadAt(nodes, dead, pipeline, 2);
+        }
+    }
+
+    private static void delete(Datanodes nodes, List<Integer> living, DatanodeServer server) {
+        Datanodes.await().pollInterval(Duration.ofMillis(100)).until(() -> {
+            living.forEach(one -> nodes.scm.send(nodes.server(one).uuid(), ContainerLifeTest.delete(77, 6, 1)));
+            return nodes.scm.deleted(server.uuid()).contains(77L);
+        });
+    }
+
     /** Deletes the only block of container 6. */
     private static void deleteAndAwaitSpace(Datanodes nodes, List<Integer> living) throws IOException {
         for (int node : living) {
             DatanodeServer server = nodes.server(node);
-            Datanodes.await().pollInterval(Duration.ofMillis(100)).until(() -> {
-                living.forEach(one -> nodes.scm.send(nodes.server(one).uuid(), ContainerLifeTest.delete(77, 6, 1)));
-                return nodes.scm.deleted(server.uuid()).contains(77L);
-            });
+            delete(nodes, living, server);
             Path file = ContainerLifeTest.find(nodes.homes.get(node), "6.data");
             Datanodes.await().pollInterval(Duration.ofMillis(100)).untilAsserted(() -> {
                 server.runNow("reclaim");

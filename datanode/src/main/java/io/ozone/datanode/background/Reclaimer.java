@@ -14,24 +14,27 @@ import io.ozone.wire.datanode.ReclaimRow;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Frees the space of deleted blocks in the container files.
  *
- * <p>An extent is freed when no row names it, every member of the pipeline has the entry that wrote it or is dead, and
- * no restart replays that entry. Adjacent extents are freed as one range ({@link FreeSpace}). Freeing a range twice is
+ * <p>An extent is freed when no row names it, and the pipeline does not need the entry that wrote it ({@link
+ * Pipelines#reclaimableIndex}). Adjacent extents are freed as one range ({@link FreeSpace}). Freeing a range twice is
  * harmless, so an interrupted run is repeated.
  */
 public final class Reclaimer {
     private static final Logger LOG = LoggerFactory.getLogger(Reclaimer.class);
     private static final int MAX_ROWS_AT_A_TIME = 20_000;
+
+    /** Writes to a replica wait while one of its ranges is freed. */
+    private static final int MAX_ROWS_OF_RANGE = 64;
 
     private final Containers containers;
     private final Pipelines pipelines;
@@ -47,12 +50,11 @@ public final class Reclaimer {
     /** Runs for different volumes may overlap. */
     public void run(Volume volume) throws IOException {
         pipelines.observeMembers();
-        Set<String> behind = new HashSet<>();
-        reclaim(volume, behind);
-        if (!behind.isEmpty()) {
+        Map<String, Long> held = reclaim(volume, Map.of());
+        if (!held.isEmpty()) {
             // Extents that only wait for this member's snapshot are freed now: take the snapshot and run again.
-            snapshot(behind);
-            reclaim(volume, new HashSet<>());
+            snapshot(held.keySet());
+            reclaim(volume, held);
         }
     }
 
@@ -62,21 +64,27 @@ public final class Reclaimer {
         }
     }
 
-    private void reclaim(Volume volume, Set<String> behind) {
+    /** Returns the bytes that wait for each pipeline. */
+    private Map<String, Long> reclaim(Volume volume, Map<String, Long> heldBefore) {
+        Map<String, Long> indexes = new HashMap<>();
+        ToLongFunction<String> reclaimable = pipeline -> indexes.computeIfAbsent(
+                pipeline, id -> pipelines.reclaimableIndex(id, volume, heldBefore.getOrDefault(id, 0L)));
+        Map<String, Long> held = new HashMap<>();
         try {
             if (!volume.isFailed()) {
-                reclaim(volume, new HashMap<>(), behind);
+                reclaim(volume, reclaimable, held);
             }
         } catch (OzoneException e) {
             LOG.warn("Space on {} can't be freed now", volume, e);
         }
+        return held;
     }
 
-    private void reclaim(Volume volume, Map<String, Long> reclaimable, Set<String> behind) {
+    private void reclaim(Volume volume, ToLongFunction<String> reclaimable, Map<String, Long> held) {
         int done = 0;
         RowKey last = null;
         do {
-            Page page = read(volume, last, Math.min(MAX_ROWS_AT_A_TIME, limit - done), reclaimable, behind);
+            Page page = read(volume, last, Math.min(MAX_ROWS_AT_A_TIME, limit - done), reclaimable, held);
             free(volume, page.extents);
             done += page.extents.size();
             last = page.last;
@@ -97,7 +105,8 @@ public final class Reclaimer {
      */
     private record Page(List<FreeExtent> extents, RowKey last) {}
 
-    private Page read(Volume volume, RowKey after, int max, Map<String, Long> reclaimable, Set<String> behind) {
+    private Page read(
+            Volume volume, RowKey after, int max, ToLongFunction<String> reclaimable, Map<String, Long> held) {
         List<FreeExtent> extents = new ArrayList<>();
         RowKey last = null;
         try (Cursor<RowKey, ReclaimRow> rows = volume.store().scan(VolumeTables.RECLAIM, null, after)) {
@@ -113,7 +122,7 @@ public final class Reclaimer {
                     continue;
                 }
                 Container replica = found.get();
-                long upTo = reclaimable.computeIfAbsent(row.getPipelineId(), pipelines::reclaimableIndex);
+                long upTo = reclaimable.applyAsLong(row.getPipelineId());
                 // A restart may replay the log of a replica that is away, or is still open after Raft has stopped for
                 // it. That reads the extents of deleted blocks too.
                 if (replica.isExported() || replica.isAway() || (replica.isOpen() && upTo == Long.MAX_VALUE)) {
@@ -122,7 +131,7 @@ public final class Reclaimer {
                 if (row.getIndex() <= upTo) {
                     extents.add(new FreeExtent(replica, row));
                 } else {
-                    behind.add(row.getPipelineId());
+                    held.merge(row.getPipelineId(), row.getExtent().getLength(), Long::sum);
                 }
             }
         }
@@ -140,7 +149,9 @@ public final class Reclaimer {
         int start = 0;
         for (int i = 1; i <= extents.size(); i++) {
             FreeExtent last = extents.get(i - 1);
-            if (i == extents.size() || !extents.get(i).follows(last)) {
+            if (i == extents.size()
+                    || i - start == MAX_ROWS_OF_RANGE
+                    || !extents.get(i).follows(last)) {
                 try {
                     bytes += FreeSpace.reclaim(
                             last.replica,

@@ -277,7 +277,7 @@ public final class BlockChanges {
     /**
      * Deletes blocks and skips missing ones. Their extents are queued in {@link VolumeTables#RECLAIM}.
      *
-     * @param index no later entry has written these blocks
+     * @param index the entry for which the chunks of uncommitted blocks wait
      * @param applied null when the deletion does not come from the pipeline's log
      * @return false when an earlier deletion is missing here, or the replica is gone or awaits its log; nothing is
      *     deleted then
@@ -394,7 +394,7 @@ public final class BlockChanges {
                 }
                 ContentChecksum.remove(stats, localId, block.get());
                 long bcsid = block.get().getBcsid();
-                long written = bcsid > 0 ? Math.min(bcsid, index) : index;
+                long written = bcsid > 0 ? bcsid : index;
                 free(container, block.get().getChunksList(), pipelineId, written, batch, stats);
             } else {
                 free(container, container.openBlocks().remove(batch, localId), pipelineId, index, batch, stats);

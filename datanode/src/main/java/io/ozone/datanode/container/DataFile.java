@@ -26,7 +26,7 @@ public final class DataFile {
     /** The JDK copies heap buffers through a direct buffer of the same size, which each thread keeps. */
     private static final int SLICE_BYTES = 256 << 10;
     /** {@link #writeDirect} writes multiples of this, aligned in the file and in memory. */
-    private static final int BLOCK_BYTES = 4096;
+    static final int BLOCK_BYTES = 4096;
 
     private static final byte[] ZEROS = new byte[BLOCK_BYTES];
     private static final int DIRECT_BYTES = 1 << 20;

@@ -1,5 +1,6 @@
 package io.ozone.datanode.container;
 
+import com.google.common.base.Suppliers;
 import io.ozone.common.error.OzoneException;
 import io.ozone.datanode.volume.RowKey;
 import io.ozone.datanode.volume.Volume;
@@ -7,13 +8,17 @@ import io.ozone.datanode.volume.VolumeTables;
 import io.ozone.kv.Batch;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Store;
+import io.ozone.wire.datanode.BlockRow;
+import io.ozone.wire.datanode.ChunkRow;
 import io.ozone.wire.datanode.Extent;
 import io.ozone.wire.datanode.ReclaimRow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,11 +79,15 @@ public final class FreeSpace {
 
     /** Frees the padded blocks that earlier releases have kept. It reads the file, so only scans call it. */
     public static void reclaimPadding(Container replica) {
+        // The same releases could leave the fragments of a replaced replica in its successor.
+        Supplier<BitSet> used = Suppliers.memoize(() -> usedBlocks(replica));
         try {
             for (long from = 0; from < replica.stats().getEnd(); from += BYTES_AT_A_TIME) {
                 for (Extent fragment : in(replica.volume().store(), replica.id(), from, from + BYTES_AT_A_TIME)) {
+                    boolean unused = fragment.getPosition() == DataFile.blockStart(end(fragment))
+                            && !used.get().get(blockOf(fragment.getPosition()));
                     synchronized (replica) {
-                        if (!replica.isDeleted() && fragment.getPosition() == DataFile.blockStart(end(fragment))) {
+                        if (unused && !replica.isDeleted()) {
                             replica.data().punchIfPadded(end(fragment));
                         }
                     }
@@ -87,6 +96,23 @@ public final class FreeSpace {
         } catch (IOException | OzoneException e) {
             LOG.warn("Container {} keeps the space of deleted blocks: {}", replica.id(), e.getMessage());
         }
+    }
+
+    private static BitSet usedBlocks(Container replica) {
+        BitSet used = new BitSet();
+        try (Cursor<RowKey, BlockRow> rows =
+                replica.volume().store().scan(VolumeTables.BLOCKS, RowKey.of(replica.id()), null)) {
+            while (rows.next()) {
+                for (ChunkRow chunk : rows.value().getChunksList()) {
+                    used.set(blockOf(ChunkRun.position(chunk)), blockOf(DataFile.blockEnd(ChunkRun.end(chunk))));
+                }
+            }
+        }
+        return used;
+    }
+
+    private static int blockOf(long position) {
+        return Math.toIntExact(position / DataFile.BLOCK_BYTES);
     }
 
     /** Frees a range together with the fragments beside it. */

@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
  * on disk and about 150 bytes of it on the heap.
  *
  * @param entries most entries
- * @param bytes most bytes of log files
- * @param deadAfter how long the member holds up the freeing of deleted chunks that it lacks
+ * @param bytes most bytes of log files, and of deleted chunks on each volume
+ * @param deadAfter how long the deleted chunks that the member lacks are kept in any case
  */
 record LogRetention(long entries, long bytes, Duration deadAfter) {
     private static final Logger LOG = LoggerFactory.getLogger(LogRetention.class);

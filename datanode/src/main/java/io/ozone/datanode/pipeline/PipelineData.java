@@ -8,6 +8,7 @@ import io.ozone.common.lane.SharedBuffer;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.DataFile;
 import io.ozone.wire.ChecksumType;
+import io.ozone.wire.ContainerState;
 import io.ozone.wire.datanode.LogEntry;
 import io.ozone.wire.datanode.WriteChunk;
 import java.io.EOFException;
@@ -191,7 +192,8 @@ final class PipelineData implements StateMachine.DataApi {
 
     private boolean mayBeFreed(Container container, WriteChunk chunk, long index) {
         synchronized (container) {
-            return index <= state.snapshot().index()
+            // Before its entry is applied, a chunk has no row either.
+            return (index <= state.snapshot().index() || container.state() == ContainerState.CONTAINER_CLOSED)
                     && !container.hasOpenChunk(chunk)
                     && !container.hasCommittedChunk(chunk);
         }

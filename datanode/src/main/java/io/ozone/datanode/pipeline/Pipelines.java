@@ -15,6 +15,7 @@ import io.ozone.common.version.ClusterVersion;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.container.DeletedBlocks;
+import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.Volumes;
 import io.ozone.raft.ClosingWatch;
 import io.ozone.raft.DurableReplies;
@@ -464,11 +465,18 @@ public final class Pipelines implements AutoCloseable {
     }
 
     /**
-     * Last entry whose chunk can be freed once it is deleted. It is {@link #unneededIndex} without regard to dead
-     * members, which leave the pipeline if they lack a freed chunk ({@link Placeholders}).
+     * Last entry whose chunk can be freed once it is deleted. A member that lacks a freed chunk must leave the pipeline
+     * ({@link Placeholders}), and may then be missed in its majority. So dead members are disregarded only when they
+     * hold up much space, or space that is needed.
+     *
+     * @param heldBytes of deleted chunks on the volume that wait for this pipeline
      */
-    public long reclaimableIndex(String pipelineId) {
-        return upToSnapshot(pipelineId, progress -> Math.max(progress.unneededIndex(), progress.committedByLiving()));
+    public long reclaimableIndex(String pipelineId, Volume volume, long heldBytes) {
+        long limit = options.retention().bytes();
+        return heldBytes <= limit && volume.hasRoom(limit)
+                ? unneededIndex(pipelineId)
+                : upToSnapshot(
+                        pipelineId, progress -> Math.max(progress.unneededIndex(), progress.committedByLiving()));
     }
 
     /**

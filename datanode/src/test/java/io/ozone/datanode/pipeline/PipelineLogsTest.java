@@ -321,7 +321,7 @@ class PipelineLogsTest extends OneMemberPipeline {
     @Test
     void anOfflineReplicaKeepsItsEntriesWhileItsLogIsNotFinished() throws IOException {
         pipelines.snapshot(id);
-        await().until(() -> pipelines.reclaimableIndex(id) >= pipelines.appliedIndex(id));
+        await().until(() -> pipelines.unneededIndex(id) >= pipelines.appliedIndex(id));
         container().markAwaitingLog();
         pipelines.close();
         assertThat(new Detachment(pipelines).detach(container())).isFalse();
@@ -330,7 +330,7 @@ class PipelineLogsTest extends OneMemberPipeline {
     @Test
     void aDamagedReplicaKeepsTheEntriesThatItsRunningPipelineHasNotApplied() throws IOException {
         pipelines.snapshot(id);
-        await().until(() -> pipelines.reclaimableIndex(id) >= pipelines.appliedIndex(id));
+        await().until(() -> pipelines.unneededIndex(id) >= pipelines.appliedIndex(id));
         containers.close();
         assertThatThrownBy(() -> write(SMALL + 1)).isInstanceOf(CompletionException.class);
         container().damage("its file can't be written");

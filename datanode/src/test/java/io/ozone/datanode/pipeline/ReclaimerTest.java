@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.ozone.datanode.background.Reclaimer;
 import io.ozone.datanode.container.BlockChanges;
+import io.ozone.datanode.container.BlockDeletion;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.FreeSpace;
 import io.ozone.datanode.container.IncomingReplica;
+import io.ozone.datanode.volume.RowKey;
 import io.ozone.datanode.volume.Volume;
+import io.ozone.datanode.volume.VolumeTables;
 import io.ozone.wire.Checksum;
 import io.ozone.wire.datanode.AppliedIndex;
 import io.ozone.wire.datanode.BlockRow;
@@ -123,6 +126,42 @@ class ReclaimerTest extends OneMemberPipeline {
 
         assertThat(pagesWithData()).isOne();
         assertIntact(100);
+    }
+
+    /** An earlier release could store the fragments of a replaced replica in its successor. */
+    @Test
+    void aFragmentThatNamesLiveBytesIsNotFreed() throws IOException {
+        write(LARGE + 1);
+        Extent live = container().block(block(LARGE + 1), 0).getChunks(0).getExtent();
+        long end = live.getPosition() + live.getLength();
+        Extent fragment = Extent.newBuilder()
+                .setPosition(end / PAGE * PAGE)
+                .setLength(end % PAGE)
+                .build();
+        var batch = container().volume().store().batch();
+        batch.put(VolumeTables.FRAGMENTS, RowKey.of(1, fragment.getPosition()), fragment);
+        container().volume().store().write(batch);
+
+        FreeSpace.reclaimPadding(container());
+
+        assertIntact(LARGE + 1);
+    }
+
+    /** After a restart, a closed replica has the rows of entries that the pipeline has not applied again. */
+    @Test
+    void aDeletedChunkWaitsForItsEntryEvenIfThePipelineIsBehind() {
+        pipelines.close(id, 1).join();
+        BlockRow row = container().block(block(LARGE), 0);
+
+        BlockChanges.delete(container(), new BlockDeletion(List.of((long) LARGE), 1, 0), id, 0, null);
+
+        assertThat(container()
+                        .volume()
+                        .store()
+                        .get(
+                                VolumeTables.RECLAIM,
+                                RowKey.of(1, row.getChunks(0).getExtent().getPosition())))
+                .hasValueSatisfying(queued -> assertThat(queued.getIndex()).isEqualTo(row.getBcsid()));
     }
 
     private void replace(Container old) {
