@@ -8,6 +8,7 @@ import io.ozone.common.settings.ServiceNodes;
 import io.ozone.common.settings.Setting;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.UnknownNames;
+import io.ozone.datanode.volume.MountTable;
 import io.ozone.server.ServerSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,8 +77,8 @@ abstract class DaemonCommand implements Callable<Integer> {
         return directories(settings);
     }
 
-    /** The {@link #directories} in which this start would begin anew, so that their disks must be mounted. */
-    List<Path> newDirectories(Settings settings) {
+    /** The {@link #directories} whose disks must be mounted: at least those in which this start would begin anew. */
+    List<Path> awaitedDirectories(Settings settings) {
         return withoutFiles(requiredDirectories(settings));
     }
 
@@ -195,7 +196,7 @@ abstract class DaemonCommand implements Callable<Integer> {
         Runtime.getRuntime().addShutdownHook(onSignal);
         try {
             for (int seconds = 0; ; seconds++) {
-                Optional<String> disk = MountTable.OF_HOST.findUnmounted(newDirectories(settings));
+                Optional<String> disk = MountTable.OF_HOST.findUnmounted(awaitedDirectories(settings));
                 if (disk.isEmpty() && seconds < SPARE_DISK_SECONDS) {
                     disk = MountTable.OF_HOST.findUnmounted(withoutFiles(directories(settings)));
                 }
@@ -214,7 +215,7 @@ abstract class DaemonCommand implements Callable<Integer> {
 
     /** Enough for a restore, which is meant to create lost directories. */
     final void requireDisks(Settings settings) {
-        MountTable.OF_HOST.findUnmounted(newDirectories(settings)).ifPresent(disk -> {
+        MountTable.OF_HOST.findUnmounted(awaitedDirectories(settings)).ifPresent(disk -> {
             throw ErrorCode.CONFIGURATION.failure("Mount %s", disk);
         });
         used.requireMounted(requiredDirectories(settings));

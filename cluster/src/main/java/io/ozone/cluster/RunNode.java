@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
         footer = {
             "  export OZONE_CLUSTER_SECRET=...      # from 'openssl rand -hex 32'",
             "  export OZONE_S3_ACCESS_KEY=admin OZONE_S3_SECRET_KEY=...",
-            "  ozone node --peers host1,host2,host3 --data-dir /disk1,/disk2"
+            "  ozone node --peers host1,host2,host3 --data-dir /disk1/ozone,/disk2/ozone"
         })
 final class RunNode extends DaemonCommand {
     @Option(
@@ -112,12 +112,14 @@ final class RunNode extends DaemonCommand {
     /** With its metadata, a node serves from the disks that it has, and reports the others as failed. */
     @Override
     List<Path> requiredDirectories(Settings settings) {
-        return NodeDirectories.of(data, metadata).isEmpty() ? directories(settings) : List.of();
+        return NodeDirectories.of(data, metadata).isEmpty() ? directories(settings) : awaitedDirectories(settings);
     }
 
+    /** Metadata below a mount point without its disk may be an old copy. */
     @Override
-    List<Path> newDirectories(Settings settings) {
-        return NodeDirectories.hasMetadata(data, metadata) ? List.of() : directories(settings);
+    List<Path> awaitedDirectories(Settings settings) {
+        List<Path> withMetadata = NodeDirectories.withMetadata(data, metadata);
+        return withMetadata.isEmpty() ? directories(settings) : withMetadata;
     }
 
     @Override

@@ -44,11 +44,12 @@ record UsedDirectories(Path records, Function<Path, Optional<String>> mountOf) {
         }
     }
 
-    /** As {@link #requireMounted}, and also refuses a used directory that does not exist. */
+    /** As {@link #requireMounted}, and also refuses a used directory that does not exist, unless it was wiped. */
     void requirePresent(List<Path> directories) {
         requireMounted(directories);
+        directories.stream().filter(this::isMissing).forEach(this::createIfWiped);
         List<String> missing = directories.stream()
-                .filter(directory -> Files.notExists(directory) && Files.exists(recordOf(directory)))
+                .filter(this::isMissing)
                 .map(directory -> Launcher.quote(directory.toString()))
                 .toList();
         if (!missing.isEmpty()) {
@@ -56,6 +57,29 @@ record UsedDirectories(Path records, Function<Path, Optional<String>> mountOf) {
                     "Directories that this host has used are missing: %1$s. Mount their disks, and start again. Only if"
                             + " their data is lost or was deleted on purpose, create them as user %2$s: mkdir -p %1$s",
                     String.join(" ", missing), System.getProperty("user.name"));
+        }
+    }
+
+    private boolean isMissing(Path directory) {
+        return Files.notExists(directory) && Files.exists(recordOf(directory));
+    }
+
+    /** Only directly below its mounted disk is a directory known to be deleted. Any other parent may have moved. */
+    private void createIfWiped(Path directory) {
+        Path parent = directory.toAbsolutePath().normalize().getParent();
+        if (parent == null || !Files.isDirectory(parent) || Files.isSymbolicLink(directory)) {
+            return;
+        }
+        try {
+            String mount = Files.readString(recordOf(directory));
+            if (!mount.equals("/")
+                    && mount.equals(parent.toRealPath().toString())
+                    && mountOf.apply(parent).equals(Optional.of(mount))) {
+                LOG.warn("{} was deleted from the disk at {}, so it is created again", directory, mount);
+                DurableFiles.createDirectories(directory);
+            }
+        } catch (IOException e) {
+            LOG.warn("{} can't be created again: {}", directory, IoReason.of(e));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.ozone.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
@@ -43,5 +44,24 @@ class UsedDirectoriesTest {
 
         mount = "/disk1";
         used().requirePresent(List.of(root));
+    }
+
+    @Test
+    void onlyADirectoryDirectlyBelowItsMountedDiskIsCreatedAgain() throws IOException {
+        mount = root.toRealPath().toString();
+        Path direct = Files.createDirectory(root.resolve("ozone"));
+        Path deeper = Files.createDirectories(root.resolve("parent/ozone"));
+        used().remember(List.of(direct, deeper));
+        Files.delete(direct);
+        Files.delete(deeper);
+
+        mount = "/";
+        assertThatThrownBy(() -> used().requirePresent(List.of(direct))).hasMessageContaining("not mounted");
+        assertThat(direct).doesNotExist();
+
+        mount = root.toRealPath().toString();
+        assertThatThrownBy(() -> used().requirePresent(List.of(deeper))).hasMessageContaining("are missing");
+        used().requirePresent(List.of(direct));
+        assertThat(direct).isEmptyDirectory();
     }
 }

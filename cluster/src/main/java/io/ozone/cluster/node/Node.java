@@ -148,17 +148,14 @@ public final class Node implements AutoCloseable {
                     .lock());
         }
         boolean isNew = directories.beginStart();
+        boolean isPeer = peers.has(self);
         // A start that addGroup refuses must leave the settings for commands as they were.
-        if (peers.hosts().size() > 1) {
+        if (!isPeer || peers.hosts().size() > 1) {
             NodeFiles.writeSettings(directories, settings);
         }
 
-        boolean isPeer = peers.has(self);
         if (isPeer) {
             startScm(settings, self, reports);
-        }
-        if (peers.hosts().size() == 1) {
-            NodeFiles.writeSettings(directories, settings);
         }
         CompletableFuture<Void> om = CompletableFuture.runAsync(isPeer ? () -> startOm(settings) : () -> {}, threads);
         CompletableFuture<Void> datanode = CompletableFuture.runAsync(() -> startDatanode(settings), threads);
@@ -276,8 +273,8 @@ public final class Node implements AutoCloseable {
     private void addGroup(GroupMembers group) {
         if (peers.hosts().size() == 1 && !group.unlisted().isEmpty()) {
             throw ErrorCode.CONFIGURATION.failure(
-                    "%s is listed as the only peer, but there are more members (%s). List all peers again, and remove"
-                            + " the other members first; see docs/operating/membership.md",
+                    "%s is listed as the only peer, but there are more members (%s). List all peers again: nodes"
+                            + " can't go back to one peer; see docs/operating/nodes.md",
                     peers, group.summary());
         }
         groups.add(group);
@@ -346,6 +343,9 @@ public final class Node implements AutoCloseable {
         handOvers.add(om::handOver);
         obstacles.add(om::notReady);
         addGroup(om.members());
+        if (peers.hosts().size() == 1) {
+            NodeFiles.writeSettings(directories, settings);
+        }
         progress.until(() -> om.notReady()
                 .map(reason -> "its OM: %s (%s)".formatted(reason, om.members().summary())));
     }

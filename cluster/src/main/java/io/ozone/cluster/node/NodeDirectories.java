@@ -60,10 +60,12 @@ public record NodeDirectories(Path metadata, List<Path> data) {
         return directories;
     }
 
-    /** Unlike {@link #of}, accepts that only some of the disks are mounted yet. */
-    public static boolean hasMetadata(List<Path> data, Optional<Path> ownMetadata) {
-        return Stream.concat(ownMetadata.stream(), data.stream().map(directory -> directory.resolve(METADATA)))
-                .anyMatch(directory -> hasFiles(directory, OF_NO_CLUSTER));
+    /** The given directories that hold metadata. Unlike {@link #of}, accepts that some disks are not mounted yet. */
+    public static List<Path> withMetadata(List<Path> data, Optional<Path> ownMetadata) {
+        return Stream.concat(
+                        ownMetadata.stream().filter(directory -> hasFiles(directory, OF_NO_CLUSTER)),
+                        data.stream().filter(directory -> hasFiles(directory.resolve(METADATA), OF_NO_CLUSTER)))
+                .toList();
     }
 
     /** The data directories that don't exist. */

@@ -19,20 +19,26 @@ import org.slf4j.LoggerFactory;
  */
 public final class MountPoints {
     /** Remembers nothing. */
-    public static final MountPoints UNKNOWN = new MountPoints(null, new Properties());
+    public static final MountPoints UNKNOWN = new MountPoints(null, new Properties(), MountTable.OF_HOST);
 
     private static final Logger LOG = LoggerFactory.getLogger(MountPoints.class);
 
     private final Path file;
     private final Properties mounts;
+    private final MountTable table;
 
-    private MountPoints(Path file, Properties mounts) {
+    private MountPoints(Path file, Properties mounts, MountTable table) {
         this.file = file;
         this.mounts = mounts;
+        this.table = table;
     }
 
     /** Reads the file; without it nothing is remembered yet. */
     public static MountPoints read(Path file) {
+        return read(file, MountTable.OF_HOST);
+    }
+
+    static MountPoints read(Path file, MountTable table) {
         Properties mounts = new Properties();
         try (InputStream in = Files.newInputStream(file)) {
             mounts.load(in);
@@ -41,7 +47,7 @@ public final class MountPoints {
         } catch (IOException | IllegalArgumentException e) {
             LOG.warn("{} can't be read, so a disk that is not mounted is not noticed", file, e);
         }
-        return new MountPoints(file, mounts);
+        return new MountPoints(file, mounts, table);
     }
 
     Path file() {
@@ -53,12 +59,12 @@ public final class MountPoints {
         return mounts.stringPropertyNames().stream().sorted().toList();
     }
 
-    /** What is wrong when the volume's disk was mounted once and is not now. */
+    /** What is wrong when the volume's disk is not mounted, although it was once or the host lists it. */
     Optional<String> findMissing(Path root) {
         String before = mounts.getProperty(root.toString());
         Optional<String> now = of(root);
         if (before == null || now.isEmpty() || !isAway(before, now.get())) {
-            return Optional.empty();
+            return table.findUnmounted(List.of(root)).map(disk -> "Restart after you have mounted " + disk);
         }
         return Optional.of("The disk of the volume %s is not mounted at %s: mount it and restart, or delete %s to begin"
                         .formatted(root, before, file)

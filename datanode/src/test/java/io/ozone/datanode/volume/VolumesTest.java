@@ -90,4 +90,18 @@ class VolumesTest {
         assertThat(MountPoints.isAway("/data/1", "/data/1")).isFalse();
         assertThat(MountPoints.isAway("/", "/data/1")).isFalse();
     }
+
+    @Test
+    void aNewDiskThatIsNotMountedIsNotFormatted() throws IOException {
+        MountTable table = new MountTable(
+                Files.writeString(directory.resolve("fstab"), "b " + directory.resolve("new") + " xfs nofail\n"),
+                Files.writeString(directory.resolve("mounted"), ""));
+        try (Volumes volumes = open(MountPoints.read(directory.resolve("mounts"), table), CLUSTER, "a", "new/ozone")) {
+            assertThat(directory.resolve("new")).doesNotExist();
+            assertThat(volumes.report().getVolumesList())
+                    .filteredOn(VolumeReport::getFailed)
+                    .singleElement()
+                    .satisfies(report -> assertThat(report.getReason()).contains("is not mounted"));
+        }
+    }
 }

@@ -19,11 +19,11 @@ public final class Users {
     public static void makeFirstAdministrator(Rows rows, String name) {
         String mark = IdentityNames.firstAdministrator(name);
         if (rows.find(mark).isEmpty()) {
-            // The user's earlier secret may have been the public one.
-            if (hasCreatedKeys(rows, name)) {
+            // The user's earlier secret may have been the public one. An operator who attached the policy has checked.
+            if (hasCreatedKeys(rows, name) && !hasAdministratorPolicy(rows, name)) {
                 throw S3Error.ACCESS_DENIED.failure(
-                        "Somebody has created keys as %s. Check them with 'ozone iam key list', and then use 'ozone iam"
-                                + " policy attach AdministratorAccess'",
+                        "Somebody has created keys as %1$s. Check them with 'ozone iam key list', run 'ozone iam"
+                                + " policy attach AdministratorAccess --user %1$s', and start with a new secret",
                         name);
             }
             Grants.attach(rows, Kind.USER, name, BuiltInPolicy.ADMINISTRATOR.arn());

@@ -8,6 +8,8 @@ import io.ozone.client.OzoneClient;
 import io.ozone.cluster.EmbeddedCluster;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.iam.AccessKeys;
+import io.ozone.s3.iam.BuiltInPolicy;
+import io.ozone.s3.iam.Grants;
 import io.ozone.s3.iam.Iam;
 import io.ozone.s3.iam.Kind;
 import io.ozone.s3.iam.Rights;
@@ -64,6 +66,8 @@ final class FirstAdministratorIT {
                     AccessKeys.create(rows, "first", 0).key().getName(),
                     key -> key.addAncestors("another")));
             assertThat(start(client, "first", "four")).as("a refused successor").containsExactly("second");
+            iam.change(rows -> Grants.attach(rows, Kind.USER, "first", BuiltInPolicy.ADMINISTRATOR.arn()));
+            assertThat(start(client, "first", "five")).as("the advised steps").containsExactly("first");
         }
     }
 

@@ -1,4 +1,4 @@
-package io.ozone.cluster;
+package io.ozone.datanode.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,5 +26,17 @@ class MountTableTest {
 
         Files.writeString(table.mounted(), "c /disk\\0401 xfs rw 0 0\n");
         assertThat(table.findUnmounted(List.of(data, link))).isEmpty();
+    }
+
+    @Test
+    void onlyADeeperMountStandsInForAListedOne(@TempDir Path root) throws IOException {
+        MountTable table = new MountTable(
+                Files.writeString(root.resolve("fstab"), "a /disks xfs rw\nb /disks/1/inner xfs rw\n"),
+                Files.writeString(root.resolve("mounts"), "c /disks/1 xfs rw\n"));
+
+        assertThat(table.findUnmounted(List.of(Path.of("/disks/1/ozone")))).isEmpty();
+        assertThat(table.findUnmounted(List.of(Path.of("/disks/10/ozone")))).isPresent();
+        assertThat(table.findUnmounted(List.of(Path.of("/disks/1/inner/ozone"))))
+                .isPresent();
     }
 }

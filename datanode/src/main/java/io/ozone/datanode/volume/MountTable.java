@@ -1,4 +1,4 @@
-package io.ozone.cluster;
+package io.ozone.datanode.volume;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Compares the file systems that a host should mount with those that it has mounted. Both in fstab format. */
-record MountTable(Path expected, Path mounted) {
-    static final MountTable OF_HOST = new MountTable(Path.of("/etc/fstab"), Path.of("/proc/self/mounts"));
+public record MountTable(Path expected, Path mounted) {
+    public static final MountTable OF_HOST = new MountTable(Path.of("/etc/fstab"), Path.of("/proc/self/mounts"));
 
     private static final Logger LOG = LoggerFactory.getLogger(MountTable.class);
     private static final Pattern FIELD = Pattern.compile("^\\s*[^#\\s]\\S*\\s+(/\\S+)\\s+(?!swap\\s)");
@@ -22,15 +22,16 @@ record MountTable(Path expected, Path mounted) {
     private static final int MOST_LINKS = 40;
 
     /** Describes the first disk that is not mounted. A host without these files expects none. */
-    Optional<String> findUnmounted(List<Path> directories) {
+    public Optional<String> findUnmounted(List<Path> directories) {
         try {
             for (Path directory : directories) {
                 String real = resolve(directory.toAbsolutePath(), MOST_LINKS) + "/";
                 for (String listed : mountPoints(expected)) {
                     String point = resolve(Path.of(listed), MOST_LINKS).toString();
-                    if (real.startsWith(point + "/") && !mountPoints(mounted).contains(point)) {
+                    if (real.startsWith(point + "/") && !hasMountBetween(point + "/", real)) {
                         return Optional.of("the disk of %s: %s lists %s, which is not mounted"
-                                .formatted(directory, expected, listed));
+                                        .formatted(directory, expected, listed)
+                                + ". If that line is outdated, remove it");
                     }
                 }
             }
@@ -38,6 +39,13 @@ record MountTable(Path expected, Path mounted) {
             LOG.debug("The mounts of this host are not known", e);
         }
         return Optional.empty();
+    }
+
+    /** A deeper mount holds the directory, whatever is missing above it. Both paths end with a slash. */
+    private boolean hasMountBetween(String point, String directory) throws IOException {
+        return mountPoints(mounted).stream()
+                .map(mount -> mount + "/")
+                .anyMatch(mount -> mount.startsWith(point) && directory.startsWith(mount));
     }
 
     /** Leaves out the root, which is always there. */
