@@ -254,6 +254,23 @@ final class ConditionKeysTest extends IamGatewayTest {
         assertTaken(taken, () -> stored().change(rows -> Roles.create(rows, user, trust)));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "false, data/*, s3:prefix, aws:username",
+        "false, data, s3:ExistingObjectTag/a, aws:username",
+        "false, *, s3:ExistingObjectTag/a, s3:prefix",
+        "true, data, s3:prefix, s3:delimiter",
+        "true, data*, s3:ExistingObjectTag/a, s3:RequestObjectTag/a",
+        "true, data/file, s3:ExistingObjectTag/a, aws:username",
+        "true, ${aws:PrincipalTag/home}, s3:prefix, aws:username",
+        "true, ${aws:username}, s3:ExistingObjectTag/a, aws:username"
+    })
+    void oneActionMustFitTheResourcesAndAllConditions(boolean taken, String resource, String first, String second) {
+        String condition = "'Condition':{'StringLike':{'%s':'*','%s':'*'}}".formatted(first, second);
+        assertTaken(
+                taken, IdentityPolicy.parse(policy(statement("Deny", "s3:*", resource, condition)))::requireSupported);
+    }
+
     private static void assertTaken(boolean taken, Runnable check) {
         if (taken) {
             check.run();

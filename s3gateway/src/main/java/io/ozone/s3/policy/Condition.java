@@ -157,13 +157,19 @@ final class Condition {
         return ifExists || quantifier == Quantifier.ALL || (quantifier == Quantifier.ONE && operator.isNegated());
     }
 
+    /** False if the condition needs a key that no request for the action has. */
+    boolean fits(PolicyKind kind, String action) {
+        return holdsWithoutKey() || kind.canHave(action, key);
+    }
+
     /** Why the condition holds in no request for these actions; empty = it may hold. */
     Optional<String> whyNeverHolds(PolicyKind kind, List<String> actions) {
         if (holdsWithoutKey()) {
             return Optional.empty();
         }
         if (actions.stream().noneMatch(action -> kind.canHave(action, key))) {
-            return Optional.of("no request for its actions has the key " + key.text() + tag + ". Use another key");
+            return Optional.of("no request that fits its actions, resources and other conditions has the key "
+                    + key.text() + tag + ". Change one of these, or use another key");
         }
         if (key == ConditionKey.CLAIM && tag.matches("https?://.*")) {
             return Optional.of("the key " + tag + " has a scheme. Name the provider without it");

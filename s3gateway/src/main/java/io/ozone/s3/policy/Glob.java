@@ -133,6 +133,10 @@ final class Glob {
         return text.toString();
     }
 
+    boolean hasSlash() {
+        return tokens.contains(literal('/'));
+    }
+
     boolean hasVariable() {
         return hasVariable;
     }

@@ -148,12 +148,26 @@ final class Statement {
         if (allows || covered.isEmpty()) {
             return;
         }
-        conditions.stream()
-                .flatMap(condition -> condition.whyNeverHolds(kind, covered).stream())
-                .findFirst()
-                .ifPresent(reason -> {
-                    throw S3Error.MALFORMED_POLICY.failure("A Deny statement can never apply: %s", reason);
-                });
+        List<String> named = covered.stream().filter(this::mayNameResourceOf).toList();
+        List<String> left = named.isEmpty() ? covered : named;
+        for (Condition condition : conditions) {
+            condition.whyNeverHolds(kind, left).ifPresent(reason -> {
+                throw S3Error.MALFORMED_POLICY.failure("A Deny statement can never apply: %s", reason);
+            });
+            left = left.stream().filter(action -> condition.fits(kind, action)).toList();
+        }
+    }
+
+    private boolean mayNameResourceOf(String action) {
+        if (otherResources) {
+            return true;
+        }
+        if (!S3Actions.isKnown(action)) {
+            return !identities.isEmpty();
+        }
+        return S3Actions.isOfObjects(action)
+                ? resources.stream().anyMatch(name -> name.hasSlash() || name.hasWildcard() || name.hasVariable())
+                : resources.stream().anyMatch(name -> !name.hasSlash());
     }
 
     private boolean mayCoverSome(String prefix) {
