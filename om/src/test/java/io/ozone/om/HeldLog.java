@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /** The log of a leader without followers, which applies each command when its executor runs it. */
-public final class HeldLog implements CommandLog<OmCommand, OmReply> {
+public class HeldLog implements CommandLog<OmCommand, OmReply> {
     private final Replica replica;
     private final Executor applier;
 

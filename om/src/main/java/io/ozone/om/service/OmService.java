@@ -269,9 +269,9 @@ public final class OmService extends OzoneManagerImplBase {
         CompletableFuture<OmCommand> completed =
                 command.hasCreateSnapshot() ? recovery.withSyncedEnds(command, listThreads) : recovery.prepare(command);
         return completed
-                .thenCompose(ready -> UserRemoval.prepare(node, ready, listThreads))
                 .thenApply(ready -> TimeAdmission.prepare(node, ready))
-                .thenCompose(ready -> staleWrites.submit(ready, checkRights))
+                .thenCompose(ready ->
+                        UserRemoval.around(node, ready, listThreads, () -> staleWrites.submit(ready, checkRights)))
                 .thenCompose(reply -> replyOrFailure(reply, prepared.blocks()));
     }
 

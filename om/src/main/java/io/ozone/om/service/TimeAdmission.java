@@ -41,8 +41,17 @@ final class TimeAdmission {
             return command;
         }
         Reader rows = new TreeReader(node.store().reader());
-        checkLocks(rows, lead, command);
-        return command.getSetS3Secret().getKeepFormerMillis() > 0 ? shortenGrace(rows, lead, command) : command;
+        try {
+            checkLocks(rows, lead, command);
+            return command.getSetS3Secret().getKeepFormerMillis() > 0 ? shortenGrace(rows, lead, command) : command;
+        } catch (Refusal refusal) {
+            // The first attempt of a repeated call may be the cause. The log answers such a call with its first reply.
+            return node.findReply(
+                            command.getCaller().getClientId(),
+                            command.getCaller().getCallId())
+                    .map(reply -> command)
+                    .orElseThrow(() -> refusal);
+        }
     }
 
     private static OmCommand shortenGrace(Reader rows, StampLead lead, OmCommand command) {

@@ -5,8 +5,10 @@ import io.ozone.kv.Cursor;
 import io.ozone.kv.Snapshot;
 import io.ozone.om.state.OmTables;
 import io.ozone.raft.CommandLog;
+import io.ozone.wire.om.ChangeIdentitiesCommand;
 import io.ozone.wire.om.DelegationTokenRow;
 import io.ozone.wire.om.DeleteDelegationTokensCommand;
+import io.ozone.wire.om.IdentityRow;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
 import java.util.ArrayList;
@@ -14,12 +16,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * Cancels the delegation tokens of a user who is being deleted: its own, and those that it has got for others. The
- * cancellation precedes the deletion in the log, so no crash leaves a token without its user.
+ * cancellation precedes the deletion in the log, so that no crash skips it. A second one follows the deletion, for the
+ * tokens that were issued in between.
  */
 @NullMarked
 final class UserRemoval {
@@ -27,20 +31,66 @@ final class UserRemoval {
 
     private UserRemoval() {}
 
-    /** Completes with the same command, when it may enter the log. */
-    static CompletableFuture<OmCommand> prepare(
-            CommandLog<OmCommand, OmReply> node, OmCommand command, Executor threads) {
+    /** @param submit appends the command to the log */
+    static CompletableFuture<OmReply> around(
+            CommandLog<OmCommand, OmReply> node,
+            OmCommand command,
+            Executor threads,
+            Supplier<CompletableFuture<OmReply>> submit) {
         if (!command.hasChangeIdentities()) {
-            return CompletableFuture.completedFuture(command);
+            return submit.get();
         }
         String prefix = IdentityNames.user("");
         Set<String> users = command.getChangeIdentities().getRemovedIdentitiesList().stream()
                 .filter(row -> row.startsWith(prefix))
                 .map(row -> row.substring(prefix.length()))
                 .collect(Collectors.toSet());
-        return users.isEmpty()
-                ? CompletableFuture.completedFuture(command)
-                : cancelTokens(node, users, threads).thenApply(done -> command);
+        if (users.isEmpty()) {
+            return submit.get();
+        }
+        Supplier<CompletableFuture<Void>> cancel = () -> cancelTokens(node, users, threads);
+        return node.readBarrier()
+                .thenComposeAsync(
+                        current -> {
+                            // After the first attempt, the name may belong to a new user.
+                            if (node.findReply(
+                                            command.getCaller().getClientId(),
+                                            command.getCaller().getCallId())
+                                    .isPresent()) {
+                                return submit.get();
+                            }
+                            CompletableFuture<Void> before = conflicts(node, command.getChangeIdentities())
+                                    ? CompletableFuture.allOf()
+                                    : cancel.get();
+                            return before.thenCompose(done -> submit.get())
+                                    .thenCompose(reply -> reply.getError().isEmpty()
+                                            ? cancel.get().thenApply(done -> reply)
+                                            : CompletableFuture.completedFuture(reply));
+                        },
+                        threads);
+    }
+
+    /** Whether {@code apply} would refuse the change now, because it is based on outdated rows. */
+    private static boolean conflicts(CommandLog<?, ?> node, ChangeIdentitiesCommand change) {
+        try (Snapshot rows = node.store().snapshot()) {
+            return change.getReadList().stream()
+                            .anyMatch(read -> read.getRevision()
+                                    != rows.get(OmTables.IDENTITIES, read.getName())
+                                            .map(IdentityRow::getRevision)
+                                            .orElse(0L))
+                    || change.getEmptyPrefixesList().stream().anyMatch(prefix -> leavesRow(rows, change, prefix));
+        }
+    }
+
+    private static boolean leavesRow(Snapshot rows, ChangeIdentitiesCommand change, String prefix) {
+        try (Cursor<String, IdentityRow> found = rows.scan(OmTables.IDENTITIES, prefix, null)) {
+            while (found.next()) {
+                if (!change.getRemovedIdentitiesList().contains(found.key())) {
+                    return true;
+                }
+            }
+            return false;
+        }
     }
 
     private static CompletableFuture<Void> cancelTokens(
