@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.identity.IdentityNames;
 import io.ozone.kv.Reader;
+import io.ozone.om.owner.KeptAcls;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
@@ -112,6 +113,7 @@ public final class Authorizer {
         }
         Decision decision = check(subject, rows, rule, inside(command));
         GatewayFields.refuse(rows, inside(command));
+        KeptAcls.requireInForce(rows, command);
         checkLinkChange(rows, command);
         if (decision.allowsOnlyOwn()) {
             return command.toBuilder()

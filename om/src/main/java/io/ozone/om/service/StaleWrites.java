@@ -4,6 +4,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.version.Since;
 import io.ozone.kv.Reader;
+import io.ozone.om.owner.KeptAcls;
 import io.ozone.om.owner.Revocations;
 import io.ozone.om.snapshot.Snapshots;
 import io.ozone.om.state.BucketLinks;
@@ -126,6 +127,10 @@ final class StaleWrites {
                 }
                 checkRights.run();
             };
+        } else if (!command.getCaller().getGateway()
+                && KeptAcls.areIn(node.store().reader(), command)) {
+            // A revocation of that ACL may be in flight.
+            write.checkRights = checkRights;
         }
         return tree.isEmpty() || write.opensOnly
                 ? submit(command, write, tree.isPresent())

@@ -1,12 +1,14 @@
 package io.ozone.om.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.ozone.om.Commands;
 import io.ozone.om.HeldLog;
 import io.ozone.om.NoDatanodes;
 import io.ozone.om.Replica;
+import io.ozone.om.owner.KeptAcls;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
 import io.ozone.om.tree.TreeReader;
@@ -188,6 +190,34 @@ class WritesInFlightTest {
         var acl = replica.reader()
                 .get(OmTables.BUCKET_CONFIGURATIONS, Rows.bucketConfiguration(V, B, BucketConfigurationKind.ACL));
         assertThat(acl.orElseThrow().getDocument().toStringUtf8()).isEqualTo("READ user:dave");
+    }
+
+    @Test
+    void neitherAFirstSyncNorALaterCommitBringsBackAnAclWhoseRevocationIsInFlight() {
+        for (boolean synced : List.of(false, true)) {
+            replica.put(V, B, PART, 7);
+            replica.must(Commands.annotate(V, B, PART, "", "ozone-acl", "READ all"));
+            var opening = beginFile(PART).getCreateKey().toBuilder()
+                    .clearCommit()
+                    .addMetadata(Commands.pair("ozone-acl", "READ all"));
+            long session = replica.must(Commands.of(opening)).getOpenedKey().getSession();
+            OmCommand sync = Commands.sync(V, B, PART, session);
+            if (synced) {
+                replica.must(sync);
+            }
+            OmCommand storing = synced ? Commands.of(Commands.commit(V, B, PART, session)) : sync;
+            Runnable check = () -> KeptAcls.requireInForce(replica.reader(), storing);
+            check.run();
+
+            var revoked = submitted(Commands.annotate(V, B, PART, "", "ozone-acl", "").toBuilder()
+                    .setBaseGeneration(find(PART).orElseThrow().getUpdateId())
+                    .build());
+            var stored = writes.submit(storing, check);
+            applyAll();
+
+            assertThat(revoked.join().getError()).isEmpty();
+            assertThatThrownBy(stored::join).hasMessageContaining("S3 ACL");
+        }
     }
 
     private OmCommand bucketAcl(String grants) {

@@ -383,6 +383,24 @@ final class AuthorizationIT {
         read(alice, "started", "file");
     }
 
+    @Test
+    void anOpenSessionDoesNotBringBackARevokedAcl() throws IOException {
+        sharedFiles("revoked");
+        put(alice, "revoked", "file", PUBLIC_READ);
+        assertThat(ozone("", "sh bucket addacl s3v/revoked -a user:bob:a,user:bob:a[DEFAULT]"))
+                .isZero();
+        var bucket = administrator.as("bob").bucket("s3v", "revoked");
+        OutputStream rewrite = bucket.put(
+                "file", PutOptions.DEFAULT.withMetadata(bucket.head("file").metadata()));
+        // Too long to be stored with a single command.
+        rewrite.write(new byte[9 << 20]);
+
+        alice.putObjectAcl(r -> r.bucket("revoked").key("file").acl(ObjectCannedACL.PRIVATE));
+
+        assertThatThrownBy(rewrite::close).hasMessageContaining("has changed since this write began");
+        assertBobHasNoRight("revoked", "file");
+    }
+
     private static void append(BucketFiles files) throws IOException {
         try (OutputStream appended = files.append("file")) {
             appended.write('x');
