@@ -12,6 +12,7 @@ import io.ozone.common.rpc.Rpc;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -58,7 +59,7 @@ public final class MemberReply<T> {
     public T await() {
         while (true) {
             try {
-                return Uninterruptibles.getUninterruptibly(reply, Liveness.POLL);
+                return Objects.requireNonNull(Uninterruptibles.getUninterruptibly(reply, Liveness.POLL));
             } catch (ExecutionException e) {
                 throw Rpc.fromStatus(e);
             } catch (TimeoutException e) {
