@@ -5,6 +5,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.LeaderSearch;
 import io.ozone.common.rpc.RetryPolicy;
+import io.ozone.om.owner.OwnerView;
 import io.ozone.om.state.Rows;
 import io.ozone.om.state.Versions;
 import io.ozone.raft.CallId;
@@ -211,7 +212,13 @@ final class SimulatedOmClient {
                         .serve(name, (service, observer) -> service.submit(sent, observer), onReply, onFailure),
                 reply -> {
                     world.succeeded++;
-                    show(world.reference.find(call, begin, reply::equals), begin, command, reply);
+                    // Clients don't see what the leader has recorded about creators.
+                    OwnerView view = new OwnerView(false, false);
+                    show(
+                            world.reference.find(call, begin, stored -> reply.equals(view.show(stored))),
+                            begin,
+                            command,
+                            reply);
                     onSuccess.accept(reply);
                 },
                 error -> {
