@@ -125,7 +125,9 @@ public final class Channels implements AutoCloseable {
                     ? CompletableFuture.completedFuture(null)
                     : Probe.send(to(address));
         } catch (RuntimeException e) {
-            return CompletableFuture.failedFuture(e);
+            CompletableFuture<Void> failed = new CompletableFuture<>();
+            failed.completeExceptionally(e);
+            return failed;
         }
     }
 
