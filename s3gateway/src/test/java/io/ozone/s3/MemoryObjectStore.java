@@ -25,6 +25,7 @@ import io.ozone.client.UploadPage;
 import io.ozone.client.UploadedPart;
 import io.ozone.client.VersionName;
 import io.ozone.client.VersionPage;
+import io.ozone.common.acl.GatewayMetadata;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
@@ -788,6 +789,11 @@ public final class MemoryObjectStore implements ObjectStore {
             MemoryUploads.Whole whole = shared.uploads.combine(bucket, key, uploadId, parts, options);
             Map<String, String> metadata = new TreeMap<>(whole.upload().metadata());
             metadata.putAll(options.metadata());
+            String bucketOwner = shelf(bucket).info().owner();
+            if (!whole.upload().owner().equals(user) && !whole.upload().owner().equals(bucketOwner)) {
+                metadata.put(GatewayMetadata.OWNER, bucketOwner);
+                metadata.replace(GatewayMetadata.ACL, "FULL_CONTROL user:" + bucketOwner);
+            }
             KeyInfo info = commit(
                     bucket,
                     key,
