@@ -3,11 +3,15 @@ package io.ozone.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ozone.common.rpc.Channels;
+import io.ozone.common.rpc.LeaderCalls;
+import io.ozone.common.rpc.RetryPolicy;
 import io.ozone.common.settings.Settings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -124,6 +128,22 @@ class SilentPeerTest {
                         ENDLESS, List.of("127.0.0.1:" + frozen.getLocalPort(), cluster.om.address()), "alice");
                 KeyInputStream in = client.bucket("volume", "bucket").get("key")) {
             assertThat(in.readAllBytes()).isEqualTo(small);
+        }
+    }
+
+    @Test
+    void aCallThatCouldActTwiceIsNotSentToASilentPeer() {
+        String other = cluster.second.leader().address();
+        leader.freeze();
+        try (Channels channels = new Channels()) {
+            LeaderCalls calls = new LeaderCalls(
+                    channels,
+                    List.of(leader.address(), other),
+                    RetryPolicy.steady(Duration.ofHours(1), Duration.ofHours(1)));
+
+            String called = calls.call((channel, time) -> channel.authority());
+
+            assertThat(called).isEqualTo(other);
         }
     }
 

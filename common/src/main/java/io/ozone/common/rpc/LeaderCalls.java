@@ -45,6 +45,7 @@ public final class LeaderCalls {
     private final Channels channels;
     private final LeaderSearch search;
     private final boolean hasSeveralPeers;
+    private final boolean probesFirst;
     private final BiConsumer<Duration, OzoneException> waiting;
 
     /** By peer and method. */
@@ -71,6 +72,7 @@ public final class LeaderCalls {
         this.channels = channels;
         this.search = new LeaderSearch(peers, retryPolicy);
         this.hasSeveralPeers = peers.size() > 1;
+        this.probesFirst = hasSeveralPeers && retryPolicy.isSteady();
         this.waiting = waiting;
     }
 
@@ -79,6 +81,7 @@ public final class LeaderCalls {
         this.channels = same.channels;
         this.search = same.search;
         this.hasSeveralPeers = same.hasSeveralPeers;
+        this.probesFirst = same.probesFirst;
         this.waiting = waiting;
     }
 
@@ -97,7 +100,14 @@ public final class LeaderCalls {
      *     wait, or the failure of each peer
      */
     public <T> T call(BiFunction<Channel, Duration, T> call) {
-        return callAt((peer, time, returns) -> call.apply(channel(peer, returns), time));
+        return callAt((peer, time, returns) -> {
+            if (!probesFirst) {
+                return call.apply(channel(peer, returns), time);
+            }
+            // A short pause of the peer must not make it sign two certificates, or hand its leadership over twice.
+            Probe.await(channel(peer, returns), within(time));
+            return call.apply(channels.to(peer), time);
+        });
     }
 
     /** As {@link #call}, for a unary method whose concurrent calls may share messages. */

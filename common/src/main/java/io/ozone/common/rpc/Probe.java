@@ -2,13 +2,16 @@ package io.ozone.common.rpc;
 
 import com.google.protobuf.Empty;
 import io.grpc.CallOptions;
+import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.Context;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.ProtoUtils;
+import io.grpc.stub.ClientCalls;
 import io.ozone.common.error.ErrorCode;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -53,6 +56,17 @@ final class Probe extends ClientCall.Listener<Empty> {
             call.halfClose();
         });
         return probe.answer;
+    }
+
+    /** Returns when the server has answered, and otherwise fails as any other call would. */
+    static void await(Channel channel, CallOptions options) {
+        try {
+            ClientCalls.blockingUnaryCall(channel, METHOD, options, Empty.getDefaultInstance());
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+                throw e;
+            }
+        }
     }
 
     @Override

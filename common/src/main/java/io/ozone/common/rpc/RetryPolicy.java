@@ -27,9 +27,13 @@ public record RetryPolicy(Duration call, Duration firstAttempt, Duration longest
         return new RetryPolicy(call, first, longestAttempt, Integer.MAX_VALUE);
     }
 
-    /** For calls that take long also without a failure. */
+    /** For calls that take long also without a failure, or that should be repeated as rarely as possible. */
     public static RetryPolicy steady(Duration call, Duration attempt) {
         return new RetryPolicy(call, attempt, attempt, Integer.MAX_VALUE);
+    }
+
+    boolean isSteady() {
+        return firstAttempt.equals(longestAttempt);
     }
 
     public RetryPolicy withAttempts(int most) {
