@@ -73,7 +73,7 @@ public final class LeaderSearch {
                 leader = hinted ? failure.leader().get() : peers.get((peers.indexOf(peer) + 1) % peers.size());
             }
             tried++;
-            boolean timeIsUp = elapsed.compareTo(retryPolicy.call()) > 0 || tried >= retryPolicy.attempts();
+            boolean timeIsUp = elapsed.compareTo(retryPolicy.call()) >= 0 || tried >= retryPolicy.attempts();
             if (failure.code().retry() == ErrorCode.Retry.NEVER || timeIsUp) {
                 throw failure;
             }
