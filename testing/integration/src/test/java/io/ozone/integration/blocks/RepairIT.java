@@ -97,7 +97,8 @@ final class RepairIT {
                     .addDatanodes(leaving)
                     .setState(OperationalState.DECOMMISSIONING)
                     .build());
-            Awaitility.await().atMost(Duration.ofSeconds(90)).untilAsserted(() -> {
+            // If SCM has withdrawn the deletion of a surplus replica, it does not count that replica for two minutes.
+            Awaitility.await().atMost(Duration.ofMinutes(4)).untilAsserted(() -> {
                 Departure departure = scm.getDepartures(DepartureRequest.newBuilder()
                                 .addDatanodes(leaving)
                                 .build())
