@@ -2,7 +2,9 @@ package io.ozone.om.owner;
 
 import static io.ozone.common.acl.GatewayMetadata.ACL;
 import static io.ozone.common.acl.GatewayMetadata.GUEST_OF;
+import static io.ozone.common.acl.GatewayMetadata.OUTDATED_TAGS;
 import static io.ozone.common.acl.GatewayMetadata.OWNER;
+import static io.ozone.common.acl.GatewayMetadata.TAGGED_FOR;
 import static io.ozone.om.owner.ObjectOwners.value;
 import static io.ozone.om.owner.ObjectOwners.with;
 
@@ -82,6 +84,7 @@ public record OwnerView(boolean forGateway, boolean hasAcls) {
 
     Key show(Bucket bucket, Key key) {
         Key shown = withoutRecords(ObjectOwners.isOutdated(bucket, key) ? with(with(key, ACL, ""), OWNER, "") : key);
+        shown = with(shown, OUTDATED_TAGS, TagRecords.areOutdated(bucket, key) ? "true" : "");
         if (!forGateway) {
             return shown;
         }
@@ -98,12 +101,13 @@ public record OwnerView(boolean forGateway, boolean hasAcls) {
         return key.getReopenedId() == 0
                 && !(forGateway && (key.hasAttributes() || (hasAcls && ObjectOwners.lacksEtag(key))))
                 && value(key, OWNER).isEmpty()
-                && value(key, GUEST_OF).isEmpty();
+                && value(key, GUEST_OF).isEmpty()
+                && value(key, TAGGED_FOR).isEmpty();
     }
 
     private Key withoutRecords(Key key) {
         boolean hidesOwner = (hasAcls && !forGateway) || value(key, OWNER).equals(key.getOwner());
-        return with(hidesOwner ? with(key, OWNER, "") : key, GUEST_OF, "");
+        return with(with(hidesOwner ? with(key, OWNER, "") : key, GUEST_OF, ""), TAGGED_FOR, "");
     }
 
     private static Bucket withoutRecords(Bucket bucket) {

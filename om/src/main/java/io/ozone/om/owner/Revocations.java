@@ -3,6 +3,7 @@ package io.ozone.om.owner;
 import static io.ozone.common.acl.GatewayMetadata.ACL;
 import static io.ozone.common.acl.GatewayMetadata.GUEST_OF;
 import static io.ozone.common.acl.GatewayMetadata.OWNER;
+import static io.ozone.common.acl.GatewayMetadata.TAGGED_FOR;
 import static io.ozone.om.owner.ObjectOwners.value;
 
 import com.google.protobuf.ByteString;
@@ -21,6 +22,7 @@ import io.ozone.wire.om.SetKeyMetadataCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The commands that remove a former owner's S3 grants from the rows. The leader applies them before the client's
@@ -43,6 +45,12 @@ public final class Revocations {
             return bucket(stored, set.getVolume(), set.getBucket())
                     .filter(bucket -> set.getSession() == 0 && Directories.areIn(bucket))
                     .map(bucket -> beforeChown(new TreeReader(stored), bucket, command))
+                    .orElse(List.of());
+        }
+        if (command.getSetKeyTags().getTagsCount() > 0) {
+            var set = command.getSetKeyTags();
+            return bucket(stored, set.getVolume(), set.getBucket())
+                    .map(bucket -> beforeNewTags(new TreeReader(stored), bucket, command))
                     .orElse(List.of());
         }
         var set = command.getSetKeyMetadata();
@@ -102,10 +110,7 @@ public final class Revocations {
     /** Updates the records for the new ACL. The former ACL goes first where the new records would revive it. */
     private static List<OmCommand> beforeNewAcl(Reader rows, Bucket bucket, OmCommand cause) {
         SetKeyMetadataCommand set = cause.getSetKeyMetadata();
-        Key key = set.getVersionId().isEmpty()
-                ? rows.get(OmTables.KEYS, Rows.key(set.getVolume(), set.getBucket(), set.getKey()))
-                        .orElse(null)
-                : Versions.find(rows, bucket, set.getKey(), Versions.number(set.getVersionId()));
+        Key key = find(rows, bucket, set);
         if (key == null) {
             return List.of();
         }
@@ -127,6 +132,30 @@ public final class Revocations {
             commands.add(setting(cause, set, GUEST_OF, guest));
         }
         return commands;
+    }
+
+    private static List<OmCommand> beforeNewTags(Reader rows, Bucket bucket, OmCommand cause) {
+        var set = cause.getSetKeyTags();
+        SetKeyMetadataCommand version = SetKeyMetadataCommand.newBuilder()
+                .setVolume(set.getVolume())
+                .setBucket(set.getBucket())
+                .setKey(set.getKey())
+                .setVersionId(set.getVersionId())
+                .build();
+        Key key = find(rows, bucket, version);
+        if (key == null || key.getDeleteMarker()) {
+            return List.of();
+        }
+        String record =
+                TagRecords.of(bucket, key, set.getTagsList(), cause.getCaller().getUser());
+        return record.equals(value(key, TAGGED_FOR)) ? List.of() : List.of(setting(cause, version, TAGGED_FOR, record));
+    }
+
+    private static @Nullable Key find(Reader rows, Bucket bucket, SetKeyMetadataCommand set) {
+        return set.getVersionId().isEmpty()
+                ? rows.get(OmTables.KEYS, Rows.key(set.getVolume(), set.getBucket(), set.getKey()))
+                        .orElse(null)
+                : Versions.find(rows, bucket, set.getKey(), Versions.number(set.getVersionId()));
     }
 
     private static OmCommand setting(OmCommand cause, SetKeyMetadataCommand key, String name, String value) {

@@ -43,7 +43,7 @@ public record Explanation(boolean allowed, String reason, boolean lacksGrant, Li
         if (making) {
             question.assume(ConditionKey.CREATES_OBJECT, "true");
         } else if (object != null) {
-            question.assumeObjectTags(object.tags());
+            question.assumeObject(object);
         } else if (key.isEmpty() && !target.key().isEmpty()) {
             question.assume(ConditionKey.PREFIX, target.key());
         }

@@ -1,5 +1,7 @@
 package io.ozone.s3.access;
 
+import io.ozone.client.KeyInfo;
+import io.ozone.common.acl.GatewayMetadata;
 import io.ozone.s3.policy.ConditionKey;
 import io.ozone.s3.policy.Question;
 import java.util.HashMap;
@@ -19,7 +21,7 @@ final class ImaginedRequest implements Question {
     private final Map<String, List<String>> given = new HashMap<>();
     private final Map<ConditionKey, List<String>> known;
     private final Set<String> missing = new TreeSet<>();
-    private Map<String, String> objectTags = Map.of();
+    private @Nullable KeyInfo object;
 
     /** @throws io.ozone.s3.error.S3Exception MalformedPolicy when the context has an unknown key */
     ImaginedRequest(Asker asker, String action, String resource) {
@@ -37,8 +39,13 @@ final class ImaginedRequest implements Question {
         known.put(key, List.of(value));
     }
 
-    void assumeObjectTags(Map<String, String> tags) {
-        objectTags = tags;
+    void assumeObject(KeyInfo stored) {
+        object = stored;
+    }
+
+    @Override
+    public boolean hasOutdatedTags() {
+        return object != null && object.metadata().containsKey(GatewayMetadata.OUTDATED_TAGS);
     }
 
     List<String> missingKeys() {
@@ -71,7 +78,7 @@ final class ImaginedRequest implements Question {
                 return asker.rights().tag(name).stream().toList();
             }
             case EXISTING_TAG -> {
-                String tag = objectTags.get(name);
+                String tag = object == null ? null : object.tags().get(name);
                 return tag == null ? List.of() : List.of(tag);
             }
             default -> {

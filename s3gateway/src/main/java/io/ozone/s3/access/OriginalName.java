@@ -66,6 +66,11 @@ record OriginalName(Role role, String bucket, String name) {
                 }
                 return asked.values(key, tag);
             }
+
+            @Override
+            public boolean hasOutdatedTags() {
+                return asked.hasOutdatedTags();
+            }
         };
     }
 }

@@ -2,6 +2,7 @@ package io.ozone.s3.access;
 
 import io.ozone.client.KeyInfo;
 import io.ozone.client.VersionName;
+import io.ozone.common.acl.GatewayMetadata;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.s3.auth.Identity;
@@ -75,6 +76,11 @@ final class PolicyContext implements Question {
     @Override
     public List<String> values(ConditionKey key, String name) {
         return GlobalKeys.values(exchange, caller, nowMillis, key, name).orElseGet(() -> ofS3(key, name));
+    }
+
+    @Override
+    public boolean hasOutdatedTags() {
+        return object != null && object.metadata().containsKey(GatewayMetadata.OUTDATED_TAGS);
     }
 
     private List<String> ofS3(ConditionKey key, String name) {

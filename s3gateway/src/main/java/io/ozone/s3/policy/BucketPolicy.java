@@ -40,6 +40,11 @@ public final class BucketPolicy {
         public List<String> values(ConditionKey key, String name) {
             return question.values(key, name);
         }
+
+        @Override
+        public boolean hasOutdatedTags() {
+            return question.hasOutdatedTags();
+        }
     }
 
     private final String bucket;

@@ -27,4 +27,9 @@ public interface Question {
      * @param name of the tag or claim, for condition keys that include one; else empty
      */
     List<String> values(ConditionKey key, String name);
+
+    /** Whether the object's tags were set for earlier content. May be false until a tag was asked for. */
+    default boolean hasOutdatedTags() {
+        return false;
+    }
 }

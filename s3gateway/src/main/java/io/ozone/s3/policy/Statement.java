@@ -263,6 +263,12 @@ final class Statement {
 
     /** For a question whose action the statement {@link #covers}. */
     boolean appliesTo(Question question) {
+        boolean matches = matches(question);
+        // Outdated tags can take a permission away, but never give one.
+        return matches == allows && question.hasOutdatedTags() ? matches(new Untagged(question)) : matches;
+    }
+
+    private boolean matches(Question question) {
         String action = question.action();
         boolean ofIdentities = action.startsWith("iam:") || action.startsWith("sts:");
         return any(ofIdentities ? identities : resources, question.resource(), question) != otherResources

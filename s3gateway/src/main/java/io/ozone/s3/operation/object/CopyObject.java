@@ -3,6 +3,7 @@ package io.ozone.s3.operation.object;
 import io.ozone.client.KeyInfo;
 import io.ozone.client.PutOptions;
 import io.ozone.client.ReadRange;
+import io.ozone.common.acl.GatewayMetadata;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.access.BucketAuthorizer;
@@ -101,8 +102,11 @@ public final class CopyObject {
         ContentKey contentKey = encryption.keyOfNew(exchange, requestedEncryption, target.bucket());
         ContentKey sourceKey = encryption.keyOf(source, customerKey);
         Kind kind = requested == null ? ObjectHeaders.checksumKind(source) : requested;
-        PutOptions whole = options.withMetadata(
-                        rights.in(newMetadata ? metadata : ObjectHeaders.toCopy(source, metadata)))
+        Map<String, String> ofCopy = new HashMap<>(newMetadata ? metadata : ObjectHeaders.toCopy(source, metadata));
+        if (!newTags && source.metadata().containsKey(GatewayMetadata.OUTDATED_TAGS)) {
+            ofCopy.put(GatewayMetadata.OUTDATED_TAGS, "true");
+        }
+        PutOptions whole = options.withMetadata(rights.in(ofCopy))
                 .withTags(newTags ? tags : source.tags())
                 .withCondition(WriteConditions.basedOn(options.condition(), replaced));
         UnaryOperator<OzoneException> explanation = e ->

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.Grant;
 import software.amazon.awssdk.services.s3.model.ObjectCannedACL;
 import software.amazon.awssdk.services.s3.model.S3Exception;
+import software.amazon.awssdk.services.s3.model.Tag;
 
 /** A cluster with ACLs, by the command line and by S3. */
 @Timeout(300)
@@ -202,6 +204,47 @@ final class AuthorizationIT {
         files.attributes("file")
                 .change(AttributeChange.newBuilder().setOwner("dave").build());
         assertBobHasNoRight(change, "file");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"allowed", "not-denied"})
+    void aWritersTagsGrantNothingForLaterContent(String bucket) throws IOException {
+        BucketFiles files = sharedFiles(bucket);
+        String about = "'Principal':'*','Resource':'arn:aws:s3:::" + bucket + "/*','Action':'s3:GetObject'";
+        String tag = "{'s3:ExistingObjectTag/open':'yes'}}}";
+        String statements = bucket.equals("allowed")
+                ? "{'Effect':'Allow'," + about + ",'Condition':{'StringEquals':" + tag
+                : "{'Effect':'Allow'," + about + "},{'Effect':'Deny'," + about
+                        + ",'Condition':{'StringEquals':{'aws:username':'bob'},'StringNotEquals':" + tag;
+        alice.putBucketPolicy(r -> r.bucket(bucket).policy(("{'Statement':[" + statements + "]}").replace('\'', '"')));
+        Map<String, String> open = Map.of("open", "yes");
+        var asGuest = administrator.bucket("s3v", bucket);
+        put(bob, bucket, "file", null);
+        asGuest.setTags("file", open);
+        read(bob, bucket, "file");
+        append(files);
+        assertStatus(403, () -> read(bob, bucket, "file"));
+
+        alice.copyObject(r -> r.sourceBucket(bucket)
+                .sourceKey("file")
+                .destinationBucket(bucket)
+                .destinationKey("copy"));
+        assertStatus(403, () -> read(bob, bucket, "copy"));
+        assertThat(ozone("alice", "sh key rewrite --replication 1 s3v/" + bucket + "/file"))
+                .isZero();
+        assertStatus(403, () -> read(bob, bucket, "file"));
+        assertThat(asGuest.head("file").tags()).isEqualTo(open);
+
+        asGuest.setTags("file", open);
+        read(bob, bucket, "file");
+        append(files);
+        assertStatus(403, () -> read(bob, bucket, "file"));
+
+        alice.putObjectTagging(r -> r.bucket(bucket)
+                .key("file")
+                .tagging(t -> t.tagSet(Tag.builder().key("open").value("yes").build())));
+        append(files);
+        read(bob, bucket, "file");
     }
 
     @Test
