@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.ozone</groupId>
     <artifactId>ozone</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.4.0-SNAPSHOT</version>
   </parent>
   <artifactId>ozone-om</artifactId>
   <name>Ozone: om</name>

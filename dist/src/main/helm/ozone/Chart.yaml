@@ -2,6 +2,6 @@ apiVersion: v2
 name: ozone
 description: A distributed object store that serves S3
 type: application
-version: 0.1.0
+version: 0.4.0-SNAPSHOT
 appVersion: "0.1.0"
 kubeVersion: ">=1.25.0-0"
