@@ -60,6 +60,15 @@ class LeaderSearchTest {
         assertThat(call.time(Duration.ofMillis(1))).isEqualTo(first);
     }
 
+    /** The last wait ends exactly then, and a call to a silent peer takes no time. */
+    @Test
+    void aCallFailsWhenItsTimeIsExactlyUsedUp() {
+        LeaderSearch.Attempts call = new LeaderSearch(List.of("one"), RetryPolicy.steady(CALL, CALL)).begin();
+
+        assertThat(call.failed(noAnswer(), CALL.minusMillis(1))).isEqualTo(Duration.ofMillis(1));
+        assertThatThrownBy(() -> call.failed(noAnswer(), CALL)).hasMessage("no answer");
+    }
+
     private static OzoneException noAnswer() {
         return ErrorCode.TIMEOUT.failure("no answer");
     }
