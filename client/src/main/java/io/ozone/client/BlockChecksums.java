@@ -6,6 +6,7 @@ import io.ozone.common.erasure.Schemes;
 import io.ozone.common.erasure.StripeLayout;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.rpc.Departures;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.Checksum;
@@ -22,14 +23,16 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
-/** Asks datanodes for the stored checksums of blocks. It reads data only in place of a lost shard. */
+/** Asks datanodes for the stored checksums of one block. It reads data only in place of a lost shard. */
 final class BlockChecksums {
     private final Datanodes datanodes;
+    private final Departures departures;
     private final UnaryOperator<BlockLocation> relocate;
 
     /** @param relocate asks OM for the current replicas of a block */
     BlockChecksums(Datanodes datanodes, UnaryOperator<BlockLocation> relocate) {
         this.datanodes = datanodes;
+        this.departures = new Departures(datanodes::liveness);
         this.relocate = relocate;
     }
 
@@ -41,8 +44,17 @@ final class BlockChecksums {
             if (Thread.currentThread().isInterrupted()) {
                 throw e;
             }
+        }
+        BlockLocation latest = block;
+        try {
             // Repair and the balancer move replicas, and OM learns of that only when a reader misses them.
-            return at(relocate.apply(block));
+            latest = relocate.apply(block);
+            return at(latest);
+        } catch (OzoneException e) {
+            if (ReplicaReader.concernsAll(e) || !departures.stopLeaving()) {
+                throw e;
+            }
+            return at(latest);
         }
     }
 
@@ -127,12 +139,11 @@ final class BlockChecksums {
         long container = block.getBlock().getId().getContainerId();
         long local = block.getBlock().getId().getLocalId();
         OzoneException failure = ErrorCode.BLOCK_NOT_FOUND.failure("Block %d/%d has no replicas", container, local);
-        List<Datanode> replicas = datanodes.readOrder(block, index);
-        for (Datanode replica : replicas) {
-            boolean mayLeave = index > 0 || replicas.indexOf(replica) < replicas.size() - 1;
+        for (Datanode replica : datanodes.readOrder(block, index)) {
             String address = Datanodes.address(replica);
             try {
-                BlockRow row = DatanodeDataGrpc.newBlockingStub(datanodes.channel(address, mayLeave))
+                BlockRow row = DatanodeDataGrpc.newBlockingStub(
+                                datanodes.channel(address, departures.mayLeave(address)))
                         .withDeadlineAfter(datanodes.readOptions().timeout().toNanos(), TimeUnit.NANOSECONDS)
                         .getBlock(GetBlockRequest.newBuilder()
                                 .setBlock(block.getBlock())
@@ -147,6 +158,7 @@ final class BlockChecksums {
                         "Datanode %s has %d of the %d bytes of block %d/%d",
                         address, row.getLength(), length, container, local);
             } catch (StatusRuntimeException e) {
+                departures.recordIfSilent(address);
                 failure = new DatanodeException(address, Rpc.fromStatus(e));
             }
         }

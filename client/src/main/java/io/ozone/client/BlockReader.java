@@ -3,6 +3,7 @@ package io.ozone.client;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.rpc.Departures;
 import io.ozone.wire.BlockLocation;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -27,6 +28,7 @@ final class BlockReader implements ReadRetries {
     private static final long CATCH_UP_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Datanodes datanodes;
+    private final Departures departures;
     private final ReadOptions options;
 
     private final Function<BlockLocation, BlockLocation> relocate;
@@ -58,6 +60,7 @@ final class BlockReader implements ReadRetries {
             long end,
             Function<BlockLocation, BlockLocation> relocate) {
         this.datanodes = datanodes;
+        this.departures = new Departures(datanodes::liveness);
         this.options = datanodes.readOptions();
 
         this.location = location;
@@ -98,13 +101,22 @@ final class BlockReader implements ReadRetries {
     }
 
     @Override
-    public boolean hasAnotherRound() {
+    public boolean mayLeave(String address) {
+        return hasAnotherRound() && departures.mayLeave(address);
+    }
+
+    private boolean hasAnotherRound() {
         return timesLocated <= options.maxRetries()
                 || (catchingUp && System.nanoTime() - stuckSinceNanos < CATCH_UP_NANOS);
     }
 
     @Override
-    public void failed(OzoneException failure) {
+    public void failed(String address, OzoneException failure) {
+        departures.recordIfSilent(address);
+        failed(failure);
+    }
+
+    private void failed(OzoneException failure) {
         datanodes.notices().waiting(Duration.ofNanos(System.nanoTime() - stuckSinceNanos), failure);
         // A member of a pipeline has no replica until it applies the container's first entry, perhaps after an
         // election.
@@ -138,6 +150,13 @@ final class BlockReader implements ReadRetries {
             LockSupport.parkNanos(options.retryInterval().toNanos());
         }
         timesLocated++;
-        location = relocate.apply(location);
+        try {
+            location = relocate.apply(location);
+        } catch (OzoneException e) {
+            // A replica that was left may still have the block, even if the key was replaced.
+            if (ReplicaReader.concernsAll(e) || !departures.stopLeaving()) {
+                throw e;
+            }
+        }
     }
 }

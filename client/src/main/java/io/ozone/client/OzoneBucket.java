@@ -242,9 +242,8 @@ public final class OzoneBucket {
                     "The checksums of key '%s' need a lookup of all its locations", key.name());
         }
         try (KeyInputStream content = getStored(key, 0, key.length())) {
-            BlockChecksums checksums = new BlockChecksums(datanodes, content::relocate);
             return key.locations().stream()
-                    .flatMap(block -> checksums.of(block).stream())
+                    .flatMap(block -> new BlockChecksums(datanodes, content::relocate).of(block).stream())
                     .collect(Collectors.toCollection(ArrayList::new));
         }
     }

@@ -2,6 +2,7 @@ package io.ozone.client;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.rpc.Departures;
 import io.ozone.wire.Pipeline;
 import java.time.Duration;
 import java.util.HashSet;
@@ -31,9 +32,7 @@ final class PipelineRoute {
 
     private final Set<String> unresponsive = new HashSet<>();
     private final boolean mayMove;
-
-    /** The members that were left for their silence. */
-    private final Set<String> left = new HashSet<>();
+    private final Departures departures;
 
     private String next;
     private boolean working;
@@ -44,8 +43,9 @@ final class PipelineRoute {
     private boolean pause;
 
     /** @param mayMove whether the writer would rather take another pipeline than wait for this pipeline */
-    PipelineRoute(Datanodes datanodes, Pipeline pipeline, Duration timeout, boolean mayMove) {
+    PipelineRoute(Datanodes datanodes, Pipeline pipeline, Duration timeout, boolean mayMove, Departures departures) {
         this.mayMove = mayMove;
+        this.departures = departures;
         this.datanodes = datanodes;
         this.pipelineId = pipeline.getId();
         this.members = datanodes.writeOrder(pipeline);
@@ -66,14 +66,10 @@ final class PipelineRoute {
         return next;
     }
 
-    /**
-     * Tells an attempt at the member that {@link #next} returned whether to leave when the member is silent. A member
-     * that has come back is not left again, so a link that is too congested for probes gets the data at most twice.
-     */
+    /** Tells an attempt at the member that {@link #next} returned whether to leave when the member is silent. */
     BooleanSupplier mayLeave() {
         String member = next;
-        boolean returns = left.contains(member) && !datanodes.isSilent(member);
-        return () -> !returns && (mayMove || hasMajorityWithout(member));
+        return () -> (mayMove || hasMajorityWithout(member)) && departures.mayLeave(member);
     }
 
     private boolean hasMajorityWithout(String member) {
@@ -108,15 +104,13 @@ final class PipelineRoute {
             unresponsive.add(member);
             datanodes.markUnreachable(member);
         }
-        if (datanodes.isSilent(member)) {
-            left.add(member);
-        }
         if (unresponsive.size() > members.size() / 2 || now - failingSinceNanos > timeoutNanos) {
             return false;
         }
         failuresInRound++;
         String hint = failure.leader().orElse(null);
-        if (mayMove && hint != null && datanodes.liveness(hint).isSilentFor(ELECTION)) {
+        if (mayMove && hint != null && datanodes.liveness(hint).isSilentFor(ELECTION) && departures.mayLeave(hint)) {
+            departures.recordIfSilent(hint);
             return false;
         }
         boolean follow = hint != null && !hint.equals(member) && !unresponsive.contains(hint);

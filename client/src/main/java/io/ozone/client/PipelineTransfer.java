@@ -6,6 +6,7 @@ import io.ozone.common.checksum.Checksums;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.DataCall;
+import io.ozone.common.rpc.Departures;
 import io.ozone.wire.datanode.WriteReply;
 import io.ozone.wire.datanode.WriteRequest;
 import java.util.List;
@@ -41,12 +42,13 @@ final class PipelineTransfer implements SegmentTransfer {
 
     private long bcsid;
 
-    PipelineTransfer(KeySession session, Datanodes datanodes, Segment segment, boolean mayMove) {
+    PipelineTransfer(KeySession session, Datanodes datanodes, Segment segment, boolean mayMove, Departures departures) {
         this.session = session;
         this.datanodes = datanodes;
         this.options = datanodes.writeOptions();
         this.segment = segment;
-        this.route = new PipelineRoute(datanodes, segment.location().getPipeline(), options.leaderTimeout(), mayMove);
+        this.route = new PipelineRoute(
+                datanodes, segment.location().getPipeline(), options.leaderTimeout(), mayMove, departures);
     }
 
     @Override

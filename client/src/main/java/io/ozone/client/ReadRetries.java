@@ -7,8 +7,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 interface ReadRetries {
     /** Called for each failure of a replica. */
-    void failed(OzoneException failure);
+    void failed(String address, OzoneException failure);
 
-    /** Whether the replicas will be tried again, so that this round need not wait for a silent datanode. */
-    boolean hasAnotherRound();
+    /** Whether this round need not wait for the datanode when the datanode is silent. */
+    boolean mayLeave(String address);
 }

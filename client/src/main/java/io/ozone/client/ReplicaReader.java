@@ -63,7 +63,8 @@ final class ReplicaReader implements RangeReader {
     private void open() {
         while (attempt == null && !untried.isEmpty()) {
             try {
-                attempt = datanodes.read(address(), end - position, retries::hasAnotherRound);
+                String address = address();
+                attempt = datanodes.read(address, end - position, () -> retries.mayLeave(address));
                 attempt.send(ReadRequest.newBuilder()
                         .setBlock(location.getBlock())
                         .setOffset(position)
@@ -127,7 +128,7 @@ final class ReplicaReader implements RangeReader {
     private void failed(OzoneException cause) {
         close();
         failure = Thread.currentThread().isInterrupted() ? cause : new DatanodeException(address(), cause);
-        retries.failed(failure);
+        retries.failed(address(), failure);
         if (concernsAll(cause)) {
             untried.clear();
             return;

@@ -4,6 +4,7 @@ import io.ozone.client.SegmentTransfer.Chunk;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.SharedBuffer;
+import io.ozone.common.rpc.Departures;
 import io.ozone.wire.Block;
 import io.ozone.wire.BlockLocation;
 import java.time.Duration;
@@ -32,12 +33,10 @@ final class SegmentWriter {
 
     private final KeySession session;
     private final Datanodes datanodes;
+    private final Departures departures;
     private final WriteOptions options;
 
     private final List<Chunk> chunks = new ArrayList<>();
-
-    /** The datanodes for whose silence this segment has moved. */
-    private final List<String> left = new ArrayList<>();
 
     private Segment segment;
     private SegmentTransfer transfer;
@@ -48,6 +47,7 @@ final class SegmentWriter {
     SegmentWriter(KeySession session, Datanodes datanodes, Segment segment) {
         this.session = session;
         this.datanodes = datanodes;
+        this.departures = new Departures(datanodes::liveness);
         this.options = datanodes.writeOptions();
 
         begin(segment);
@@ -115,6 +115,7 @@ final class SegmentWriter {
     }
 
     private void handleFailure(OzoneException failure) {
+        departures.recordIfSilent(transfer.address());
         transfer.cancel();
         if (Thread.currentThread().isInterrupted()) {
             throw failure;
@@ -153,19 +154,12 @@ final class SegmentWriter {
                 Datanodes.name(segment.location()),
                 session.key(),
                 failure.getMessage());
-        if (datanodes.isSilent(transfer.address())) {
-            left.add(transfer.address());
-        }
         long pauseMillis = options.retryInterval().toMillis();
         if (blocksTried > 1) {
             pauseMillis = Math.max(pauseMillis, Math.min(LONGEST_PAUSE_MILLIS, 50L << blocksTried));
         }
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMillis));
         begin(Segment.firstOf(nextBlock(failure)));
-    }
-
-    private boolean hadFalseAlarm() {
-        return !left.stream().allMatch(datanodes::isSilent);
     }
 
     private int maxRetries() {
@@ -176,7 +170,7 @@ final class SegmentWriter {
         // Waiting does not free a full disk, so pipelines that failed this way stay excluded.
         boolean permanent = failure.code() == ErrorCode.DISK_OUT_OF_SPACE;
         try {
-            return session.nextBlock(!permanent, () -> !permanent && hadFalseAlarm());
+            return session.nextBlock(!permanent, () -> !permanent && departures.hadFalseAlarm());
         } catch (OzoneException e) {
             throw permanent
                     ? failure
@@ -190,10 +184,10 @@ final class SegmentWriter {
 
     private void begin(Segment place) {
         segment = place;
-        boolean mayMove = blocksTried < maxRetries() && !hadFalseAlarm();
+        boolean mayMove = blocksTried < maxRetries();
         transfer = place.isStriped()
-                ? new StripeTransfer(session, datanodes, place, mayMove)
-                : new PipelineTransfer(session, datanodes, place, mayMove);
+                ? new StripeTransfer(session, datanodes, place, mayMove, departures)
+                : new PipelineTransfer(session, datanodes, place, mayMove, departures);
         // The container of a continued block may have closed long ago, which must not use up a retry.
         blocksTried += place.number() == 0 ? 1 : 0;
     }

@@ -9,6 +9,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.DataCall;
 import io.ozone.common.lane.SharedBuffer;
+import io.ozone.common.rpc.Departures;
 import io.ozone.common.rpc.Liveness;
 import io.ozone.wire.Checksum;
 import io.ozone.wire.ChecksumType;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
@@ -42,6 +44,7 @@ final class StripeTransfer implements SegmentTransfer {
     private final ErasureCode code;
     private final Coder coder;
     private final boolean mayMove;
+    private final Departures departures;
 
     /** In the order of their replica indexes. */
     private final List<Shard> shards = new ArrayList<>();
@@ -67,12 +70,13 @@ final class StripeTransfer implements SegmentTransfer {
         }
     }
 
-    StripeTransfer(KeySession session, Datanodes datanodes, Segment segment, boolean mayMove) {
+    StripeTransfer(KeySession session, Datanodes datanodes, Segment segment, boolean mayMove, Departures departures) {
         this.session = session;
         this.datanodes = datanodes;
         this.options = datanodes.writeOptions();
         this.segment = segment;
         this.mayMove = mayMove;
+        this.departures = departures;
         Pipeline pipeline = segment.location().getPipeline();
         this.code = pipeline.getReplication().getCode();
         List<Integer> indexes = IntStream.rangeClosed(1, code.getData() + code.getParity())
@@ -91,7 +95,7 @@ final class StripeTransfer implements SegmentTransfer {
             // No datanode should store a shard of a block that can't be completed.
             for (Shard shard : shards) {
                 current = shard;
-                datanodes.leaveIfSilent(address(), () -> mayMove);
+                datanodes.leaveIfSilent(address(), mayLeave(address()));
             }
         }
         Chunk newest = chunks.get(chunks.size() - 1);
@@ -108,6 +112,10 @@ final class StripeTransfer implements SegmentTransfer {
                 send(layout, cells, newest.last() && sentStripes == complete - 1);
             }
         }
+    }
+
+    private BooleanSupplier mayLeave(String address) {
+        return () -> mayMove && departures.mayLeave(address);
     }
 
     private static void fill(ByteBuffer cell, List<Chunk> chunks, long start) {
@@ -145,7 +153,7 @@ final class StripeTransfer implements SegmentTransfer {
             current = shard;
             SharedBuffer cell = data.get(shard.index - 1);
             if (shard.call == null) {
-                shard.call = datanodes.write(address(), last, cell.length(), () -> mayMove);
+                shard.call = datanodes.write(address(), last, cell.length(), mayLeave(address()));
             }
             shard.call.send(
                     request.setReplicaIndex(shard.index)
@@ -188,6 +196,7 @@ final class StripeTransfer implements SegmentTransfer {
             Liveness liveness = datanodes.liveness(Datanodes.address(shard.datanode));
             liveness.suspect();
             if (liveness.isSilent()) {
+                departures.recordIfSilent(Datanodes.address(shard.datanode));
                 session.excludeDatanode(shard.datanode.getUuid());
             }
         }

@@ -2,8 +2,10 @@ package io.ozone.client;
 
 import com.google.protobuf.ByteString;
 import io.grpc.HandlerRegistry;
+import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.ServerMethodDefinition;
+import io.grpc.ServerStreamTracer;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -29,13 +31,16 @@ import io.ozone.wire.datanode.WriteRequest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A datanode's data service over a real socket, with faults to switch on. */
@@ -65,7 +70,11 @@ final class FakeDatanode extends DatanodeDataGrpc.DatanodeDataImplBase implement
 
     final AtomicInteger probes = new AtomicInteger();
 
+    /** Names of the methods whose calls have reached the socket, also while the datanode is frozen. */
+    final List<String> arrivals = new CopyOnWriteArrayList<>();
+
     private final ExecutorService threads = Executors.newCachedThreadPool();
+    private volatile Executor link = threads;
     private volatile CompletableFuture<Void> awake = CompletableFuture.completedFuture(null);
 
     volatile boolean hintsLeader = true;
@@ -80,7 +89,14 @@ final class FakeDatanode extends DatanodeDataGrpc.DatanodeDataImplBase implement
                     .maxInboundMessageSize(Channels.MAX_MESSAGE_BYTES)
                     .addService(this)
                     .executor(task -> {
-                        var unused = awake.thenRunAsync(task, threads);
+                        var unused = awake.thenRunAsync(task, link);
+                    })
+                    .addStreamTracerFactory(new ServerStreamTracer.Factory() {
+                        @Override
+                        public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
+                            arrivals.add(method.substring(method.indexOf('/') + 1));
+                            return new ServerStreamTracer() {};
+                        }
                     })
                     .fallbackHandlerRegistry(new HandlerRegistry() {
                         @Override
@@ -120,6 +136,11 @@ final class FakeDatanode extends DatanodeDataGrpc.DatanodeDataImplBase implement
 
     void thaw() {
         awake.complete(null);
+    }
+
+    /** Calls and probes are answered this much later. */
+    void delay(Duration roundTrip) {
+        link = CompletableFuture.delayedExecutor(roundTrip.toNanos(), TimeUnit.NANOSECONDS, threads);
     }
 
     void kill() {
@@ -208,6 +229,14 @@ final class FakeDatanode extends DatanodeDataGrpc.DatanodeDataImplBase implement
     @Override
     public void getBlock(GetBlockRequest request, StreamObserver<GetBlockReply> replies) {
         calls.add("GetBlock");
+        if (request.getReplicaIndex() > 0) {
+            // Striped pipelines discard their data, so this is the row of any block of one cell.
+            BlockRow.Builder shard =
+                    BlockRow.newBuilder().setLength(request.getBlock().getLength());
+            shard.addChunksBuilder();
+            Rpc.reply(replies, GetBlockReply.newBuilder().setBlock(shard).build());
+            return;
+        }
         FakePipeline.FakeBlock block = find(request.getBlock());
         if (block == null) {
             Rpc.fail(replies, ErrorCode.BLOCK_NOT_FOUND.failure("no such block"));

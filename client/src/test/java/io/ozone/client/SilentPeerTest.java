@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -67,12 +68,13 @@ class SilentPeerTest {
         assertThat(cluster.second.leader().calls).containsExactly("Write");
     }
 
-    @Test
-    void aWriteWithoutAnotherPipelineContinuesWhenItsDatanodeAnswers() throws IOException {
-        cluster.om.allocateOnlyFrom(new FakePipeline("single", List.of(leader)));
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void aWriteWithoutAnotherPipelineContinuesWhenItsLeaderAnswers(int members) throws IOException {
+        cluster.om.allocateOnlyFrom(new FakePipeline("only", cluster.datanodes.subList(0, members)));
         leader.freeze();
         CompletableFuture<Void> thaw = CompletableFuture.runAsync(() -> {
-            await().until(() -> cluster.om.calls.contains("ALLOCATE_BLOCK"));
+            await().atMost(Duration.ofSeconds(30)).until(() -> cluster.om.calls.contains("ALLOCATE_BLOCK"));
             leader.thaw();
         });
 
@@ -170,6 +172,50 @@ class SilentPeerTest {
 
         assertThat(cluster.read("key")).isEqualTo(small);
         thaw.join();
+    }
+
+    @Test
+    void theLastRetryOfAWriteFinishesOnALinkThatIsTooSlowForProbes() throws IOException {
+        cluster.first.members.subList(0, 2).forEach(member -> member.delay(Duration.ofSeconds(2)));
+        Settings once = ENDLESS.with(ClientSettings.MAX_RETRIES, 0);
+
+        try (OzoneClient client = OzoneClient.connect(once, List.of(cluster.om.address()), "alice")) {
+            client.bucket("volume", "bucket").put("key", ByteBuffer.wrap(small), PutOptions.DEFAULT);
+        }
+
+        assertThat(Collections.frequency(leader.arrivals, "Write")).isBetween(1, 2);
+    }
+
+    @Test
+    void aReadOfAnOverwrittenKeyOutlastsTheSilenceOfTheOnlyReplica() throws IOException {
+        cluster.om.allocateOnlyFrom(new FakePipeline("single", List.of(leader)));
+        put("key", small);
+        KeyInfo old = cluster.bucket.lookup("key");
+        put("key", new byte[1]);
+        leader.freeze();
+        CompletableFuture<Void> thaw = thawLeaderAtSecond("Read");
+
+        assertThat(cluster.read(old, 0, small.length)).isEqualTo(small);
+        thaw.join();
+    }
+
+    @Test
+    void checksumsOutlastTheSilenceOfAllShards() throws IOException {
+        cluster.om.allocateOnlyFrom(new FakeStripedPipeline("striped", cluster.datanodes.subList(0, 5)));
+        put("key", small);
+        KeyInfo key = cluster.bucket.lookup("key");
+        cluster.datanodes.forEach(FakeDatanode::freeze);
+        CompletableFuture<Void> thaw = thawLeaderAtSecond("GetBlock");
+
+        assertThat(cluster.bucket.checksums(key)).hasSize(1);
+        thaw.join();
+    }
+
+    private CompletableFuture<Void> thawLeaderAtSecond(String method) {
+        return CompletableFuture.runAsync(() -> {
+            await().atMost(Duration.ofSeconds(30)).until(() -> Collections.frequency(leader.arrivals, method) >= 2);
+            leader.thaw();
+        });
     }
 
     private KeyInfo put(String key, byte[] data) throws IOException {

@@ -13,12 +13,10 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.wire.CallBatch;
 import io.ozone.wire.ReplyBatch;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -159,23 +157,19 @@ public final class LeaderCalls {
         long start = System.nanoTime();
         LeaderSearch.Attempts attempts = search.begin();
         Failures failures = new Failures();
-        Set<String> left = new HashSet<>();
+        Departures departures = new Departures(channels::liveness);
         while (true) {
             String peer = attempts.peer();
             OzoneException failure;
             try {
-                boolean returns =
-                        left.contains(peer) && !channels.liveness(peer).isSilent();
-                return attempt.make(peer, attempts.time(since(start)), returns);
+                return attempt.make(peer, attempts.time(since(start)), departures.isBack(peer));
             } catch (RuntimeException e) {
                 failure = Rpc.fromStatus(e, service + " " + peer);
             }
             if (Thread.currentThread().isInterrupted()) {
                 throw failure;
             }
-            if (channels.liveness(peer).isSilent()) {
-                left.add(peer);
-            }
+            departures.recordIfSilent(peer);
             failures.add(peer, failure);
             Duration wait;
             try {

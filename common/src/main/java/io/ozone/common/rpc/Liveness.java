@@ -49,6 +49,7 @@ public final class Liveness {
     private volatile State state = State.UNSUSPECTED;
     private volatile String reason = "";
     private boolean probing;
+    private long answers;
     private long ticks;
     private long wantedAtTick;
 
@@ -114,9 +115,15 @@ public final class Liveness {
     void answered() {
         if (state != State.UNSUSPECTED) {
             synchronized (this) {
+                answers++;
                 state = state == State.UNSUSPECTED ? State.UNSUSPECTED : State.ANSWERED;
             }
         }
+    }
+
+    /** Counts the signs of life that have arrived while the peer was probed. */
+    synchronized long answers() {
+        return answers;
     }
 
     String reason() {

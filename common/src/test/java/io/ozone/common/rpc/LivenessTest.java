@@ -80,6 +80,28 @@ class LivenessTest {
         assertThat(timer).isEmpty();
     }
 
+    @Test
+    void afterAFalseAlarmAnOperationSkipsOnlyThePeersThatHaveStayedSilent() {
+        Liveness dead = new Liveness("dead", CompletableFuture::new, timer::add, () -> {});
+        Departures departures = new Departures(address -> address.equals("dead") ? dead : peer);
+        peer.suspect();
+        dead.suspect();
+        tick(2 * Liveness.TICKS_UNTIL_SILENT);
+        departures.recordIfSilent("slow");
+        departures.recordIfSilent("dead");
+        assertThat(departures.mayLeave("other")).isTrue();
+
+        probes.getLast().complete(null);
+        tick(2);
+        peer.suspect();
+        tick(2 * Liveness.TICKS_UNTIL_SILENT);
+
+        assertThat(peer.isSilent()).as("silent again, for another call").isTrue();
+        assertThat(departures.mayLeave("slow")).isFalse();
+        assertThat(departures.mayLeave("other")).isFalse();
+        assertThat(departures.mayLeave("dead")).isTrue();
+    }
+
     private CompletableFuture<Void> probe() {
         probes.add(new CompletableFuture<>());
         return probes.getLast();
