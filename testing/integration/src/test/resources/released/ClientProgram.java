@@ -81,7 +81,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Uses each public member of the Java API of the first release once; to be compiled, not run. */
+/** Uses each public member of the Java API of release 0.1 once; to be compiled, not run. */
 @SuppressWarnings("all")
 final class ClientProgram {
     static boolean aBoolean;
@@ -255,7 +255,20 @@ final class ClientProgram {
     }
 
     static void bucketInfo() {
-        bucketInfo = new BucketInfo(text, text, text, aLong, aLong, bucketLayout, replication, aLong, aLong, aLong, aLong, versioning, aBoolean);
+        bucketInfo = new BucketInfo(
+                text,
+                text,
+                text,
+                aLong,
+                aLong,
+                bucketLayout,
+                replication,
+                aLong,
+                aLong,
+                aLong,
+                aLong,
+                versioning,
+                aBoolean);
         aLong = bucketInfo.createdMillis();
         bucketLayout = bucketInfo.layout();
         aLong = bucketInfo.modifiedMillis();
@@ -374,7 +387,25 @@ final class ClientProgram {
     }
 
     static void keyInfo() {
-        keyInfo = new KeyInfo(text, text, text, aLong, aLong, aLong, text, replication, aLong, text, mapStringString, mapStringString, text, listKeyPart, expiration, keyLock, encryption, listBlockLocation);
+        keyInfo = new KeyInfo(
+                text,
+                text,
+                text,
+                aLong,
+                aLong,
+                aLong,
+                text,
+                replication,
+                aLong,
+                text,
+                mapStringString,
+                mapStringString,
+                text,
+                listKeyPart,
+                expiration,
+                keyLock,
+                encryption,
+                listBlockLocation);
         text = keyInfo.bucket();
         aLong = keyInfo.createdMillis();
         encryption = keyInfo.encryption();
@@ -541,7 +572,8 @@ final class ClientProgram {
 
     static void putOptions() {
         putOptions = PutOptions.DEFAULT;
-        putOptions = new PutOptions(aLong, replication, mapStringString, mapStringString, text, condition, keyLock, encryption);
+        putOptions = new PutOptions(
+                aLong, replication, mapStringString, mapStringString, text, condition, keyLock, encryption);
         condition = putOptions.condition();
         encryption = putOptions.encryption();
         text = putOptions.etag();
@@ -584,7 +616,18 @@ final class ClientProgram {
     }
 
     static void uploadInfo() {
-        uploadInfo = new UploadInfo(text, text, aLong, replication, text, mapStringString, mapStringString, text, text, encryption, expiration);
+        uploadInfo = new UploadInfo(
+                text,
+                text,
+                aLong,
+                replication,
+                text,
+                mapStringString,
+                mapStringString,
+                text,
+                text,
+                encryption,
+                expiration);
         text = uploadInfo.checksumAlgorithm();
         text = uploadInfo.checksumType();
         aLong = uploadInfo.createdMillis();
@@ -600,7 +643,8 @@ final class ClientProgram {
 
     static void uploadOptions() {
         uploadOptions = UploadOptions.DEFAULT;
-        uploadOptions = new UploadOptions(replication, mapStringString, mapStringString, text, text, keyLock, encryption);
+        uploadOptions =
+                new UploadOptions(replication, mapStringString, mapStringString, text, text, keyLock, encryption);
         text = uploadOptions.checksumAlgorithm();
         text = uploadOptions.checksumType();
         encryption = uploadOptions.encryption();
@@ -744,7 +788,8 @@ final class ClientProgram {
         settingInetSocketAddress = Setting.address(text, text, anInt, text);
         listString = settingString.aliases();
         settingString = settingString.alias(stringArray);
-        settingClientSettingsChecksumChoice = Setting.choice(text, classClientSettingsChecksumChoice, clientSettingsChecksumChoice, text);
+        settingClientSettingsChecksumChoice =
+                Setting.choice(text, classClientSettingsChecksumChoice, clientSettingsChecksumChoice, text);
         settingDouble = Setting.decimal(text, adouble, adouble, adouble, text);
         text = settingString.defaultText();
         text = settingString.doc();

@@ -161,7 +161,7 @@ public final class Restore {
                             + " docs/operating/restoring.md#the-directories-of-a-daemon",
                     found.stream().findFirst().orElse(files.versionFile()));
         }
-        // With the newest layout, because earlier releases don't know the mark.
+        // With the newest layout, because releases before 0.3 don't know the mark.
         version.withClusterVersion(ClusterVersion.BACKUPS).withRestore(false).write(files.versionFile());
         for (Path left : found) {
             StoreFiles.delete(left);

@@ -57,7 +57,7 @@ public final class BucketFiles {
         this.bucket = bucket;
     }
 
-    /** Whether a call has failed because OM is of an earlier release, or its upgrade is not finalized. */
+    /** Whether a call has failed because OM is of a release before 0.3, or its upgrade is not finalized. */
     public static boolean needsUpgrade(OzoneException failure) {
         return failure.code() == ErrorCode.NOT_IMPLEMENTED || failure.code() == ErrorCode.NOT_FINALIZED;
     }

@@ -13,8 +13,8 @@ import io.ozone.wire.om.OmQuery;
  * the bucket's, then {@code ozone.replication}, then OM's default. A setting in a shared site file therefore never
  * reduces the redundancy that a bucket's owner chose.
  *
- * <p>Only writes parse the settings. Earlier releases ignored them, so a site file may hold a value that is not served,
- * and that must not keep a client from reading.
+ * <p>Only writes parse the settings. Releases before 0.3 ignored them, so a site file may hold a value that is not
+ * served, and that must not keep a client from reading.
  */
 record KeyReplication(String type, String scheme) {
     static KeyReplication from(Settings settings) {

@@ -439,7 +439,7 @@ final class KeySession {
             if (reply.hasKey()) {
                 return Rows.key(volume, bucket, key, reply);
             }
-            // An OM of an earlier release only opens a session.
+            // An OM of release 0.1 only opens a session.
             opened(reply.getOpenedKey());
         }
         command.setSession(opened.getSession());

@@ -32,7 +32,7 @@ final class LeaseRenewer {
 
     private @Nullable Thread thread;
 
-    /** False for an OM of an earlier release, and until the upgrade is finalized. */
+    /** False for an OM of a release before 0.3, and until the upgrade is finalized. */
     boolean isSupported(OmCalls om) {
         try {
             if (periodMillis == 0) {

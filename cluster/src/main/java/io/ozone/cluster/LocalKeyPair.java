@@ -32,7 +32,7 @@ public final class LocalKeyPair {
      * Gives OM the secret for this start, and returns it: the given one, or the one in the file, or a new one. The
      * pair of the previous start is not given again, because the operator may have replaced or revoked it.
      *
-     * <p>A cluster that has a secret but no file keeps its secret. That is the public one if an earlier release has
+     * <p>A cluster that has a secret but no file keeps its secret. That is the public one if a release before 0.3 has
      * created the cluster, or a start without security. But the file may also have been deleted.
      *
      * @param given null = none

@@ -54,7 +54,7 @@ class DirectoryDataTest extends OneOmTest {
 
     @Test
     void aDirectoryThatAnEarlierReleaseFilledIsNotEmpty() {
-        // The leader of an earlier release admits this entry.
+        // The leader of a release before 0.3 admits this entry.
         om.node().submit(Commands.rename(V, TREE, "big", NAME)).join();
         client.submit(OmCommand.newBuilder()
                 .setCreateDirectory(CreateDirectoryCommand.newBuilder()

@@ -35,7 +35,7 @@ class StaleWritesTest extends OneOmTest {
         long put = client.open(OmCaller.opening(V, TREE, "file")).getSession();
         String upload = submit(Commands.of(Commands.upload(V, TREE, "file"))).getUploadId();
         writePart(TREE, "file", upload, 0);
-        // This is all that a client of an earlier release sends.
+        // This is all that a client of a release before 0.3 sends.
         long file = client.open(OmCaller.opening(V, TREE, "file")
                         .setFile(FileCreation.newBuilder().setReplace(true)))
                 .getSession();

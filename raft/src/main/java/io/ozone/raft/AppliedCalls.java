@@ -19,7 +19,7 @@ import java.util.List;
  * call is remembered for at least 28 minutes at 10,000 commands a second, while clients retry for two minutes.
  *
  * <p>Only the leader's decision to accept a call depends on these rows. Applying an entry must not, because a member
- * that ran an earlier release lacks some of them.
+ * that ran a release before 0.3 lacks some of them.
  */
 final class AppliedCalls {
     static final long PERIOD = 1 << 24;

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  * Stores the group's {@link Epoch}, by which a witness outside the group tells it from copies of its directories. Terms
  * and indexes can't do that, because a copy raises both by itself.
  *
- * <p>An epoch travels in the call id of an entry without a command. Members of earlier releases and readers of the log
- * skip such an entry, where an unknown command would stop them. The group's predecessors and the witness's refusal
+ * <p>An epoch travels in the call id of an entry without a command. Members of releases before 0.3 and readers of the
+ * log skip such an entry, where an unknown command would stop them. The group's predecessors and the witness's refusal
  * travel in the same way, with negative call numbers.
  *
  * <p>A member that has skipped epochs has an older one than the others. So a refusal names its epoch, and members with

@@ -19,7 +19,7 @@ import org.apache.ratis.util.MD5FileUtil;
  * What leader and follower say about RocksDB's table files, so that a snapshot brings only the missing ones. Table
  * files never change. A follower has some from a broken transfer, or from a snapshot that it installed before.
  *
- * <p>The leader asks for their fingerprints in a request for the read index, which an earlier release answers without
+ * <p>The leader asks for their fingerprints in a request for the read index, which a release before 0.3 answers without
  * any. For each match it sends a <i>reference</i>: a chunk with the fingerprint and the file's digest, without the
  * file.
  */

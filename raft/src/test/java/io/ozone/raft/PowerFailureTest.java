@@ -113,7 +113,7 @@ class PowerFailureTest {
         assertThat(RaftLogFiles.check(group).damage()).isPresent();
     }
 
-    /** An earlier release wrote the log without a mark. Entries that may have been synced are not cut off. */
+    /** Release 0.1 wrote the log without a mark. Entries that may have been synced are not cut off. */
     @Test
     void withoutAMarkOnlyTheLastEntryIsTakenForTorn() throws IOException {
         Random random = new Random(1);

@@ -581,7 +581,7 @@ class AuthorizedActionsTest {
         };
         policy(statements);
         assertPolicyHoldsThrough("link-" + buckets);
-        // An earlier release stored no name with the policy.
+        // A release before 0.3 stored no name with the policy.
         gateway.store.putConfiguration(
                 bucket,
                 BucketConfiguration.newBuilder()

@@ -126,7 +126,7 @@ class BlockDeletionTest {
     }
 
     /**
-     * Datanodes of the earlier release keep no ids of deleted blocks, so a merge would take the block for a missing
+     * Datanodes of release 0.2 keep no ids of deleted blocks, so a merge would take the block for a missing
      * one.
      */
     @Test

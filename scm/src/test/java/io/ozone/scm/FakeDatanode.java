@@ -25,7 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A datanode of the first release without disks, which executes every command at once and calls SCM's real service. It
+ * A datanode of release 0.1 without disks, which executes every command at once and calls SCM's real service. It
  * sends heartbeats as fast as SCM answers, on its own thread.
  */
 final class FakeDatanode implements AutoCloseable {

@@ -230,7 +230,7 @@ class RestoreTest {
         });
     }
 
-    /** Datanodes of the earlier release obey a plain deletion, whatever the replica holds. */
+    /** Datanodes of release 0.2 obey a plain deletion, whatever the replica holds. */
     @Test
     void unknownReplicasAreDeletedOnlyIfTheyAreEmpty() {
         scm.close();

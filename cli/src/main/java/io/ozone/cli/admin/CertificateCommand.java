@@ -176,7 +176,7 @@ abstract class CertificateCommand extends Action {
                 "Exclude members from the cluster: revoke all their certificates, and cancel all join secrets.",
                 "",
                 "A member is one daemon, identified by its first certificate and all renewals of that certificate."
-                        + " Daemons that joined under an earlier release count as one member if they have the same role and"
+                        + " Daemons that joined under a release before 0.3 count as one member if they have the same role and"
                         + " name, such as gateways named 0.0.0.0.",
                 "",
                 "The other daemons learn of the revocation within a minute. A revoked OM or datanode still has the"

@@ -110,7 +110,7 @@ public abstract class UpgradeCommand extends ClusterAction {
                         channels, stub -> stub.listDatanodes(ListDatanodesRequest.getDefaultInstance()))
                 .getDatanodesList()) {
             boolean dead = info.getHealth() == NodeHealth.DEAD;
-            // An SCM of an earlier release reports no versions, so those of its datanodes are not known.
+            // An SCM of a release before 0.3 reports no versions, so those of its datanodes are not known.
             daemons.add(new Daemon(
                     "datanode",
                     Units.format(

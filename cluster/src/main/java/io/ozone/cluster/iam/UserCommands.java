@@ -236,7 +236,7 @@ final class UserCommands {
             output().done("User " + name + " deleted.", Map.of("user", name));
             note("In a secure cluster, a Kerberos principal of that name can still sign in, and SCM and datanodes"
                     + " refuse earlier sign-ins only later: docs/reference/iam.md#deleting-a-user");
-            // An OM of an earlier release cancels none.
+            // An OM of a release before 0.4 cancels none.
             RemainingTokens.warning(client, name).ifPresent(text -> note("%s", text));
         }
     }

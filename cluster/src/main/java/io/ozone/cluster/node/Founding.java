@@ -19,8 +19,8 @@ final class Founding {
     sealed interface Answer {}
 
     /**
-     * @param members the hosts in the SCM group; none while the sender is in no group with a leader; absent from an
-     *     earlier release
+     * @param members the hosts in the SCM group; none while the sender is in no group with a leader; absent from a
+     *     release before 0.4
      */
     record Report(Peers peers, boolean isEmpty, Optional<List<String>> members) implements Answer {
         Report(Peers peers, boolean isEmpty) {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * The commands in an entry of OM's log, after the entry's time. This is stored format. A batch begins with a zero byte,
- * as no protobuf message does, so an earlier release refuses it and can't take it for one command.
+ * as no protobuf message does, so a release before 0.3 refuses it and can't take it for one command.
  */
 @NullMarked
 public final class CommandBatches {

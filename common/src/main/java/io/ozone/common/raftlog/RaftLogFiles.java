@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * <p>{@link SyncedMark} tells the two apart. OM and SCM write there once a second, and when they stop, up to which
  * entry the log is synced. A hole up to the mark is damage. Behind the mark, missing sectors are a power failure,
  * unless {@link #MOST_UNSYNCED_ENTRIES} or more entries follow; changed bytes are always damage. Without a mark
- * (pipelines, and stores of the first release) only the last entry is taken for torn.
+ * (pipelines, and stores of release 0.1) only the last entry is taken for torn.
  *
  * <p>Limit: a disk that loses a synced sector within a second of its sync, and then its power, goes unnoticed.
  *

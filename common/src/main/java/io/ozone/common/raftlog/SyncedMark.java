@@ -40,7 +40,7 @@ public final class SyncedMark implements Closeable {
         this.channel = channel;
     }
 
-    /** @return empty when there is no mark: an earlier release wrote the log, or the mark is damaged */
+    /** @return empty when there is no mark: release 0.1 wrote the log, or the mark is damaged */
     static OptionalLong read(Path group) throws IOException {
         Path file = group.resolve(NAME);
         if (!Files.exists(file)) {

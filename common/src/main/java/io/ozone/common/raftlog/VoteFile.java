@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * <p>When Ratis 3.3 can't write it, because the disk is full, it puts a file without content in its place:
  * {@code RaftStorageMetadataFileImpl.atomicWrite} closes the new file after the failure, and closing renames it. Then
  * the member does not start any more. So Ratis only reads the file, and {@link #restore} repairs what it has left in
- * earlier releases.
+ * releases before 0.3.
  */
 public final class VoteFile {
     private static final Logger LOG = LoggerFactory.getLogger(VoteFile.class);

@@ -28,7 +28,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Compares the schema with that of the last release, whose names are in {@code released/schema.txt}. */
+/** Compares the schema with that of release 0.2, whose names are in {@code released/schema.txt}. */
 class SchemaTest {
     private static final List<FileDescriptor> FILES = Stream.of(
                     OmCommand.getDescriptor(),

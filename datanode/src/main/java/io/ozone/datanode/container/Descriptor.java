@@ -28,7 +28,8 @@ record Descriptor(
         Provenance provenance,
         int replicaIndex) {
     /**
-     * Only one with a replica index has it. Earlier releases then refuse it, and serve no shard as if it were a block.
+     * Only one with a replica index has it. Releases before 0.2 then refuse it, and serve no shard as if it were a
+     * block.
      */
     private static final int FORMAT_VERSION = 2;
 

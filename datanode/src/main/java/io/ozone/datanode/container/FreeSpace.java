@@ -77,7 +77,7 @@ public final class FreeSpace {
         }
     }
 
-    /** Frees the padded blocks that earlier releases have kept. It reads the file, so only scans call it. */
+    /** Frees the padded blocks that releases before 0.4 have kept. It reads the file, so only scans call it. */
     public static void reclaimPadding(Container replica) {
         // The same releases could leave the fragments of a replaced replica in its successor.
         Supplier<BitSet> used = Suppliers.memoize(() -> usedBlocks(replica));

@@ -49,7 +49,7 @@ final class NextSegments {
             byBlock.clear();
         }
         long end = segment.getStart() + segment.getLength();
-        // An earlier release stores no starts, and the sum may have overflowed.
+        // A release before 0.3 stores no starts, and the sum may have overflowed.
         if (segment.getStart() > 0 && end > 0) {
             byBlock.put(Segments.blockOf(localId), new Next(Segments.numberOf(localId) + 1, end));
         }

@@ -176,7 +176,7 @@ public final class SegmentRows {
      */
     static boolean fits(Container container, long localId, long start, long length) {
         if (Segments.isLater(localId) && start == 0) {
-            // An earlier release has stored it, and it begins wherever its predecessor ends.
+            // A release before 0.3 has stored it, and it begins wherever its predecessor ends.
             return true;
         }
         long blockId = Segments.blockOf(localId);

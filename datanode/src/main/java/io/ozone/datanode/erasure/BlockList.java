@@ -114,7 +114,7 @@ public final class BlockList {
         return next < page.getBlocksCount() ? page.getBlocks(next).getLocalId() : Long.MAX_VALUE;
     }
 
-    /** Whether a block that the list lacks is not one that its replica has lost. An earlier release can't tell. */
+    /** Whether a block that the list lacks is not one that its replica has lost. A release before 0.3 can't tell. */
     boolean provesAbsence() {
         return intact || !listsDeleted();
     }

@@ -96,7 +96,7 @@ public final class Reconstruction {
         replica.finish();
     }
 
-    /** With fewer, every block would look lost. An SCM of an earlier release leaves out replicas that still close. */
+    /** With fewer, every block would look lost. An SCM of a release before 0.3 leaves out replicas that still close. */
     private void requireEnoughSources() {
         long named = command.getShardsList().stream()
                 .map(ShardSource::getReplicaIndex)

@@ -218,8 +218,8 @@ final class EntryApplier {
 
     /**
      * An earlier process may have skipped a replica's entries while it applied others to the same volume, so each
-     * replica records its own last chunk. Without that record, the replica has got no chunk, or all from an earlier
-     * release; then only the end of its data tells. After a rollback, that release has left the record behind.
+     * replica records its own last chunk. Without that record, the replica has got no chunk, or all from a release
+     * before 0.3; then only the end of its data tells. After a rollback, that release has left the record behind.
      */
     private boolean isInRows(Container container, WriteChunk chunk, long index) {
         if (!isRecorded(container, index)) {
@@ -259,7 +259,7 @@ final class EntryApplier {
             return false;
         }
         try {
-            // Earlier releases did not remember deleted blocks.
+            // Releases before 0.3 did not remember deleted blocks.
             boolean appliedBefore = !container.provenance().incomplete() && isInRows(container, chunk, index);
             return appliedBefore || container.hasOrDeleted(chunk.getBlock().getLocalId());
         } catch (OzoneException e) {

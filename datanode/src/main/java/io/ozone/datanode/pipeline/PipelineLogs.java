@@ -89,7 +89,7 @@ public final class PipelineLogs {
     }
 
     /**
-     * Whether the log of a pipeline with an open replica is missing, and was not given up. Earlier releases had no
+     * Whether the log of a pipeline with an open replica is missing, and was not given up. Releases before 0.3 had no
      * inventory, so at the first start the open replicas tell which logs there must be.
      */
     public boolean lacks(String pipelineId) {

@@ -194,7 +194,7 @@ public final class Pipelines implements AutoCloseable {
         }
         PeerAddresses.update(server, peers);
         LOG.info("Pipeline {} of {} members is created", pipeline.getId(), peers.size());
-        // Ratis takes the directory with the fewest logs. After a rollback, the earlier release reads only the first.
+        // Ratis takes the directory with the fewest logs. After a rollback, release 0.2 reads only the first.
         int usable = containers.clusterVersion() > ClusterVersion.OLDEST
                 ? logs.directories().size()
                 : 1;
@@ -358,7 +358,7 @@ public final class Pipelines implements AutoCloseable {
             if (request.getSegment() > 0) {
                 ClusterVersion.requireActive("A growing block", ClusterVersion.GROWING_BLOCKS, version);
             } else if (request.getOffset() == 0) {
-                // A member that runs an earlier release, or ran one at the deletion, would apply the entry.
+                // A member that runs a release before 0.3, or ran one at the deletion, would apply the entry.
                 DeletedBlocks.requireNotDeleted(container, request.getBlock().getLocalId());
             }
             container.volume().requireSpace(data.length());
@@ -387,7 +387,7 @@ public final class Pipelines implements AutoCloseable {
 
     /** Closes a container on all members. Fails on a follower. */
     public CompletableFuture<Long> close(String pipelineId, long containerId) {
-        // A member of an earlier release would create no replica, and then accept chunks that the others refuse.
+        // A member of a release before 0.3 would create no replica, and then accept chunks that the others refuse.
         boolean create = containers.clusterVersion() >= ClusterVersion.BACKUPS;
         return propose(leader(pipelineId), pipelineId, Proposal.close(containerId, create, clock.millis()));
     }

@@ -13,7 +13,7 @@ final class Placeholders {
     private Placeholders() {}
 
     /**
-     * Zeros of the chunk's length, because a follower of the release 3499422a stores them, and takes a short data file
+     * Zeros of the chunk's length, because a follower of release 0.2 stores them, and takes a short data file
      * for damage. If no checksum tells them from the chunk, a wrong length marks the placeholder.
      */
     static ByteBuffer of(WriteChunk chunk) {

@@ -26,7 +26,7 @@ public record KnownDisks(Inventory inventory, MountPoints mounts) {
 
     List<Missing> missing(Collection<Volume> opened) {
         if (opened.isEmpty() && !inventory.wasUsed()) {
-            // Earlier releases remembered only the paths. A wrong setting may come with the upgrade.
+            // Releases before 0.3 remembered only the paths. A wrong setting may come with the upgrade.
             return mounts.roots().stream()
                     .map(root -> new Missing(root, mounts.file()))
                     .toList();

@@ -51,7 +51,7 @@ class LineageTest {
         "the next leader, 3, 2, 13, 11, false",
         "a leader that replaces the last entry, 3, 1, 13, 11, false",
         "a leader whose log is purged, 3, 2, 13, 0, false",
-        "a leader of an earlier release, 3, 2, 0, 0, false",
+        "a leader of a release before 0.3, 3, 2, 0, 0, false",
         "an entry after a gap, 2, 5, 12, 0, false",
         "a second leader of the term, 2, 2, 12, 0, true",
         "a second leader that seems to repeat an entry, 2, 1, 12, 0, true",

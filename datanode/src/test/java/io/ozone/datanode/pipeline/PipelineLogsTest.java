@@ -276,7 +276,7 @@ class PipelineLogsTest extends OneMemberPipeline {
         return directory.resolve("raft").resolve(id);
     }
 
-    /** The earlier release does not keep a replica's record of its last chunk. */
+    /** Release 0.2 does not keep a replica's record of its last chunk. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void chunksThatAnEarlierReleaseHasAppliedAfterARollbackAreNotFreedByAReplay(boolean committed) {

@@ -36,7 +36,7 @@ record Space(OzoneClient client) {
         return new FsStatus(cluster.getCapacity(), cluster.getUsed(), cluster.getRemaining());
     }
 
-    /** An earlier release does not tell, and its programs expect Hadoop's figures for an unlimited store. */
+    /** A release before 0.3 does not tell, and its programs expect Hadoop's figures for an unlimited store. */
     private ClusterSpace cluster() {
         try {
             return client.space();

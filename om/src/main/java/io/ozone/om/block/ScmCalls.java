@@ -147,7 +147,7 @@ public final class ScmCalls implements AutoCloseable {
         return async(() -> call(stub -> stub.locateContainers(request)));
     }
 
-    /** Fails with NOT_READY when SCM does not answer soon, and with NOT_IMPLEMENTED for an earlier release of SCM. */
+    /** Fails with NOT_READY when SCM does not answer soon, and with NOT_IMPLEMENTED for an SCM before release 0.3. */
     public CompletableFuture<ClusterSpace> space() {
         return soon(async(() -> call(stub -> stub.getClusterSpace(ClusterSpaceRequest.getDefaultInstance()))));
     }

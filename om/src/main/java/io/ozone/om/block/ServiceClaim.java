@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * <i>confirmed</i>: SCM has accepted it, or a leader that it followed. A confirmed leader that can't reach SCM takes
  * commands, as far as they need no blocks.
  *
- * <p>Members of an earlier release would skip epochs, so a group begins its first at cluster version 3.
+ * <p>Members of a release before 0.3 would skip epochs, so a group begins its first at cluster version 3.
  */
 public final class ServiceClaim {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceClaim.class);
@@ -224,7 +224,7 @@ public final class ServiceClaim {
     private Epoch report(Epoch epoch, long term) {
         Optional<OmClaimReply> answer = scm.claim(claim(epoch));
         if (answer.isEmpty()) {
-            // An SCM of an earlier release accepts every OM, which does not undo the refusal of another SCM.
+            // An SCM of a release before 0.3 accepts every OM, which does not undo the refusal of another SCM.
             if (node.isRefused()) {
                 throw obstacle().orElseThrow();
             }

@@ -95,7 +95,7 @@ record SnapshotQuery(OmQuery query, String volume, String bucket, SnapshotPath p
             throw new Refusal(
                     ErrorCode.NOT_IMPLEMENTED,
                     "The gateway did not expect a snapshot at this name. Repeat the request; reading snapshots through S3"
-                            + " needs a gateway of this release");
+                            + " needs a gateway of release 0.3 or later");
         }
         OmQuery original = original();
         authorizeNow(stored, authorization, original);

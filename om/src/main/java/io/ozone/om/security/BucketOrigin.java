@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record BucketOrigin(String creator, boolean byAdministrator, String owner, String volumeOwner, String sourceOwner) {
-    /** Empty for a row of an earlier release. */
+    /** Empty for a row of a release before 0.4. */
     static Optional<BucketOrigin> of(Bucket bucket) {
         List<String> values = bucket.getMetadataList().stream()
                 .filter(entry -> entry.getKey().isEmpty())

@@ -70,7 +70,7 @@ final class LinkCheck {
         if (named.hasSource() && BucketOrigin.of(named).isEmpty()) {
             throw new Refusal(
                     ErrorCode.INVALID_BUCKET_STATE,
-                    "The link " + address() + " is from an earlier release and can't be changed. Check which bucket"
+                    "The link " + address() + " is from a release before 0.4 and can't be changed. Check which bucket"
                             + " it leads to, then delete the link and create it again");
         }
     }
@@ -95,8 +95,8 @@ final class LinkCheck {
 
     /**
      * The user who needs the right to expose the bucket; empty for an administrator's link. Without a record, the owner
-     * of an unchanged link counts. A link can be created for any owner, though, so inside a chain it counts only if an
-     * earlier release has built the chain on it.
+     * of an unchanged link counts. A link can be created for any owner, though, so inside a chain it counts only if a
+     * release before 0.4 has built the chain on it.
      *
      * @param outer the link that leads to this one; for the first link, itself
      */

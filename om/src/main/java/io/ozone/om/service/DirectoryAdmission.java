@@ -21,9 +21,9 @@ import java.util.Optional;
 
 /**
  * Keeps data out of the rows of directories. File systems don't show such data, and would delete it with a directory
- * that seems empty. Rows that earlier releases stored with data are never deleted as empty.
+ * that seems empty. Rows that releases before 0.3 stored with data are never deleted as empty.
  *
- * <p>These checks run in admission, because {@code apply} must treat the logs of earlier releases as they did.
+ * <p>These checks run in admission, because {@code apply} must treat the logs of releases before 0.3 as they did.
  */
 final class DirectoryAdmission {
     private DirectoryAdmission() {}

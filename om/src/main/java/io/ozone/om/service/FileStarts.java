@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The leader's memory of the checks with which writers of files began. Clients of an earlier release don't repeat the
+ * The leader's memory of the checks with which writers of files began. Clients of a release before 0.3 don't repeat the
  * check's answer in their first command, so the leader adds it. A writer that it has forgotten begins with that
  * command.
  */

@@ -53,7 +53,7 @@ import java.util.stream.Stream;
  *       with a part that was copied from its own key.
  * </ul>
  *
- * <p>These checks are not in {@code apply}, because members of an earlier release would apply the commands that this
+ * <p>These checks are not in {@code apply}, because members of a release before 0.3 would apply the commands that this
  * release refuses, and the replicas would diverge. The checks are atomic all the same: the leader locks the key's name
  * from the check until the command is applied. Commands that can't invalidate each other's checks share the lock. A
  * command also shares the locks of the directories above its key, so no rename or deletion of one is in flight

@@ -185,7 +185,7 @@ public final class SnapshotTx implements Tx {
         return tx.get(name.table(), name.live()).orElse(SavedRows.ABSENT);
     }
 
-    /** The log of an earlier release can have a command that stores a row without a name. */
+    /** The log of a release before 0.3 can have a command that stores a row without a name. */
     private Bucket bucketOf(String row) {
         return row.isEmpty()
                 ? Bucket.getDefaultInstance()

@@ -13,8 +13,8 @@ public final class WriteTimes {
     private WriteTimes() {}
 
     /**
-     * When the row was last written or renamed. Earlier releases kept no write time when a client set the modification
-     * time; such a row is at least as new as its creation.
+     * When the row was last written or renamed. Releases before 0.3 kept no write time when a client set the
+     * modification time; such a row is at least as new as its creation.
      */
     public static long of(Key key) {
         long written = key.getWrittenMillis() != 0 ? key.getWrittenMillis() : key.getModifiedMillis();

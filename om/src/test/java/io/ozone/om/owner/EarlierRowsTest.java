@@ -10,7 +10,7 @@ import io.ozone.wire.om.Key;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Rows as earlier releases have stored them, in a bucket of Alice. */
+/** Rows as releases before 0.4 have stored them, in a bucket of Alice. */
 class EarlierRowsTest {
     private final Bucket.Builder bucket = Bucket.newBuilder().setOwner("alice");
 

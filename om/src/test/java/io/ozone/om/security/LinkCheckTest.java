@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each volume has its owner's name, and one bucket or link. Links of earlier releases have no recorded origin. */
+/** Each volume has its owner's name, and one bucket or link. Links of releases before 0.4 have no recorded origin. */
 class LinkCheckTest {
     private static final String B = "bucket";
     private static final String S3 = "admin";

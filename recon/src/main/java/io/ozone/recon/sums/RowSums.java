@@ -135,7 +135,7 @@ final class RowSums {
         }
 
         private void key(Source source, String row, Key key) {
-            // An earlier release stored the ACL of a tree's prefix "/" in a row without a name, which is no key.
+            // A release before 0.3 stored the ACL of a tree's prefix "/" in a row without a name, which is no key.
             if (key.getDeleteMarker() || row.isEmpty()) {
                 return;
             }

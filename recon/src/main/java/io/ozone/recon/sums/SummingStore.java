@@ -29,7 +29,7 @@ public final class SummingStore implements AppliedStore {
     private static final int MOST_UNPUBLISHED_ROWS = 5_000;
 
     /**
-     * The last release takes this number for a complete count, and can't read a higher one after a rollback. So a count
+     * Release 0.2 takes this number for a complete count, and can't read a higher one after a rollback. So a count
      * stays at this table, and is complete when it names no row.
      */
     private static final int LAST_TABLE = Source.SAVED_ROWS.number;

@@ -135,8 +135,8 @@ record BucketAccessRules(
     }
 
     /**
-     * The names by which the policy may call its bucket, which links give several names. Earlier releases did not store
-     * the name; their policies can be parsed only with a name that fits all of their resources.
+     * The names by which the policy may call its bucket, which links give several names. Releases before 0.3 did not
+     * store the name; their policies can be parsed only with a name that fits all of their resources.
      */
     private static List<String> names(String bucket, BucketConfiguration configuration) {
         if (!configuration.getPolicyBucket().isEmpty()) {

@@ -17,7 +17,7 @@ import javax.crypto.SecretKey;
  * @param role null = the session has its user's permissions
  * @param console whether the token alone signs in to the console. Such a session signs no request, and no other token
  *     signs in there: presigned URLs show their tokens
- * @param issuedMillis 0 in the tokens of earlier releases, so that a Deny for old sessions applies to them
+ * @param issuedMillis 0 in the tokens of releases before 0.4, so that a Deny for old sessions applies to them
  */
 record Session(
         String accessId,
@@ -116,7 +116,7 @@ record Session(
                 issuedMillis);
     }
 
-    /** Whether earlier releases understand it. */
+    /** Whether releases before 0.3 understand it. */
     boolean isPlain() {
         return role == null && !console;
     }

@@ -53,7 +53,9 @@ public final class Users {
                 .isPresent();
     }
 
-    /** The users that a start has made administrators, and that still are. Earlier releases may have left several. */
+    /**
+     * The users that a start has made administrators, and that still are. Releases before 0.4 may have left several.
+     */
     public static List<String> firstAdministrators(Rows rows) {
         return rows.all(IdentityNames.firstAdministrator("")).stream()
                 .map(IdentityRow::getName)

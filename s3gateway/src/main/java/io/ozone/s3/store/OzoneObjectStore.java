@@ -303,7 +303,7 @@ public final class OzoneObjectStore implements ObjectStore {
         try {
             return Optional.of(keysOf(source.bucket()).share(source, key, options));
         } catch (OzoneException e) {
-            // An OM of an earlier release refuses the length of a key without blocks.
+            // An OM of a release before 0.3 refuses the length of a key without blocks.
             if (e.code() == ErrorCode.BLOCKS_NOT_SHARED
                     || e.code() == ErrorCode.INVALID_ARGUMENT
                     || BucketFiles.needsUpgrade(e)) {

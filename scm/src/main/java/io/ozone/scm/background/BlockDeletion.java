@@ -238,7 +238,7 @@ public final class BlockDeletion {
 
     /**
      * Whether the datanode reports a replica of the transaction's container. One that lags in its pipeline's log has
-     * none yet, and creates the blocks later. Earlier releases confirm the deletion anyway, and must be asked again.
+     * none yet, and creates the blocks later. Releases before 0.3 confirm the deletion anyway, and must be asked again.
      */
     private boolean holds(String uuid, Deletion one) {
         return nodes.replicas(one.containerId).containsKey(uuid);

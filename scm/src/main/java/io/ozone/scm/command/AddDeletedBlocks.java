@@ -23,7 +23,7 @@ final class AddDeletedBlocks {
         long first = next;
         for (DeletedBlocksTx transaction : command.getTransactionsList()) {
             DeletedBlocksTx.Builder row = transaction.toBuilder();
-            // Entries of the first release have ids, which were reserved before, and no time.
+            // Entries of release 0.1 have ids, which were reserved before, and no time.
             if (transaction.getId() == 0) {
                 row.setId(next).setCreatedMillis(stamp.timeMillis());
                 next++;

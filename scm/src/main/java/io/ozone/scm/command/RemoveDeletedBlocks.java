@@ -18,7 +18,7 @@ final class RemoveDeletedBlocks {
     static ScmReply apply(Tx tx, Stamp stamp, RemoveDeletedBlocksCommand command) {
         for (long id : command.getTransactionIdsList()) {
             Optional<DeletedBlocksTx> removed = tx.get(ScmTables.DELETED_BLOCKS, id);
-            // Replicas do not know the transactions of the first release, which have no time.
+            // Replicas do not know the transactions of release 0.1, which have no time.
             removed.filter(transaction -> transaction.getCreatedMillis() > 0 && !command.getNotRecorded())
                     .ifPresent(transaction -> remember(tx, transaction));
             tx.delete(ScmTables.DELETED_BLOCKS, id);

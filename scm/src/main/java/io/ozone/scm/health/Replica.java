@@ -45,7 +45,7 @@ public record Replica(Datanode datanode, ContainerReport report, NodeHealth heal
         return service == OperationalState.ENTERING_MAINTENANCE || service == OperationalState.IN_MAINTENANCE;
     }
 
-    /** Whether its datanode merges replicas, and deletes one only on proof. Those of earlier releases do neither. */
+    /** Whether its datanode merges replicas, and deletes one only on proof. Those of releases before 0.3 do neither. */
     public boolean merges() {
         return datanode.getMergesReplicas();
     }

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * <p>A group is known by its incarnation, so its service id may change. A service id belongs to one incarnation, and
  * stays reserved after a change.
  *
- * <p>A namespace of an earlier release has no incarnation, so each of its copies draws another. When SCM knows a
+ * <p>A namespace of a release before 0.3 has no incarnation, so each of its copies draws another. When SCM knows a
  * service already, such a namespace under an unknown id may be a second service or a backup of the first. It may
  * allocate blocks, but it deletes none until an administrator has confirmed it.
  */
@@ -61,7 +61,9 @@ public final class OmServices {
         this.nextWarningNanos = clock.nanos();
     }
 
-    /** An OM of an earlier release makes no claim, so SCM can't tell it from an old copy of a service that it knows. */
+    /**
+     * An OM of a release before 0.3 makes no claim, so SCM can't tell it from an old copy of a service that it knows.
+     */
     synchronized void requireCurrent(DeleteBlocksRequest request) {
         if (request.hasClaim()) {
             String refusal = claim(request.getClaim()).getRefusal();

@@ -56,7 +56,7 @@ public final class JoinSecrets {
             JoinSecret secret = calls.createJoinSecret(lifetime, roles);
             if (!roles.isEmpty() && !namesRoles(secret)) {
                 throw ErrorCode.NOT_IMPLEMENTED.failure(
-                        "An SCM of an earlier release has answered, whose join secrets are for all roles: upgrade all SCMs, or omit --role");
+                        "An SCM of a release before 0.3 has answered, whose join secrets are for all roles: upgrade all SCMs, or omit --role");
             }
             return Base64.getUrlEncoder().withoutPadding().encodeToString(secret.toByteArray());
         }

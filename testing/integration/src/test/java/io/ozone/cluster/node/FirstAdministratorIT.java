@@ -49,7 +49,7 @@ final class FirstAdministratorIT {
             }
             assertThat(start(client, "first", "one")).as("an outdated peer").containsExactly("second");
 
-            // Earlier releases replaced nobody.
+            // Releases before 0.4 replaced nobody.
             Iam iam = new Iam(client.identities(), Clock.SYSTEM);
             iam.change(rows -> Users.makeFirstAdministrator(rows, "first"));
             assertThat(start(client, "second", "two"))

@@ -86,7 +86,7 @@ final class SecureIT {
     /** A block is written with one token, which takes seconds on a busy machine. */
     private static final Duration TOKEN_LIFETIME = Duration.ofSeconds(20);
 
-    /** Directories as an earlier release has left them, and as an operator shares them. */
+    /** Directories as a release before 0.3 has left them, and as an operator shares them. */
     private static final List<String> OPEN_BEFORE = List.of(
             "om",
             "scm/scm.db",
