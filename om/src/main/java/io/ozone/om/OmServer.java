@@ -656,6 +656,6 @@ public final class OmServer implements AutoCloseable {
                 .map(cause -> "the replica has stopped itself: " + cause)
                 .or(joining::obstacle)
                 .or(() -> obstacle().filter(reason -> node.isLeader()).map(Throwable::getMessage))
-                .or(() -> node.leaderId().isPresent() ? Optional.empty() : Optional.of("the OM group has no leader"));
+                .or(members::findLeaderObstacle);
     }
 }

@@ -33,6 +33,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -121,13 +122,24 @@ class OmGroupTest {
                         .with("ozone.om.address.cluster1.om3", "127.4.%d.4".formatted(network))
                         .with("ozone.om.http-address", "127.0.0.1:0")));
 
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
-                .ignoreExceptionsInstanceOf(IOException.class)
-                .until(() -> page("/ready").startsWith("ready"));
-        assertThat(page("/ready")).contains("'ozone admin om decommission --nodeid om2'", "Only 2 of the 3 OMs");
+        awaitWithLeader(
+                "om2",
+                () -> assertThat(oms.get(0).notReady().orElse("ready"))
+                        .contains("127.4.%d.3:9872 leads".formatted(network), "List it"));
+        awaitWithLeader(
+                "om1",
+                () -> assertThat(page("/ready"))
+                        .startsWith("ready")
+                        .contains("'ozone admin om decommission --nodeid om2'", "Only 2 of the 3 OMs"));
         assertThat(page("/prom"))
                 .contains("ozone_om_members 3", "ozone_om_members_unlisted 1", "ozone_om_members_missing 1");
+    }
+
+    private void awaitWithLeader(String id, ThrowingRunnable assertion) {
+        Awaitility.await().atMost(Duration.ofMinutes(1)).ignoreExceptions().untilAsserted(() -> {
+            oms.get(leader()).node().transferLeadership(id);
+            assertion.run();
+        });
     }
 
     private String page(String path) throws IOException {

@@ -3,6 +3,7 @@ package io.ozone.raft;
 import io.ozone.common.text.UnlistedMember;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -46,6 +47,17 @@ public final class GroupMembers {
 
     public List<Peer> unlisted() {
         return node.peers().stream().filter(isListed.negate()).toList();
+    }
+
+    /** Why calls can't be sent to a leader. Only the settings have the addresses of a member's services. */
+    public Optional<String> findLeaderObstacle() {
+        if (node.leaderId().isEmpty()) {
+            return Optional.of("the " + service + " group has no leader");
+        }
+        return node.leader()
+                .filter(isListed.negate())
+                .map(leader -> new UnlistedMember(service, leader.id(), leader.address()))
+                .map(leader -> leader.problemAsLeader() + ". " + leader.nextStepAsLeader());
     }
 
     /** How the group differs from the settings. A peer that waits to be added does not know that yet. */

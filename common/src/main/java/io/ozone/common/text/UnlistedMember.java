@@ -22,4 +22,13 @@ public record UnlistedMember(String service, String id, String raftAddress) {
     public String warning() {
         return problem() + ". " + nextStep();
     }
+
+    public String problemAsLeader() {
+        return "The " + service + " at " + raftAddress
+                + " leads its group, but is not in the settings, so calls can't find it";
+    }
+
+    public String nextStepAsLeader() {
+        return "List it in the settings or in --peers, and restart. Keep a running member listed until it is removed";
+    }
 }

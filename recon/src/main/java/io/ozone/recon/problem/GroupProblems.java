@@ -27,6 +27,17 @@ final class GroupProblems {
                     .flatMap(member -> of(group, member).stream())
                     .toList();
         }
+        Optional<UnlistedMember> leader =
+                group.unlistedLeader().map(member -> new UnlistedMember(group.name(), member.id(), member.address()));
+        if (leader.isPresent()) {
+            return List.of(new Problem(
+                    Kind.NO_LEADER,
+                    group.name(),
+                    "The settings lack the leading " + group.name(),
+                    leader.get().problemAsLeader(),
+                    leader.get().nextStepAsLeader(),
+                    "groups"));
+        }
         String silent = members.stream()
                 .filter(member -> member.state() == State.UNREACHABLE || member.state() == State.UNLISTED)
                 .map(member ->

@@ -33,6 +33,7 @@ public final class GroupWatch {
     /** The members in the Raft log, as last heard. */
     private volatile List<GroupPeer> voters = List.of();
 
+    private volatile String followedId = "";
     private volatile List<DaemonVersions> versions = List.of();
 
     /**
@@ -103,6 +104,14 @@ public final class GroupWatch {
         return voters.size();
     }
 
+    /** The member that the others follow, if the settings lack it. */
+    public Optional<Member> unlistedLeader() {
+        return members.stream()
+                .filter(member ->
+                        member.state() == State.UNLISTED && member.id().equals(followedId))
+                .findAny();
+    }
+
     /** Of the members that answer and take part in the group. */
     List<DaemonVersions> versions() {
         return versions;
@@ -135,6 +144,10 @@ public final class GroupWatch {
         Optional<GroupStatus> leader = answers.values().stream()
                 .filter(status -> status.getLeaderId().equals(status.getSelf().getId()))
                 .max(Comparator.comparingLong(GroupStatus::getTerm));
+        followedId = answers.values().stream()
+                .max(Comparator.comparingLong(GroupStatus::getTerm))
+                .map(GroupStatus::getLeaderId)
+                .orElse("");
         versions = new TreeMap<>(answers)
                 .entrySet().stream()
                         .filter(answer -> answer.getValue().getHasLog())

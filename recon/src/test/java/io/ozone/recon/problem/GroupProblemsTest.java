@@ -62,6 +62,19 @@ class GroupProblemsTest {
     }
 
     @Test
+    void aLeaderThatTheSettingsLackMustBeListedAndNotStarted() {
+        GroupStatus follower = with(status("om2", 5), "om3", "host3:9872").toBuilder()
+                .setLeaderId("om3")
+                .build();
+        group.update(Map.of("om2", follower), Map.of("om1", "refused"));
+
+        assertThat(GroupProblems.of(group)).singleElement().satisfies(problem -> {
+            assertThat(problem.detail()).contains("host3:9872 leads");
+            assertThat(problem.nextStep()).startsWith("List it");
+        });
+    }
+
+    @Test
     void aPeerThatOnlyTheSettingsHaveIsNotCounted() {
         group.update(Map.of("om1", status("om1", 5).toBuilder().removePeers(1).build()), Map.of("om2", "refused"));
 
