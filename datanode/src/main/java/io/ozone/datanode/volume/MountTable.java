@@ -5,8 +5,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -25,9 +28,18 @@ public record MountTable(Path expected, Path mounted) {
     public Optional<String> findUnmounted(List<Path> directories) {
         try {
             for (Path directory : directories) {
-                String real = resolve(directory.toAbsolutePath(), MOST_LINKS) + "/";
+                // Reading an unrelated mount would hang on a dead NFS server, or trigger an automount.
+                Set<String> unrelated = new HashSet<>(mountPoints(mounted));
+                Predicate<Path> isOwnLink = step -> {
+                    unrelated.remove(step.toString());
+                    return Files.isSymbolicLink(step);
+                };
+                String real = resolve(directory.toAbsolutePath(), isOwnLink, MOST_LINKS) + "/";
+                Predicate<Path> isLink =
+                        step -> unrelated.stream().noneMatch(mount -> (step + "/").startsWith(mount + "/"))
+                                && Files.isSymbolicLink(step);
                 for (String listed : mountPoints(expected)) {
-                    String point = resolve(Path.of(listed), MOST_LINKS).toString();
+                    String point = resolve(Path.of(listed), isLink, MOST_LINKS).toString();
                     if (real.startsWith(point + "/") && !hasMountBetween(point + "/", real)) {
                         return Optional.of("the disk of %s: %s lists %s, which is not mounted"
                                         .formatted(directory, expected, listed)
@@ -61,14 +73,15 @@ public record MountTable(Path expected, Path mounted) {
     }
 
     /** Unlike {@link Path#toRealPath}, also follows a link to a disk that is away. */
-    private static Path resolve(Path path, int linksLeft) throws IOException {
+    private static Path resolve(Path path, Predicate<Path> isLink, int linksLeft) throws IOException {
         Path parent = path.getParent();
         if (parent == null || linksLeft == 0) {
             return path;
         }
-        Path real = resolve(parent, linksLeft).resolve(path.getFileName()).normalize();
-        return Files.isSymbolicLink(real)
-                ? resolve(real.resolveSibling(Files.readSymbolicLink(real)), linksLeft - 1)
+        Path real =
+                resolve(parent, isLink, linksLeft).resolve(path.getFileName()).normalize();
+        return isLink.test(real)
+                ? resolve(real.resolveSibling(Files.readSymbolicLink(real)), isLink, linksLeft - 1)
                 : real;
     }
 }

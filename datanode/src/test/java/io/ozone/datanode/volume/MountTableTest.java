@@ -39,4 +39,21 @@ class MountTableTest {
         assertThat(table.findUnmounted(List.of(Path.of("/disks/1/inner/ozone"))))
                 .isPresent();
     }
+
+    /** The link shows whether the share was read, which would hang if its server were dead. */
+    @Test
+    void onlyMountsOnTheWayToTheDirectoryAreRead(@TempDir Path temporary) throws IOException {
+        Path root = temporary.toRealPath();
+        Path share = Files.createDirectory(root.resolve("share"));
+        Path link = Files.createSymbolicLink(share.resolve("link"), root.resolve("disk"));
+        List<Path> data = List.of(root.resolve("disk/ozone"));
+        MountTable table = new MountTable(
+                Files.writeString(root.resolve("fstab"), "a " + link + " xfs rw\n"),
+                Files.writeString(root.resolve("mounts"), ""));
+        assertThat(table.findUnmounted(data)).isPresent();
+
+        Files.writeString(table.mounted(), "b " + share + " nfs hard\n");
+        assertThat(table.findUnmounted(data)).isEmpty();
+        assertThat(table.findUnmounted(List.of(link.resolve("ozone")))).isPresent();
+    }
 }
