@@ -72,14 +72,20 @@ abstract class DaemonCommand implements Callable<Integer> {
         return List.of();
     }
 
-    /** The {@link #directories} without which this start is refused, if this host has used them before. */
+    /** The directories without which this start is refused, if a member on this host has used them before. */
     List<Path> requiredDirectories(Settings settings) {
         return directories(settings);
     }
 
-    /** The {@link #directories} whose disks must be mounted: at least those in which this start would begin anew. */
+    /** The directories whose disks must be mounted: at least those in which this start would begin anew. */
     List<Path> awaitedDirectories(Settings settings) {
-        return withoutFiles(requiredDirectories(settings));
+        List<Path> required = requiredDirectories(settings);
+        return required.isEmpty() || isNewIn(required.get(0)) ? required : withoutFiles(required);
+    }
+
+    /** Whether the daemon would become a new member. Files in a shared directory may be those of other daemons. */
+    boolean isNewIn(Path metadata) {
+        return false;
     }
 
     private static List<Path> withoutFiles(List<Path> directories) {

@@ -3,6 +3,7 @@ package io.ozone.cluster;
 import io.ozone.common.settings.Settings;
 import io.ozone.datanode.DatanodeServer;
 import io.ozone.datanode.DatanodeSettings;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -17,6 +18,11 @@ final class RunDatanode extends DaemonCommand {
     @Override
     List<Path> directories(Settings settings) {
         return metadataDirectory(settings, DatanodeSettings.ID_DIR).toList();
+    }
+
+    @Override
+    boolean isNewIn(Path metadata) {
+        return Files.notExists(metadata.resolve("datanode.id"));
     }
 
     @Override

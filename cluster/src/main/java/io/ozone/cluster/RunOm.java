@@ -4,6 +4,8 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Settings;
 import io.ozone.om.OmServer;
 import io.ozone.om.OmSettings;
+import io.ozone.server.VersionFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -114,6 +116,11 @@ final class RunOm extends DaemonCommand {
     @Override
     List<Path> directories(Settings settings) {
         return replicaDirectories(settings, OmSettings.DB_DIRS, OmSettings.RATIS_STORAGE_DIR);
+    }
+
+    @Override
+    boolean isNewIn(Path metadata) {
+        return Files.notExists(VersionFile.pathIn(metadata, "om"));
     }
 
     @Override

@@ -2,6 +2,9 @@ package io.ozone.cluster;
 
 import io.ozone.common.settings.Settings;
 import io.ozone.recon.Recon;
+import io.ozone.recon.ReconSettings;
+import java.nio.file.Path;
+import java.util.List;
 import picocli.CommandLine.Command;
 
 /** {@code ozone recon}. */
@@ -14,6 +17,12 @@ import picocli.CommandLine.Command;
         footerHeading = "%nExample:%n",
         footer = "  ozone --daemon start recon")
 final class RunRecon extends DaemonCommand {
+    /** Recon's own files may be lost, but it must not create a missing directory that it shares with a member. */
+    @Override
+    List<Path> requiredDirectories(Settings settings) {
+        return metadataDirectory(settings, ReconSettings.DIRECTORY).toList();
+    }
+
     @Override
     Running start(Settings settings) {
         Recon recon = Recon.start(settings);

@@ -9,6 +9,7 @@ import io.ozone.scm.ScmServer;
 import io.ozone.scm.ScmSettings;
 import io.ozone.server.VersionFile;
 import io.ozone.server.security.JoinSecrets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -156,6 +157,11 @@ final class RunScm extends DaemonCommand {
     @Override
     List<Path> directories(Settings settings) {
         return replicaDirectories(settings, ScmSettings.DB_DIRS, ScmSettings.RATIS_STORAGE_DIR);
+    }
+
+    @Override
+    boolean isNewIn(Path metadata) {
+        return Files.notExists(VersionFile.pathIn(metadata, "scm"));
     }
 
     @Override

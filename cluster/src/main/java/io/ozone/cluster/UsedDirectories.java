@@ -26,6 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 record UsedDirectories(Path records, Function<Path, Optional<String>> mountOf) {
     private static final Logger LOG = LoggerFactory.getLogger(UsedDirectories.class);
+    private static final String DISK_ID = ".ozone-disk";
 
     /** The log directory is the only other place where every daemon may write. */
     static UsedDirectories besideLogs(Path logDirectory) {
@@ -64,18 +65,16 @@ record UsedDirectories(Path records, Function<Path, Optional<String>> mountOf) {
         return Files.notExists(directory) && Files.exists(recordOf(directory));
     }
 
-    /** Only directly below its mounted disk is a directory known to be deleted. Any other parent may have moved. */
+    /** A mount point proves nothing: it may have another disk, or be a container's bind of an empty directory. */
     private void createIfWiped(Path directory) {
-        Path parent = directory.toAbsolutePath().normalize().getParent();
-        if (parent == null || !Files.isDirectory(parent) || Files.isSymbolicLink(directory)) {
+        Path id = diskIdBeside(directory);
+        Path recorded = diskRecordOf(directory);
+        if (!Files.exists(id) || !Files.exists(recorded) || Files.isSymbolicLink(directory)) {
             return;
         }
         try {
-            String mount = Files.readString(recordOf(directory));
-            if (!mount.equals("/")
-                    && mount.equals(parent.toRealPath().toString())
-                    && mountOf.apply(parent).equals(Optional.of(mount))) {
-                LOG.warn("{} was deleted from the disk at {}, so it is created again", directory, mount);
+            if (Files.mismatch(id, recorded) < 0) {
+                LOG.warn("{} was deleted from its disk, so it is created again", directory);
                 DurableFiles.createDirectories(directory);
             }
         } catch (IOException e) {
@@ -92,6 +91,7 @@ record UsedDirectories(Path records, Function<Path, Optional<String>> mountOf) {
                     DurableFiles.replace(
                             recordOf(directory),
                             mountOf.apply(directory).orElse("").getBytes(StandardCharsets.UTF_8));
+                    rememberDisk(directory);
                 }
             } catch (IOException e) {
                 LOG.warn(
@@ -101,6 +101,30 @@ record UsedDirectories(Path records, Function<Path, Optional<String>> mountOf) {
                         IoReason.of(e));
             }
         }
+    }
+
+    /** Marks the disk of a directory directly below a mount point. Device numbers would change between boots. */
+    private void rememberDisk(Path directory) throws IOException {
+        Path id = diskIdBeside(directory);
+        Path parent = id.resolveSibling(".").toRealPath();
+        if (parent.getParent() == null
+                || !Files.isWritable(parent)
+                || !mountOf.apply(directory).equals(Optional.of(parent.toString()))) {
+            Files.deleteIfExists(diskRecordOf(directory));
+            return;
+        }
+        if (Files.notExists(id)) {
+            DurableFiles.replace(id, UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8));
+        }
+        DurableFiles.replace(diskRecordOf(directory), Files.readAllBytes(id));
+    }
+
+    private static Path diskIdBeside(Path directory) {
+        return directory.toAbsolutePath().normalize().resolveSibling(DISK_ID);
+    }
+
+    private Path diskRecordOf(Path directory) {
+        return Path.of(recordOf(directory) + DISK_ID);
     }
 
     private Optional<String> findLostMount(Path directory) {

@@ -64,4 +64,23 @@ class UsedDirectoriesTest {
         used().requirePresent(List.of(direct));
         assertThat(direct).isEmptyDirectory();
     }
+
+    @Test
+    void aDirectoryIsNotCreatedOnAnotherDiskAtTheSameMountPoint() throws IOException {
+        Path point = root.toRealPath().resolve("disk1");
+        Path other = root.toRealPath().resolve("disk2");
+        mount = other.toString();
+        used().remember(List.of(Files.createDirectories(other.resolve("else"))));
+        mount = point.toString();
+        List<Path> data = List.of(Files.createDirectories(point.resolve("ozone")));
+        used().remember(data);
+
+        Files.move(point, root.resolve("away"));
+        Files.createDirectory(point);
+        assertThatThrownBy(() -> used().requirePresent(data)).hasMessageContaining("are missing");
+
+        Files.delete(point);
+        Files.move(other, point);
+        assertThatThrownBy(() -> used().requirePresent(data)).hasMessageContaining("are missing");
+    }
 }
