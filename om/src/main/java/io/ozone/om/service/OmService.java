@@ -269,10 +269,19 @@ public final class OmService extends OzoneManagerImplBase {
         CompletableFuture<OmCommand> completed =
                 command.hasCreateSnapshot() ? recovery.withSyncedEnds(command, listThreads) : recovery.prepare(command);
         return completed
-                .thenApply(ready -> TimeAdmission.prepare(node, ready))
+                .thenCompose(this::admitByClock)
                 .thenCompose(ready ->
                         UserRemoval.around(node, ready, listThreads, () -> staleWrites.submit(ready, checkRights)))
                 .thenCompose(reply -> replyOrFailure(reply, prepared.blocks()));
+    }
+
+    private CompletableFuture<OmCommand> admitByClock(OmCommand command) {
+        try {
+            return CompletableFuture.completedFuture(TimeAdmission.prepare(node, command));
+        } catch (Refusal refusal) {
+            // A deposed leader lacks the latest keys, so it must not refuse for good.
+            return node.readBarrier().thenCompose(leads -> CompletableFuture.failedFuture(refusal));
+        }
     }
 
     private CompletableFuture<OmReply> replyOrFailure(OmReply reply, List<BlockLocation> blocks) {

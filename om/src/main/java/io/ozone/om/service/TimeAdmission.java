@@ -2,7 +2,9 @@ package io.ozone.om.service;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Reader;
+import io.ozone.kv.Snapshot;
 import io.ozone.om.state.KeyLocks;
+import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
@@ -30,7 +32,7 @@ import org.jspecify.annotations.NullMarked;
 final class TimeAdmission {
     private TimeAdmission() {}
 
-    /** @throws Refusal OBJECT_LOCKED, INVALID_STATE */
+    /** @throws Refusal OBJECT_LOCKED, INVALID_STATE, KEY_NOT_FOUND */
     static OmCommand prepare(CommandLog<?, ?> node, OmCommand command) {
         if (command.hasRestoreSnapshot()) {
             // The snapshot that undoes the restore is named after the stamp.
@@ -40,10 +42,18 @@ final class TimeAdmission {
         if (lead == null) {
             return command;
         }
-        Reader rows = new TreeReader(node.store().reader());
         try {
-            checkLocks(rows, lead, command);
-            return command.getSetS3Secret().getKeepFormerMillis() > 0 ? shortenGrace(rows, lead, command) : command;
+            if (command.getSetKeyLock().getLock().hasRetention()
+                    || command.getDeleteKeys().getVersionsCount() > 0
+                    || !command.getDeleteKey().getVersionId().isEmpty()) {
+                // Without a snapshot, a version that becomes current meanwhile is found in neither table.
+                try (Snapshot rows = node.store().snapshot()) {
+                    return checkLocks(new TreeReader(rows), lead, command);
+                }
+            }
+            return command.getSetS3Secret().getKeepFormerMillis() > 0
+                    ? shortenGrace(node.store().reader(), lead, command)
+                    : command;
         } catch (Refusal refusal) {
             // The first attempt of a repeated call may be the cause. The log answers such a call with its first reply.
             return node.findReply(
@@ -70,21 +80,15 @@ final class TimeAdmission {
                 .build();
     }
 
-    private static void checkLocks(Reader rows, StampLead lead, OmCommand command) {
+    private static OmCommand checkLocks(Reader rows, StampLead lead, OmCommand command) {
         if (command.hasSetKeyLock()) {
-            SetKeyLockCommand set = command.getSetKeyLock();
-            lockedBucket(rows, set.getVolume(), set.getBucket())
-                    .ifPresent(bucket -> find(rows, bucket, set.getKey(), set.getVersionId())
-                            .ifPresent(key -> KeyLocks.changed(
-                                    bucket,
-                                    set.getKey(),
-                                    key.getLock(),
-                                    set.getLock(),
-                                    lead.clockMillis(),
-                                    set.getBypassGovernance())));
-        } else if (command.hasDeleteKeys()) {
+            return command.toBuilder()
+                    .setSetKeyLock(checkChange(rows, lead, command.getSetKeyLock()))
+                    .build();
+        }
+        if (command.hasDeleteKeys()) {
             checkDeletion(rows, lead, command.getDeleteKeys());
-        } else if (!command.getDeleteKey().getVersionId().isEmpty()) {
+        } else {
             DeleteKeyCommand delete = command.getDeleteKey();
             checkDeletion(
                     rows,
@@ -98,6 +102,27 @@ final class TimeAdmission {
                             .setBypassGovernance(delete.getBypassGovernance())
                             .build());
         }
+        return command;
+    }
+
+    /** Names the checked version in the command, because another version may be current when it is applied. */
+    private static SetKeyLockCommand checkChange(Reader rows, StampLead lead, SetKeyLockCommand set) {
+        Bucket bucket = lockedBucket(rows, set.getVolume(), set.getBucket()).orElse(null);
+        if (bucket == null) {
+            return set;
+        }
+        String versionId = set.getVersionId().isEmpty()
+                ? Versions.id(Namespace.key(rows, set.getVolume(), set.getBucket(), set.getKey()))
+                : set.getVersionId();
+        find(rows, bucket, set.getKey(), versionId)
+                .ifPresent(key -> KeyLocks.changed(
+                        bucket,
+                        set.getKey(),
+                        key.getLock(),
+                        set.getLock(),
+                        lead.clockMillis(),
+                        set.getBypassGovernance()));
+        return set.toBuilder().setVersionId(versionId).build();
     }
 
     /** Locks that outlast the stamp are left to {@code apply}, which still deletes the command's other versions. */
@@ -116,8 +141,6 @@ final class TimeAdmission {
     }
 
     private static Optional<Key> find(Reader rows, Bucket bucket, String key, String versionId) {
-        return versionId.isEmpty()
-                ? rows.get(OmTables.KEYS, Rows.key(bucket.getVolume(), bucket.getName(), key))
-                : Optional.ofNullable(Versions.find(rows, bucket, key, Versions.number(versionId)));
+        return Optional.ofNullable(Versions.find(rows, bucket, key, Versions.number(versionId)));
     }
 }

@@ -5,11 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.ozone.common.identity.IdentityNames;
+import io.ozone.om.Commands;
 import io.ozone.om.HeldLog;
 import io.ozone.om.Replica;
+import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
+import io.ozone.om.state.Versions;
+import io.ozone.raft.Stamp;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
+import io.ozone.wire.om.RetentionMode;
+import io.ozone.wire.om.Versioning;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -76,6 +82,45 @@ class LeaderStepsTest {
         assertThatThrownBy(() -> TimeAdmission.prepare(log, set)).hasMessageContaining("clock was ahead");
         repeated = true;
         assertThat(TimeAdmission.prepare(log, set)).isEqualTo(set);
+    }
+
+    @Test
+    void aChangeOfRetentionDoesNotReachAVersionThatBecomesCurrentAfterTheCheck() {
+        putRetainedVersion();
+        String newer = Versions.id(replica.put("vol", "locked", "key", 1));
+        OmCommand admitted = TimeAdmission.prepare(log, retain(RetentionMode.RETENTION_MODE_UNSPECIFIED, 0));
+        replica.must(Commands.deleteVersion("vol", "locked", "key", newer));
+        replica.apply(admitted);
+        assertThat(replica.key("vol", "locked", "key").orElseThrow().getLock().hasRetention())
+                .isTrue();
+    }
+
+    @Test
+    void aChangeOfRetentionIsNotAdmittedBehindADeleteMarker() {
+        putRetainedVersion();
+        replica.must(Commands.delete("vol", "locked", "key"));
+        assertThatThrownBy(() -> TimeAdmission.prepare(log, retain(RetentionMode.RETENTION_MODE_UNSPECIFIED, 0)))
+                .hasMessage(Namespace.noKey("vol", "locked", "key").getMessage());
+    }
+
+    /** The retention expires between the clock and the stamps. */
+    private void putRetainedVersion() {
+        replica.volumeAndBucket("vol", "locked");
+        replica.must(Commands.versioning("vol", "locked", Versioning.ENABLED));
+        replica.must(Commands.configure(
+                "vol",
+                "locked",
+                replica.bucket("vol", "locked").getOwner(),
+                Commands.objectLock(RetentionMode.COMPLIANCE, 1).toBuilder()
+                        .clearDefaultRetention()
+                        .build()));
+        replica.put("vol", "locked", "key", 1);
+        OmReply reply = replica.applyAt(new Stamp(replica.index() + 1, 1000), retain(RetentionMode.COMPLIANCE, 1500));
+        assertThat(reply.getError()).isEmpty();
+    }
+
+    private static OmCommand retain(RetentionMode mode, long untilMillis) {
+        return Commands.of(Commands.lock("vol", "locked", "key", "", Commands.retained(mode, untilMillis)));
     }
 
     private OmReply deleteBob() {
