@@ -27,8 +27,10 @@ final class Authorization implements AutoCloseable {
 
     /** @throws io.ozone.common.error.OzoneException CONFIGURATION */
     Authorization(Settings settings) {
+        List<String> administrators = new ArrayList<>(settings.get(SecuritySettings.ADMINISTRATORS));
+        administrators.add(System.getProperty("user.name"));
         if (!SecuritySettings.checksRights(settings, OmSettings.ACL_ENABLED)) {
-            authorizer = Authorizer.withoutAcls();
+            authorizer = Authorizer.withoutAcls(administrators);
             groups = () -> {};
             return;
         }
@@ -38,8 +40,6 @@ final class Authorization implements AutoCloseable {
                 Duration.ofSeconds(settings.get(OmSettings.USER_GROUPS_SECONDS)),
                 new SystemGroups("id", GROUPS_TIMEOUT),
                 Ticker.systemTicker());
-        List<String> administrators = new ArrayList<>(settings.get(SecuritySettings.ADMINISTRATORS));
-        administrators.add(System.getProperty("user.name"));
         authorizer = Authorizer.withAcls(new AccessOptions(
                 rights,
                 users,

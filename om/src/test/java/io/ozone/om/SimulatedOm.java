@@ -46,7 +46,7 @@ final class SimulatedOm {
     SimulatedOm(SimulatedNetwork network, SimulatedPeer<OmCommand, OmReply> peer, Map<String, String> addresses) {
         this.network = network;
         this.peer = peer;
-        Authorizer authorizer = Authorizer.withoutAcls();
+        Authorizer authorizer = Authorizer.withoutAcls(List.of());
         Names names = new Names(true);
         Limits limits = new Limits(100, 100, 1, 1024, BucketLayout.OBJECT_STORE);
         ContainerLocations locations = new ContainerLocations(NO_SCM, 10, Duration.ofHours(1));

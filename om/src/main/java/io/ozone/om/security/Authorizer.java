@@ -31,18 +31,21 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class Authorizer {
     private final AccessOptions options;
+    private final List<String> administratorsWithoutAcls;
 
     /** @param options null = ACLs are off */
-    private Authorizer(AccessOptions options) {
+    private Authorizer(AccessOptions options, List<String> administratorsWithoutAcls) {
         this.options = options;
+        this.administratorsWithoutAcls = List.copyOf(administratorsWithoutAcls);
     }
 
-    public static Authorizer withoutAcls() {
-        return new Authorizer(null);
+    /** @param administrators user names for the {@link BucketOrigin}, which is checked once ACLs are on */
+    public static Authorizer withoutAcls(List<String> administrators) {
+        return new Authorizer(null, administrators);
     }
 
     public static Authorizer withAcls(AccessOptions options) {
-        return new Authorizer(options);
+        return new Authorizer(options, List.of());
     }
 
     /**
@@ -143,12 +146,14 @@ public final class Authorizer {
                         .map(Bucket::getOwner)
                         .orElse("")
                 : "";
-        CompletableFuture<Boolean> byAdministrator = checksRightsOf(command.getCaller())
-                ? resolve(command.getCaller()).thenApply(options.administrators()::include)
-                : CompletableFuture.completedFuture(false);
+        Caller caller = command.getCaller();
+        CompletableFuture<Boolean> byAdministrator = checksRightsOf(caller)
+                ? resolve(caller).thenApply(options.administrators()::include)
+                : CompletableFuture.completedFuture(
+                        !isGateway(caller) && administratorsWithoutAcls.contains(caller.getUser()));
         return byAdministrator.thenApply(administrator -> {
-            BucketOrigin origin = new BucketOrigin(
-                    command.getCaller().getUser(), administrator, create.getOwner(), volumeOwner, sourceOwner);
+            BucketOrigin origin =
+                    new BucketOrigin(caller.getUser(), administrator, create.getOwner(), volumeOwner, sourceOwner);
             return command.toBuilder()
                     .setCreateBucket(create.toBuilder().addAllMetadata(origin.metadata()))
                     .build();

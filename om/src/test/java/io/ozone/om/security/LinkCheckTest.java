@@ -32,6 +32,7 @@ class LinkCheckTest {
     private final UserGroups groups =
             new UserGroups("", Duration.ofHours(1), user -> List.of("staff"), Ticker.systemTicker());
     private AccessOptions options = withAdministrator("admin");
+    private Authorizer recorder = Authorizer.withAcls(options);
     private Replica om;
 
     @BeforeEach
@@ -113,6 +114,17 @@ class LinkCheckTest {
     }
 
     @Test
+    void onlyAnAdministratorsLinkFromATimeWithoutAclsOutlastsItsCreatorsRights() {
+        recorder = Authorizer.withoutAcls(List.of("admin", "*"));
+        options = withAdministrator("successor");
+        link("admin", "alice", S3, true);
+        assertLeadsTo("alice");
+        delete(S3);
+        link("bob", "alice", S3, true);
+        assertRefused();
+    }
+
+    @Test
     void aLinkOutlastsItsAdministrator() {
         link("admin", "alice", S3, true);
         options = withAdministrator("successor");
@@ -176,9 +188,7 @@ class LinkCheckTest {
                         .setOwner(user)
                         .setSource(BucketName.newBuilder().setVolume(source).setBucket(B)));
         if (recorded) {
-            om.must(Authorizer.withAcls(options)
-                    .recordOrigin(om.reader(), command.build())
-                    .join());
+            om.must(recorder.recordOrigin(om.reader(), command.build()).join());
         } else {
             om.must(command.build());
         }
