@@ -73,6 +73,11 @@ public record FirstAdministrator(String accessKey, String secretKey) {
             return;
         }
         if (!stored) {
+            // This comes first, because the secret creates the user again.
+            handOver(client, accessKey, rows -> {
+                Users.retireIfDeleted(rows, accessKey);
+                return List.of();
+            });
             client.setS3Secret(accessKey, secretKey, accessKey);
         }
         // A new OM group has the newest version before it takes a command. Older clusters use 'ozone iam'.
@@ -81,7 +86,7 @@ public record FirstAdministrator(String accessKey, String secretKey) {
                 Users.makeFirstAdministrator(rows, accessKey);
             }
             // A stored pair may be the outdated one of this peer.
-            List<String> replaced = Users.replaceFirstAdministrators(rows, accessKey, !stored);
+            List<String> replaced = Users.replaceFirstAdministrators(rows, Users.appointed(rows), accessKey, !stored);
             // With default rights, a former administrator would keep all buckets that it has created.
             replaced.forEach(user ->
                     rows.update(Kind.USER, user, row -> row.getUserBuilder().setDefaultRights(false)));
@@ -116,7 +121,8 @@ public record FirstAdministrator(String accessKey, String secretKey) {
     public static boolean appoint(OzoneClient client, String user) {
         return handOver(client, user, rows -> {
             Users.makeFirstAdministrator(rows, user);
-            return Users.replaceFirstAdministrators(rows, user, true);
+            // Going back needs no new secret here, and must not return a policy that an operator has detached.
+            return Users.replaceFirstAdministrators(rows, Users.firstAdministrators(rows), user, true);
         });
     }
 

@@ -37,14 +37,25 @@ public final class Users {
                 .anyMatch(key -> key.getKey().getAncestorsCount() > 0);
     }
 
-    /** Undoes {@link #makeFirstAdministrator}, so that it can take effect again. False = the user lacks the policy. */
-    public static boolean withdrawFirstAdministrator(Rows rows, String name) {
-        boolean attached = hasAdministratorPolicy(rows, name);
-        if (attached) {
+    /** Undoes {@link #makeFirstAdministrator}, so that it can take effect again, unless the user lacks the policy. */
+    public static void withdrawFirstAdministrator(Rows rows, String name) {
+        if (hasAdministratorPolicy(rows, name)) {
             Grants.detach(rows, Kind.USER, name, BuiltInPolicy.ADMINISTRATOR.arn());
             rows.remove(IdentityNames.firstAdministrator(name));
         }
-        return attached;
+    }
+
+    /** If the user was a first administrator and is deleted, a new user of that name can be appointed. */
+    public static void retireIfDeleted(Rows rows, String name) {
+        if (appointment(rows, name) > 0 && rows.find(Kind.USER, name).isEmpty()) {
+            retire(rows, name);
+        }
+    }
+
+    private static void retire(Rows rows, String name) {
+        withdrawFirstAdministrator(rows, name);
+        rows.remove(IdentityNames.firstAdministrator(name));
+        rows.put(IdentityNames.formerAdministrator(name), link(name));
     }
 
     private static boolean hasAdministratorPolicy(Rows rows, String name) {
@@ -57,9 +68,15 @@ public final class Users {
      * The users that a start has made administrators, and that still are. Releases before 0.4 may have left several.
      */
     public static List<String> firstAdministrators(Rows rows) {
+        return appointed(rows).stream()
+                .filter(name -> hasAdministratorPolicy(rows, name))
+                .toList();
+    }
+
+    /** As {@link #firstAdministrators}, with the users that an operator has deleted or taken the policy from. */
+    public static List<String> appointed(Rows rows) {
         return rows.all(IdentityNames.firstAdministrator("")).stream()
                 .map(IdentityRow::getName)
-                .filter(name -> hasAdministratorPolicy(rows, name))
                 .toList();
     }
 
@@ -70,23 +87,23 @@ public final class Users {
     }
 
     /**
-     * Withdraws other first administrators, and returns them. A successor without the policy replaces nobody.
+     * Retires the predecessors, and returns those that exist. A successor without the policy replaces nobody.
      *
      * @param alsoNewer false = only those that were appointed before the successor
      */
-    public static List<String> replaceFirstAdministrators(Rows rows, String successor, boolean alsoNewer) {
+    public static List<String> replaceFirstAdministrators(
+            Rows rows, List<String> predecessors, String successor, boolean alsoNewer) {
         if (!hasAdministratorPolicy(rows, successor)) {
             return List.of();
         }
-        List<String> replaced = firstAdministrators(rows).stream()
+        List<String> replaced = predecessors.stream()
                 .filter(name -> !name.equals(successor))
                 .filter(name -> alsoNewer || appointment(rows, name) < appointment(rows, successor))
                 .toList();
-        for (String name : replaced) {
-            withdrawFirstAdministrator(rows, name);
-            rows.put(IdentityNames.formerAdministrator(name), link(name));
-        }
-        return replaced;
+        replaced.forEach(name -> retire(rows, name));
+        return replaced.stream()
+                .filter(name -> rows.find(Kind.USER, name).isPresent())
+                .toList();
     }
 
     /** The number of the command that appointed the user; 0 = none. */

@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
@@ -33,10 +35,7 @@ import software.amazon.awssdk.services.sts.model.Credentials;
 final class FirstAdministratorIT {
     @Test
     void onlyTheUserOfTheLatestPairHasRights(@TempDir Path directory) {
-        try (EmbeddedCluster cluster = EmbeddedCluster.at(directory)
-                        .ephemeralPorts()
-                        .datanodes(1)
-                        .start();
+        try (EmbeddedCluster cluster = cluster(directory);
                 OzoneClient client = cluster.client()) {
             assertThat(start(client, "first", "one")).containsExactly("first");
             try (S3Client session = session(cluster, "first", "one")) {
@@ -68,7 +67,42 @@ final class FirstAdministratorIT {
             assertThat(start(client, "first", "four")).as("a refused successor").containsExactly("second");
             iam.change(rows -> Grants.attach(rows, Kind.USER, "first", BuiltInPolicy.ADMINISTRATOR.arn()));
             assertThat(start(client, "first", "five")).as("the advised steps").containsExactly("first");
+
+            start(client, "third", "six");
+            detach(client, "third");
+            assertThat(start(client, "second", "seven"))
+                    .as("a predecessor without the policy")
+                    .containsExactly("second");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aDeletedAdministratorReturnsOnlyWithANewSecret(boolean replaced, @TempDir Path directory) {
+        try (EmbeddedCluster cluster = cluster(directory);
+                OzoneClient client = cluster.client()) {
+            start(client, "first", "one");
+            detach(client, "first");
+            client.revokeS3Secret("first");
+            assertThat(client.identities().principal(Kind.USER.row("first")).hasPrincipal())
+                    .isFalse();
+            assertThat(start(client, "first", "one")).isEmpty();
+            if (replaced) {
+                assertThat(start(client, "second", "two")).containsExactly("second");
+            }
+            assertThat(start(client, "first", "three")).containsExactly("first");
+            assertThat(new Iam(client.identities(), Clock.SYSTEM).run(Users::firstAdministrators))
+                    .containsExactly("first");
+        }
+    }
+
+    private static EmbeddedCluster cluster(Path directory) {
+        return EmbeddedCluster.at(directory).ephemeralPorts().datanodes(1).start();
+    }
+
+    private static void detach(OzoneClient client, String user) {
+        new Iam(client.identities(), Clock.SYSTEM)
+                .change(rows -> Grants.detach(rows, Kind.USER, user, BuiltInPolicy.ADMINISTRATOR.arn()));
     }
 
     private static S3Client session(EmbeddedCluster cluster, String user, String secret) {
@@ -93,7 +127,7 @@ final class FirstAdministratorIT {
     /** Returns the users who have rights afterwards. */
     private static List<String> start(OzoneClient client, String user, String secret) {
         new FirstAdministrator(user, secret).install(client, true);
-        return Stream.of("first", "second")
+        return Stream.of("first", "second", "third")
                 .map(name -> client.identities().principal(Kind.USER.row(name)))
                 .filter(PrincipalRows::hasPrincipal)
                 .map(Rights::of)
