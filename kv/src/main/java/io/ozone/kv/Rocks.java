@@ -21,6 +21,7 @@ import org.rocksdb.PerfContext;
 import org.rocksdb.PerfLevel;
 import org.rocksdb.Range;
 import org.rocksdb.ReadOptions;
+import org.rocksdb.ReadTier;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
@@ -50,7 +51,9 @@ final class Rocks {
     private final Set<RocksSource> sources = ConcurrentHashMap.newKeySet();
     private final Set<Pin> pins = ConcurrentHashMap.newKeySet();
     private final ReadOptions latest = new ReadOptions();
+    private final ReadOptions flushed = new ReadOptions().setReadTier(ReadTier.PERSISTED_TIER);
     private final WriteOptions writing = new WriteOptions().setDisableWAL(true);
+    private final boolean hasWriteAheadLog = !writing.disableWAL();
 
     /** Without force, a file of tombstones that overlaps no other file is only moved to the last level. */
     private final CompactRangeOptions compacting = new CompactRangeOptions()
@@ -94,9 +97,18 @@ final class Rocks {
 
     /** @param pin null = latest */
     byte[] get(Family family, byte[] key, Pin pin) {
+        return read(family, key, pin == null ? latest : pin.options());
+    }
+
+    /** Finds nothing with a write-ahead log, as in simulations: RocksDB then takes unflushed rows for persisted. */
+    byte[] getFlushed(Family family, byte[] key) {
+        return hasWriteAheadLog ? null : read(family, key, flushed);
+    }
+
+    private byte[] read(Family family, byte[] key, ReadOptions options) {
         int slot = enter();
         try {
-            return database.get(family.handle(), pin == null ? latest : pin.options(), key);
+            return database.get(family.handle(), options, key);
         } catch (RocksDBException e) {
             throw RocksErrors.of(directory, "reading table " + family.name(), e);
         } finally {
@@ -378,6 +390,7 @@ final class Rocks {
         families.values().forEach(family -> family.handle().close());
         database.close();
         latest.close();
+        flushed.close();
         writing.close();
         compacting.close();
         closeAll(natives);

@@ -45,6 +45,12 @@ public final class Store implements Reader, AutoCloseable {
         return value == null ? Optional.empty() : Optional.of(table.values().decode(value));
     }
 
+    /** The row as it is on stable storage, without the writes since the last successful flush. */
+    public <K, V> Optional<V> getFlushed(Table<K, V> table, K key) {
+        byte[] value = rocks.getFlushed(rocks.family(table), table.keys().encode(key));
+        return value == null ? Optional.empty() : Optional.of(table.values().decode(value));
+    }
+
     @Override
     public <K, V> Cursor<K, V> scan(Table<K, V> table, K prefix, K startAfter) {
         return StoreSnapshot.scan(rocks, table, prefix, startAfter, null);

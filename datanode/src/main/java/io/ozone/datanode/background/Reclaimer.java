@@ -85,7 +85,7 @@ public final class Reclaimer {
         RowKey last = null;
         do {
             Page page = read(volume, last, Math.min(MAX_ROWS_AT_A_TIME, limit - done), reclaimable, held);
-            free(volume, page.extents);
+            free(volume, durable(volume, page.extents));
             done += page.extents.size();
             last = page.last;
         } while (last != null && done < limit && !Thread.currentThread().isInterrupted());
@@ -138,13 +138,23 @@ public final class Reclaimer {
         return new Page(extents, last);
     }
 
+    /** The extents whose blocks no crash can bring back. A full disk fails the flush, and needs their space most. */
+    private static List<FreeExtent> durable(Volume volume, List<FreeExtent> extents) {
+        try {
+            if (!extents.isEmpty()) {
+                volume.store().flush();
+            }
+            return extents;
+        } catch (OzoneException e) {
+            LOG.warn("The latest deletions on {} keep their space for now: {}", volume, e.getMessage());
+            return extents.stream()
+                    .filter(extent -> FreeSpace.isDurable(extent.replica, extent.row))
+                    .toList();
+        }
+    }
+
     /** A container whose file can't be changed keeps its rows, and holds up no others. */
     private void free(Volume volume, List<FreeExtent> extents) {
-        if (extents.isEmpty()) {
-            return;
-        }
-        // Otherwise a crash could bring back the row of a block whose bytes are gone.
-        volume.store().flush();
         long bytes = 0;
         int start = 0;
         for (int i = 1; i <= extents.size(); i++) {

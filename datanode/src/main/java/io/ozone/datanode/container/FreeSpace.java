@@ -59,8 +59,25 @@ public final class FreeSpace {
             Batch batch = store.batch();
             free(replica, from, to, batch);
             adjacent.forEach(row -> batch.delete(VolumeTables.RECLAIM, key(replica, row)));
-            store.write(batch);
+            tryWrite(store, batch);
             return to - from;
+        }
+    }
+
+    /** Whether the deletion that has queued this extent is on stable storage. One batch writes both. */
+    public static boolean isDurable(Container replica, ReclaimRow row) {
+        return replica.volume()
+                .store()
+                .getFlushed(VolumeTables.RECLAIM, key(replica, row))
+                .equals(Optional.of(row));
+    }
+
+    /** The store of a full disk refuses writes until enough extents are freed. A later run finds the rows again. */
+    private static void tryWrite(Store store, Batch batch) {
+        try {
+            store.write(batch);
+        } catch (OzoneException e) {
+            LOG.debug("{} keeps the rows of freed extents", store, e);
         }
     }
 
@@ -73,7 +90,7 @@ public final class FreeSpace {
         if (Files.notExists(Containers.directory(volume, key.part(0)))) {
             Batch batch = volume.store().batch();
             batch.delete(VolumeTables.RECLAIM, key);
-            volume.store().write(batch);
+            tryWrite(volume.store(), batch);
         }
     }
 

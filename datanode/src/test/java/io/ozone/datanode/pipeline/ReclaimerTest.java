@@ -1,6 +1,7 @@
 package io.ozone.datanode.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.ozone.datanode.background.Reclaimer;
@@ -18,12 +19,15 @@ import io.ozone.wire.datanode.BlockRow;
 import io.ozone.wire.datanode.ChunkRow;
 import io.ozone.wire.datanode.DeleteBlocksEntry;
 import io.ozone.wire.datanode.Extent;
+import io.ozone.wire.datanode.ReclaimRow;
 import io.ozone.wire.datanode.WriteChunk;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Only a hole turns the random bytes of these blocks into zeros. */
@@ -162,6 +166,58 @@ class ReclaimerTest extends OneMemberPipeline {
                                 VolumeTables.RECLAIM,
                                 RowKey.of(1, row.getChunks(0).getExtent().getPosition())))
                 .hasValueSatisfying(queued -> assertThat(queued.getIndex()).isEqualTo(row.getBcsid()));
+    }
+
+    @Test
+    void aCrashBringsBackNoBlockWhoseBytesAreFreed() throws IOException {
+        pipelines.remove(id);
+        deleteWithoutFlush(LARGE);
+
+        reclaim(container().volume());
+        kill();
+        start("a");
+
+        assertThat(pagesWithData()).isLessThan(LARGE / PAGE);
+        assertThat(container().volume().store().get(VolumeTables.BLOCKS, RowKey.of(1, LARGE)))
+                .isEmpty();
+    }
+
+    /** Without its directory, the store fails a flush and then refuses all writes, as on a full disk. */
+    @Test
+    void aStoreThatCannotBeFlushedFreesExactlyTheDurableDeletions() throws IOException {
+        write(LARGE + 1);
+        write(LARGE + 2);
+        pipelines.remove(id);
+        Volume volume = container().volume();
+        deleteWithoutFlush(LARGE);
+        deleteWithoutFlush(LARGE + 2);
+        var orphan = volume.store().batch();
+        orphan.put(VolumeTables.RECLAIM, RowKey.of(2, 0), ReclaimRow.getDefaultInstance());
+        volume.store().write(orphan);
+        volume.store().flush();
+        deleteWithoutFlush(LARGE + 1);
+        long before = pagesWithData();
+        Path store;
+        try (Stream<Path> files = Files.walk(directory.resolve("a"))) {
+            store = files.filter(file -> file.endsWith("container.db"))
+                    .findAny()
+                    .orElseThrow();
+        }
+        Path away = Files.move(store, directory.resolve("away"));
+        assertThatThrownBy(volume.store()::flush).hasMessageContaining("flushing");
+        assertThatThrownBy(volume.store()::requireWritable).hasMessageContaining("writing");
+
+        reclaim(volume);
+        kill();
+        Files.move(away, store);
+        start("a");
+
+        assertIntact(SMALL, LARGE + 1);
+        assertThat(before - pagesWithData()).isGreaterThanOrEqualTo(2 * (LARGE / PAGE));
+    }
+
+    private void deleteWithoutFlush(long length) {
+        BlockChanges.delete(container(), new BlockDeletion(List.of(length), ++transaction, 0), id, 0, null);
     }
 
     private void replace(Container old) {
