@@ -37,6 +37,16 @@ class DeadMemberTest {
     private static final Map<String, String> KEEPS_NOTHING =
             Map.of("ozone.scm.dead.node.interval", "1ms", "ozone.datanode.raft.log.kept.bytes", "512KB");
 
+    private static final Map<String, String> KEEPS_16_MB = Map.of(
+            "ozone.scm.dead.node.interval",
+            "1ms",
+            "hdds.datanode.volume.min.free.space",
+            "1MB",
+            "ozone.datanode.raft.log.kept.bytes",
+            "16MB",
+            "ozone.datanode.snapshot.bytes",
+            "1");
+
     private static final int CHUNKS = 400;
 
     @TempDir
@@ -73,11 +83,7 @@ class DeadMemberTest {
             });
 
             nodes.restart(dead);
-            Datanodes.await()
-                    .until(() -> nodes.scm
-                            .failures(nodes.server(dead).uuid())
-                            .getOrDefault(pipeline.getId(), "")
-                            .contains("after the last entry of this member"));
+            awaitFailure(nodes, dead, pipeline, "after the last entry of this member");
             assertThat(nodes.read(living.get(0), known, 0, 1_000)).isEqualTo(first);
         }
     }
@@ -113,11 +119,7 @@ class DeadMemberTest {
 
             nodes.restart(dead);
 
-            Datanodes.await()
-                    .until(() -> nodes.scm
-                            .failures(nodes.server(dead).uuid())
-                            .getOrDefault(pipeline.getId(), "")
-                            .contains("after the last entry of this member"));
+            awaitFailure(nodes, dead, pipeline, "after the last entry of this member");
         }
     }
 
@@ -148,11 +150,7 @@ class DeadMemberTest {
     void chunksThatADeadMemberLacksAreFreedAndItGetsNoZeros(boolean checksums) throws Exception {
         try (Datanodes nodes = new Datanodes(directory, 3, KEEPS_NOTHING)) {
             Pipeline pipeline = nodes.pipeline();
-            int leader = nodes.awaitLeader(pipeline);
-            int next = (leader + 1) % 3;
-            int dead = (leader + 2) % 3;
-            writeAndReadAt(nodes, dead, pipeline, 1);
-            nodes.server(dead).kill();
+            Roles roles = killFollower(nodes, pipeline);
             WriteRequest chunk = Datanodes.chunk(pipeline, 6, 1, 0, Datanodes.data(1 << 20, 1), true);
             Checksum none = Checksums.compute(
                     ChecksumType.CHECKSUM_NONE, 16 << 10, chunk.getData().asReadOnlyByteBuffer());
@@ -163,48 +161,78 @@ class DeadMemberTest {
                                     ? chunk
                                     : chunk.toBuilder().setChecksum(none).build()));
 
-            deleteAndAwaitSpace(nodes, List.of(leader, next));
+            deleteAndAwaitSpace(nodes, roles.living());
             // The first leader may still have the chunk in its memory.
-            nodes.server(leader).kill();
-            nodes.restart(dead);
+            nodes.server(roles.leader).kill();
+            nodes.restart(roles.dead);
 
-            Datanodes.await()
-                    .untilAsserted(() -> assertThat(nodes.scm
-                                    .failures(nodes.server(dead).uuid())
-                                    .get(pipeline.getId()))
-                            .contains("the leader no longer has the bytes"));
+            awaitFailure(nodes, roles.dead, pipeline, "the leader no longer has the bytes");
         }
     }
 
     /** Two datanodes can't form a new pipeline, so a deleted key must not cost the returning member its place. */
     @Test
     void aDeadMemberThatLacksFewDeletedChunksReturnsAndFormsAMajority() throws Exception {
-        try (Datanodes nodes = new Datanodes(
-                directory,
-                3,
-                Map.of(
-                        "ozone.scm.dead.node.interval",
-                        "1ms",
-                        "hdds.datanode.volume.min.free.space",
-                        "1MB",
-                        "ozone.datanode.raft.log.kept.bytes",
-                        "16MB"))) {
+        try (Datanodes nodes = new Datanodes(directory, 3, KEEPS_16_MB)) {
             Pipeline pipeline = nodes.pipeline();
-            int leader = nodes.awaitLeader(pipeline);
-            int next = (leader + 1) % 3;
-            int dead = (leader + 2) % 3;
-            writeAndReadAt(nodes, dead, pipeline, 1);
-            nodes.server(dead).kill();
+            Roles roles = killFollower(nodes, pipeline);
             nodes.write(pipeline, 6, 1, Datanodes.data(1 << 20, 1));
-            delete(nodes, List.of(leader, next), nodes.server(next));
-            nodes.server(next).runNow("reclaim");
-            nodes.server(leader).kill();
-            nodes.server(next).runNow("reclaim");
+            delete(nodes, roles.living(), nodes.server(roles.next));
+            nodes.server(roles.next).runNow("reclaim");
+            nodes.server(roles.leader).kill();
+            nodes.server(roles.next).runNow("reclaim");
 
-            nodes.restart(dead);
+            nodes.restart(roles.dead);
 
-            writeAndReadAt(nodes, dead, pipeline, 2);
+            writeAndReadAt(nodes, roles.dead, pipeline, 2);
         }
+    }
+
+    @Test
+    void chunksThatADeadMemberHasAreFreedAfterTheOthersRestart() throws Exception {
+        try (Datanodes nodes = new Datanodes(directory, 3, KEEPS_16_MB)) {
+            Pipeline pipeline = nodes.pipeline();
+            nodes.write(pipeline, 6, 1, Datanodes.data(1 << 20, 1));
+            // The messages about later entries tell each member that the others have committed the chunk.
+            for (int local = 3; local < 12; local++) {
+                writeAndReadAt(nodes, local % 3, pipeline, local);
+            }
+            Roles roles = killFollower(nodes, pipeline);
+            for (int node : roles.living()) {
+                nodes.server(node).runNow("snapshots");
+                nodes.server(node).runNow("reclaim");
+                nodes.server(node).kill();
+            }
+            roles.living().forEach(nodes::restart);
+
+            deleteAndAwaitSpace(nodes, roles.living());
+
+            nodes.restart(roles.dead);
+            writeAndReadAt(nodes, roles.dead, pipeline, 2);
+            assertThat(nodes.scm.failures(nodes.server(roles.dead).uuid())).isEmpty();
+        }
+    }
+
+    private record Roles(int leader, int next, int dead) {
+        List<Integer> living() {
+            return List.of(leader, next);
+        }
+    }
+
+    /** Kills a follower that has all entries so far. */
+    private static Roles killFollower(Datanodes nodes, Pipeline pipeline) {
+        int leader = nodes.awaitLeader(pipeline);
+        Roles roles = new Roles(leader, (leader + 1) % 3, (leader + 2) % 3);
+        writeAndReadAt(nodes, roles.dead, pipeline, 1);
+        nodes.server(roles.dead).kill();
+        return roles;
+    }
+
+    private static void awaitFailure(Datanodes nodes, int node, Pipeline pipeline, String reason) {
+        String uuid = nodes.server(node).uuid();
+        Datanodes.await()
+                .untilAsserted(() -> assertThat(nodes.scm.failures(uuid).get(pipeline.getId()))
+                        .contains(reason));
     }
 
     private static void delete(Datanodes nodes, List<Integer> living, DatanodeServer server) {
@@ -317,7 +345,7 @@ class DeadMemberTest {
             int restored = (nodes.awaitLeader(pipeline) + 1) % 3;
             writeAndReadAt(nodes, restored, pipeline, 1);
             nodes.server(restored).close();
-            copy(nodes.homes.get(restored), directory.resolve("backup"));
+            backUp(nodes, restored);
             nodes.restart(restored);
             nodes.write(pipeline, 6, 2, Datanodes.data(1 << 20, 2));
             // The replies to later entries tell the leader that every member has committed the chunk.
@@ -325,18 +353,14 @@ class DeadMemberTest {
                 writeAndReadAt(nodes, local % 3, pipeline, local);
             }
             nodes.server(restored).close();
-            Files.move(nodes.homes.get(restored), directory.resolve("replaced"));
-            Files.move(directory.resolve("backup"), nodes.homes.get(restored));
+            restore(nodes, restored);
             for (int other : List.of((restored + 1) % 3, (restored + 2) % 3)) {
                 Files.write(ContainerLifeTest.find(nodes.homes.get(other), "6.data"), new byte[1 << 20]);
             }
 
             nodes.restart(restored);
 
-            String uuid = nodes.server(restored).uuid();
-            Datanodes.await()
-                    .untilAsserted(() -> assertThat(nodes.scm.failures(uuid).get(pipeline.getId()))
-                            .contains("the leader no longer has the bytes"));
+            awaitFailure(nodes, restored, pipeline, "the leader no longer has the bytes");
         }
     }
 
@@ -351,7 +375,7 @@ class DeadMemberTest {
                     Stream.of(0, 1, 2).filter(node -> node != third).toList();
             for (int node : restored) {
                 nodes.server(node).close();
-                copy(nodes.homes.get(node), directory.resolve("backup" + node));
+                backUp(nodes, node);
                 nodes.restart(node);
             }
             ByteString kept = Datanodes.data(1_000, 2);
@@ -362,8 +386,7 @@ class DeadMemberTest {
             nodes.server(third).runNow("snapshots");
             nodes.servers.forEach(DatanodeServer::close);
             for (int node : restored) {
-                Files.move(nodes.homes.get(node), directory.resolve("replaced" + node));
-                Files.move(directory.resolve("backup" + node), nodes.homes.get(node));
+                restore(nodes, node);
             }
             restored.forEach(nodes::restart);
             // Two terms further, whatever elections there were since the backup.
@@ -376,11 +399,7 @@ class DeadMemberTest {
 
             nodes.restart(third);
 
-            Datanodes.await()
-                    .until(() -> nodes.scm
-                            .failures(nodes.server(third).uuid())
-                            .getOrDefault(pipeline.getId(), "")
-                            .contains("lacks entries that this member has applied"));
+            awaitFailure(nodes, third, pipeline, "lacks entries that this member has applied");
             assertThat(nodes.read(third, acknowledged, 0, 1_000)).isEqualTo(kept);
         }
     }
@@ -393,7 +412,7 @@ class DeadMemberTest {
             nodes.write(pipeline, 5, 1, Datanodes.data(1_000, 1));
             nodes.servers.forEach(DatanodeServer::close);
             for (int node = 0; node < 2; node++) {
-                copy(nodes.homes.get(node), directory.resolve("backup" + node));
+                backUp(nodes, node);
                 nodes.restart(node);
             }
             writeMany(nodes, pipeline, 2);
@@ -406,8 +425,7 @@ class DeadMemberTest {
             nodes.server(2).runNow("snapshots");
             nodes.servers.forEach(DatanodeServer::close);
             for (int node = 0; node < 2; node++) {
-                Files.move(nodes.homes.get(node), directory.resolve("replaced" + node));
-                Files.move(directory.resolve("backup" + node), nodes.homes.get(node));
+                restore(nodes, node);
                 nodes.restart(node);
             }
             nodes.write(pipeline, 5, 4, Datanodes.data(1_000, 4));
@@ -440,7 +458,7 @@ class DeadMemberTest {
             nodes.write(pipeline, 5, 1, Datanodes.data(1_000, 1));
             nodes.servers.forEach(DatanodeServer::close);
             for (int node = 0; node < 2; node++) {
-                copy(nodes.homes.get(node), directory.resolve("backup" + node));
+                backUp(nodes, node);
                 nodes.restart(node);
             }
             ByteString kept = Datanodes.data(300_000, 2);
@@ -454,8 +472,7 @@ class DeadMemberTest {
             nodes.server(0).kill();
             nodes.server(1).kill();
             for (int node = 0; node < 2; node++) {
-                Files.move(nodes.homes.get(node), directory.resolve("replaced" + node));
-                Files.move(directory.resolve("backup" + node), nodes.homes.get(node));
+                restore(nodes, node);
                 nodes.restart(node);
             }
             nodes.write(pipeline, 5, 3, Datanodes.data(1_000, 3));
@@ -472,7 +489,14 @@ class DeadMemberTest {
         }
     }
 
-    private static void copy(Path from, Path to) throws IOException {
+    private void restore(Datanodes nodes, int node) throws IOException {
+        Files.move(nodes.homes.get(node), directory.resolve("replaced" + node));
+        Files.move(directory.resolve("backup" + node), nodes.homes.get(node));
+    }
+
+    private void backUp(Datanodes nodes, int node) throws IOException {
+        Path from = nodes.homes.get(node);
+        Path to = directory.resolve("backup" + node);
         try (Stream<Path> files = Files.walk(from)) {
             for (Path file : files.toList()) {
                 Files.copy(file, to.resolve(from.relativize(file)));

@@ -23,9 +23,11 @@ import java.util.zip.CRC32C;
  *
  * @param dropped containers whose entries are skipped, because this datanode has deleted its replica or copied one
  * @param ends the end of the data that the rows of each open container named; rows that name less are lost or old
+ * @param everywhere an entry up to {@code index} that every member has committed; -1 = none is known
  */
-record AppliedFile(long term, long index, Set<Long> containers, Set<Long> dropped, Map<Long, Long> ends) {
-    static final AppliedFile NONE = new AppliedFile(0, -1, Set.of(), Set.of(), Map.of());
+record AppliedFile(
+        long term, long index, Set<Long> containers, Set<Long> dropped, Map<Long, Long> ends, long everywhere) {
+    static final AppliedFile NONE = new AppliedFile(0, -1, Set.of(), Set.of(), Map.of(), -1);
     private static final String CHECKSUM = "checksum: ";
 
     AppliedFile {
@@ -59,7 +61,8 @@ record AppliedFile(long term, long index, Set<Long> containers, Set<Long> droppe
                     Long.parseLong(values.get("index")),
                     ids(values.get("containers")),
                     ids(values.getOrDefault("dropped", "")),
-                    ends(values.getOrDefault("ends", "")));
+                    ends(values.getOrDefault("ends", "")),
+                    Long.parseLong(values.getOrDefault("everywhere", "-1")));
         } catch (IOException
                 | IllegalArgumentException
                 | IllegalStateException
@@ -72,18 +75,23 @@ record AppliedFile(long term, long index, Set<Long> containers, Set<Long> droppe
     void write(Path file) throws IOException {
         String text = "term: " + term + "\nindex: " + index + "\ncontainers: " + text(containers) + "\n"
                 + (dropped.isEmpty() ? "" : "dropped: " + text(dropped) + "\n")
-                + (ends.isEmpty() ? "" : "ends: " + text(ends) + "\n");
+                + (ends.isEmpty() ? "" : "ends: " + text(ends) + "\n")
+                + (everywhere == -1 ? "" : "everywhere: " + everywhere + "\n");
         DurableFiles.replace(file, (text + CHECKSUM + checksum(text) + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
     AppliedFile at(long newTerm, long newIndex, Map<Long, Long> newEnds) {
-        return new AppliedFile(newTerm, newIndex, containers, dropped, newEnds);
+        return new AppliedFile(newTerm, newIndex, containers, dropped, newEnds, everywhere);
+    }
+
+    AppliedFile withEverywhere(long committed) {
+        return new AppliedFile(term, index, containers, dropped, ends, committed);
     }
 
     AppliedFile with(long container) {
         Set<Long> more = new HashSet<>(containers);
         more.add(container);
-        return new AppliedFile(term, index, more, dropped, ends);
+        return new AppliedFile(term, index, more, dropped, ends, everywhere);
     }
 
     AppliedFile without(long container) {
@@ -91,7 +99,7 @@ record AppliedFile(long term, long index, Set<Long> containers, Set<Long> droppe
         fewer.remove(container);
         Set<Long> more = new HashSet<>(dropped);
         more.add(container);
-        return new AppliedFile(term, index, fewer, more, ends);
+        return new AppliedFile(term, index, fewer, more, ends, everywhere);
     }
 
     private static Set<Long> ids(String text) {

@@ -20,6 +20,7 @@ final class MemberProgress {
 
     private final RaftServer server;
     private final RaftGroupId groupId;
+    private final PipelineSnapshot snapshot;
     /** Guarded by this. */
     private final Map<RaftPeerId, Lag> lags = new HashMap<>();
 
@@ -28,9 +29,10 @@ final class MemberProgress {
     /** A member has been behind this one, with the same commit index, since a time. */
     private record Lag(long commitIndex, long sinceNanos) {}
 
-    MemberProgress(RaftServer server, RaftGroupId groupId) {
+    MemberProgress(RaftServer server, RaftGroupId groupId, PipelineSnapshot snapshot) {
         this.server = server;
         this.groupId = groupId;
+        this.snapshot = snapshot;
     }
 
     /** Notes each member's progress. A member that lags and makes no progress for {@code deadAfter} counts as dead. */
@@ -64,7 +66,7 @@ final class MemberProgress {
     long unneededIndex() {
         try {
             long start = server.getDivision(groupId).getRaftLog().getStartIndex();
-            return Math.max(committedEverywhere(), start - 1);
+            return Math.max(Math.max(committedEverywhere(), snapshot.committedEverywhere()), start - 1);
         } catch (IOException e) {
             LOG.debug("{} was removed", groupId, e);
             return -1;

@@ -76,6 +76,19 @@ final class PipelineSnapshot {
         return latest.index();
     }
 
+    /** See {@link AppliedFile#everywhere}. */
+    long committedEverywhere() {
+        return latest.everywhere();
+    }
+
+    /** Chunks after the snapshot are not freed anyway, so a busy pipeline writes this about once for each snapshot. */
+    synchronized void saveCommittedEverywhere(long index) {
+        long covered = Math.min(index, latest.index());
+        if (covered > latest.everywhere()) {
+            save(latest.withEverywhere(covered));
+        }
+    }
+
     /** Containers that the pipeline has written on this datanode. */
     Set<Long> containers() {
         return latest.containers();

@@ -108,7 +108,7 @@ final class PipelineStateMachine extends BaseStateMachine {
     /** Whether the other members have continued another log; guarded by {@link #appending}. */
     private boolean diverged;
 
-    /** Held while a request creates a replica; guards {@link #finishing}. */
+    /** Held while a request creates a replica, or the progress is saved; guards {@link #finishing}. */
     private final Object creating = new Object();
 
     private boolean finishing;
@@ -147,7 +147,7 @@ final class PipelineStateMachine extends BaseStateMachine {
         eviction.attach(raftServer, id);
         server = raftServer;
         groupId = id;
-        progress = new MemberProgress(raftServer, id);
+        progress = new MemberProgress(raftServer, id, snapshot);
         open(raftStorage);
         getLifeCycle().startAndTransition(() -> {});
     }
@@ -513,6 +513,20 @@ final class PipelineStateMachine extends BaseStateMachine {
 
     MemberProgress progress() {
         return progress;
+    }
+
+    /** Ratis forgets the members' progress at a restart, and a member that stays down can't report it again. */
+    void saveProgress() {
+        long everywhere = progress.committedEverywhere();
+        synchronized (creating) {
+            try {
+                if (!finishing && !isHalted()) {
+                    snapshot.saveCommittedEverywhere(everywhere);
+                }
+            } catch (OzoneException e) {
+                LOG.warn("Pipeline {} can't save the progress of its members: {}", pipelineId, e.getMessage());
+            }
+        }
     }
 
     /** Called before Raft stops for this pipeline. Raft's log knows which entries this member may have acknowledged. */

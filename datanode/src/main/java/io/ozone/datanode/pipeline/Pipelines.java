@@ -455,13 +455,16 @@ public final class Pipelines implements AutoCloseable {
 
     // ---------------------------------------------------------------- progress
 
-    /** Looks for dead members. Call it periodically. */
+    /** Looks for dead members, and saves the members' progress. Call it periodically. */
     public void observeMembers() {
         stateMachines.forEach((id, stateMachine) -> division(id)
                 .filter(found -> found.getInfo().getLifeCycleState() == LifeCycle.State.RUNNING)
-                .ifPresent(found -> stateMachine
-                        .progress()
-                        .observe(found, clock.nanos(), options.retention().deadAfter())));
+                .ifPresent(found -> {
+                    stateMachine
+                            .progress()
+                            .observe(found, clock.nanos(), options.retention().deadAfter());
+                    stateMachine.saveProgress();
+                }));
     }
 
     /**

@@ -25,8 +25,13 @@ class AppliedFileTest {
     void readsWhatWasWritten() throws Exception {
         Path file = directory.resolve("applied");
         assertThat(AppliedFile.read(file)).isEqualTo(AppliedFile.NONE);
-        AppliedFile applied =
-                AppliedFile.NONE.with(3).with(1).with(5).without(5).at(2, 77, Map.of(1L, 4096L, 3L, 0L));
+        AppliedFile applied = AppliedFile.NONE
+                .withEverywhere(60)
+                .with(3)
+                .with(1)
+                .with(5)
+                .without(5)
+                .at(2, 77, Map.of(1L, 4096L, 3L, 0L));
         assertThat(applied.containers()).containsExactlyInAnyOrder(1L, 3L);
         assertThat(applied.dropped()).containsExactly(5L);
         applied.write(file);
