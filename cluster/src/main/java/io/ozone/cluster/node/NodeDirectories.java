@@ -23,12 +23,15 @@ import java.util.stream.Stream;
  * @param data one on each disk
  */
 public record NodeDirectories(Path metadata, List<Path> data) {
+    /** The file at a mount point that identifies the disk. */
+    public static final String DISK_ID = ".ozone-disk";
+
     private static final String METADATA = "metadata";
     private static final String VOLUME = "hdds";
     private static final String CONF = "conf";
     private static final String LOCK = "node.lock";
     private static final String FIRST_START = "first-start";
-    private static final Set<String> OF_NO_CLUSTER = Set.of(CONF, LOCK, FIRST_START, "lost+found");
+    private static final Set<String> OF_NO_CLUSTER = Set.of(CONF, LOCK, FIRST_START, DISK_ID, "lost+found");
 
     /**
      * Finds the metadata in the data directory that has it, so that the order of the directories may change.

@@ -31,6 +31,7 @@ class NodeDirectoriesTest {
         create("one/lost+found");
         Files.createFile(Files.createDirectories(root.resolve("one/metadata/scm/current"))
                 .resolve("VERSION.tmp"));
+        Files.createFile(root.resolve("one/metadata/.ozone-disk"));
         NodeDirectories directories = on("one", "two");
         directories.lock().close();
         NodeFiles.writeSettings(directories, Settings.defaults());
