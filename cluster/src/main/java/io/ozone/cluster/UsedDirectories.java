@@ -1,5 +1,7 @@
 package io.ozone.cluster;
 
+import static io.ozone.cluster.node.NodeDirectories.DISK_ID;
+
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
 import io.ozone.datanode.volume.MountPoints;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,7 +29,6 @@ import org.slf4j.LoggerFactory;
  */
 record UsedDirectories(Path records, Function<Path, Optional<String>> mountOf) {
     private static final Logger LOG = LoggerFactory.getLogger(UsedDirectories.class);
-    private static final String DISK_ID = ".ozone-disk";
 
     /** The log directory is the only other place where every daemon may write. */
     static UsedDirectories besideLogs(Path logDirectory) {
@@ -45,8 +47,15 @@ record UsedDirectories(Path records, Function<Path, Optional<String>> mountOf) {
         }
     }
 
-    /** As {@link #requireMounted}, and also refuses a used directory that does not exist, unless it was wiped. */
-    void requirePresent(List<Path> directories) {
+    /**
+     * As {@link #requireMounted}, and also refuses a used directory that does not exist, unless it was wiped. Checks
+     * missing parents too, because the start would create them, and they may belong to another daemon.
+     */
+    void requirePresent(List<Path> given) {
+        List<Path> directories = given.stream()
+                .flatMap(directory -> withMissingParents(directory.toAbsolutePath()))
+                .distinct()
+                .toList();
         requireMounted(directories);
         directories.stream().filter(this::isMissing).forEach(this::createIfWiped);
         List<String> missing = directories.stream()
@@ -59,6 +68,13 @@ record UsedDirectories(Path records, Function<Path, Optional<String>> mountOf) {
                             + " their data is lost or was deleted on purpose, create them as user %2$s: mkdir -p %1$s",
                     String.join(" ", missing), System.getProperty("user.name"));
         }
+    }
+
+    private static Stream<Path> withMissingParents(Path directory) {
+        Path parent = directory.getParent();
+        return parent != null && Files.notExists(parent)
+                ? Stream.concat(withMissingParents(parent), Stream.of(directory))
+                : Stream.of(directory);
     }
 
     private boolean isMissing(Path directory) {

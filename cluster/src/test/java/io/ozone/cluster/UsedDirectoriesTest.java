@@ -83,4 +83,18 @@ class UsedDirectoriesTest {
         Files.move(other, point);
         assertThatThrownBy(() -> used().requirePresent(data)).hasMessageContaining("are missing");
     }
+
+    @Test
+    void aMissingDirectoryIsNotCreatedAsTheParentOfAnother() throws IOException {
+        Path data = Files.createDirectory(root.resolve("data"));
+        List<Path> below = List.of(data.resolve("recon/db"), data.resolve("s3g"));
+        used().remember(List.of(data));
+        used().requirePresent(below);
+
+        Files.delete(data);
+        assertThatThrownBy(() -> used().requirePresent(below)).hasMessageEndingWith("mkdir -p " + data);
+
+        mount = "/";
+        assertThatThrownBy(() -> used().requirePresent(below)).hasMessageContaining("not mounted at /disk1");
+    }
 }
