@@ -20,7 +20,11 @@ public record MountTable(Path expected, Path mounted) {
     public static final MountTable OF_HOST = new MountTable(Path.of("/etc/fstab"), Path.of("/proc/self/mounts"));
 
     private static final Logger LOG = LoggerFactory.getLogger(MountTable.class);
-    private static final Pattern FIELD = Pattern.compile("^\\s*[^#\\s]\\S*\\s+(/\\S+)\\s+(?!swap\\s)");
+    private static final Pattern FIELD = Pattern.compile("^\\s*[^#\\s]\\S*\\s+(/\\S+)\\s+(?!swap\\s)(\\S*)");
+    /** The types of automounts, and of FUSE and network file systems. */
+    private static final Pattern MAY_HANG = Pattern.compile("autofs|fuse.*|virtiofs|nfs4?|cifs|smb.*|9p|afs|ceph|coda"
+            + "|lustre|gpfs|beegfs|panfs|pvfs2|wekafs|gfs2|ocfs2");
+
     private static final Pattern ESCAPE = Pattern.compile("\\\\([0-7]{3})");
     private static final int MOST_LINKS = 40;
 
@@ -29,7 +33,7 @@ public record MountTable(Path expected, Path mounted) {
         try {
             for (Path directory : directories) {
                 // Reading an unrelated mount would hang on a dead NFS server, or trigger an automount.
-                Set<String> unrelated = new HashSet<>(mountPoints(mounted));
+                Set<String> unrelated = new HashSet<>(mountPoints(mounted, MAY_HANG.asMatchPredicate()));
                 Predicate<Path> isOwnLink = step -> {
                     unrelated.remove(step.toString());
                     return Files.isSymbolicLink(step);
@@ -60,12 +64,16 @@ public record MountTable(Path expected, Path mounted) {
                 .anyMatch(mount -> mount.startsWith(point) && directory.startsWith(mount));
     }
 
-    /** Leaves out the root, which is always there. */
     private static List<String> mountPoints(Path table) throws IOException {
+        return mountPoints(table, type -> true);
+    }
+
+    /** Leaves out the root, which is always there. */
+    private static List<String> mountPoints(Path table, Predicate<String> type) throws IOException {
         return new String(Files.readAllBytes(table), StandardCharsets.UTF_8)
                 .lines()
                 .map(FIELD::matcher)
-                .filter(Matcher::find)
+                .filter(line -> line.find() && type.test(line.group(2)))
                 .map(line -> ESCAPE.matcher(line.group(1))
                         .replaceAll(code ->
                                 Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 8)))))

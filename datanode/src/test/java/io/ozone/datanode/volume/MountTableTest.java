@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MountTableTest {
     @Test
@@ -41,18 +43,19 @@ class MountTableTest {
     }
 
     /** The link shows whether the share was read, which would hang if its server were dead. */
-    @Test
-    void onlyMountsOnTheWayToTheDirectoryAreRead(@TempDir Path temporary) throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"nfs", "nfs4", "cifs", "fuse.sshfs", "autofs"})
+    void aMountThatMayHangIsReadOnlyOnTheWayToTheDirectory(String type, @TempDir Path temporary) throws IOException {
         Path root = temporary.toRealPath();
         Path share = Files.createDirectory(root.resolve("share"));
         Path link = Files.createSymbolicLink(share.resolve("link"), root.resolve("disk"));
         List<Path> data = List.of(root.resolve("disk/ozone"));
         MountTable table = new MountTable(
                 Files.writeString(root.resolve("fstab"), "a " + link + " xfs rw\n"),
-                Files.writeString(root.resolve("mounts"), ""));
+                Files.writeString(root.resolve("mounts"), "b " + share + " ext4 rw\n"));
         assertThat(table.findUnmounted(data)).isPresent();
 
-        Files.writeString(table.mounted(), "b " + share + " nfs hard\n");
+        Files.writeString(table.mounted(), "b " + share + " " + type + " rw\n");
         assertThat(table.findUnmounted(data)).isEmpty();
         assertThat(table.findUnmounted(List.of(link.resolve("ozone")))).isPresent();
     }
