@@ -294,9 +294,10 @@ public final class ScmServer implements AutoCloseable {
         parts.clear();
     }
 
-    /** Why this SCM is no member of a group with a listed leader; empty when it is one. */
+    /** Why this SCM is no member of a group with a leader; empty when it is one. */
     public Optional<String> findOutsideGroup() {
-        return joining.obstacle().or(members::findLeaderObstacle);
+        return joining.obstacle()
+                .or(() -> node.leaderId().isPresent() ? Optional.empty() : Optional.of("the SCM group has no leader"));
     }
 
     /** Why this SCM allocates no blocks now; empty = it does. */

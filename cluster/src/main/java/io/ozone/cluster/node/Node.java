@@ -280,7 +280,7 @@ public final class Node implements AutoCloseable {
         groups.add(group);
     }
 
-    private Optional<String> findObstacle() {
+    Optional<String> findObstacle() {
         if (closed || !up) {
             return Optional.of(closed ? "the node stops" : "the node waits for " + progress.awaited());
         }
@@ -315,6 +315,9 @@ public final class Node implements AutoCloseable {
         progress.until(() -> scm.findOutsideGroup()
                 .map(reason ->
                         "its SCM: %s (%s)".formatted(reason, scm.members().summary())));
+        // An unlisted leader must not keep this node's OM and datanode from their groups.
+        obstacles.add(scm.members()::findLeaderObstacle);
+        progress.explainWith(scm.members()::findLeaderObstacle);
         return scm;
     }
 

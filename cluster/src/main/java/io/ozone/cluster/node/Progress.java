@@ -29,6 +29,7 @@ final class Progress {
     private final Consumer<String> listener;
     private volatile boolean stopped;
     private String awaited = "its directories and its console";
+    private Supplier<Optional<String>> cause = Optional::empty;
     private long dueNanos = System.nanoTime() + WORTH_SAYING.toNanos();
 
     Progress(Consumer<String> listener) {
@@ -36,7 +37,12 @@ final class Progress {
     }
 
     synchronized String awaited() {
-        return awaited;
+        return awaited + cause.get().map(text -> " (" + text + ")").orElse("");
+    }
+
+    /** Adds a likely cause, while there is one, to all later waits. */
+    synchronized void explainWith(Supplier<Optional<String>> cause) {
+        this.cause = cause;
     }
 
     synchronized void waitsFor(String what) {
@@ -50,7 +56,7 @@ final class Progress {
     synchronized void sayIfDue() {
         if (System.nanoTime() - dueNanos >= 0) {
             dueNanos = System.nanoTime() + REPEATED.toNanos();
-            listener.accept(awaited);
+            listener.accept(awaited());
         }
     }
 
