@@ -123,7 +123,7 @@ final class BlockChecksums {
 
     private DataChecksum computed(BlockLocation block, long start, int length, Checksum kind) {
         ByteBuffer cell = ByteBuffer.allocate(length);
-        BlockReader reader = new BlockReader(datanodes, block, start, start + length, relocate);
+        BlockReader reader = new BlockReader(datanodes, block, start, start + length, relocate, departures);
         try {
             while (cell.hasRemaining()) {
                 cell.put(reader.next());

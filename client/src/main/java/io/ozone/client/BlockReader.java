@@ -58,9 +58,10 @@ final class BlockReader implements ReadRetries {
             BlockLocation location,
             long start,
             long end,
-            Function<BlockLocation, BlockLocation> relocate) {
+            Function<BlockLocation, BlockLocation> relocate,
+            Departures departures) {
         this.datanodes = datanodes;
-        this.departures = new Departures(datanodes::liveness);
+        this.departures = departures;
         this.options = datanodes.readOptions();
 
         this.location = location;

@@ -2,6 +2,7 @@ package io.ozone.client;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.rpc.Departures;
 import io.ozone.wire.Block;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.BlockLocation;
@@ -214,7 +215,13 @@ public final class KeyInputStream extends InputStream {
                     && position < nextBlockStart
                     && location.getBlock().hasId()) {
                 long blockEnd = Math.min(blockLength, end - start);
-                block = new BlockReader(datanodes, location, position - start, blockEnd, this::relocate);
+                block = new BlockReader(
+                        datanodes,
+                        location,
+                        position - start,
+                        blockEnd,
+                        this::relocate,
+                        new Departures(datanodes::liveness));
                 return;
             }
         }

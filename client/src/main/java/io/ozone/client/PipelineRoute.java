@@ -5,6 +5,9 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Departures;
 import io.ozone.wire.Pipeline;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -31,6 +34,9 @@ final class PipelineRoute {
     private final long timeoutNanos;
 
     private final Set<String> unresponsive = new HashSet<>();
+    /** A false alarm excuses one failure of a member, so that the loss of a majority still ends the route. */
+    private final Set<String> excused = new HashSet<>();
+
     private final boolean mayMove;
     private final Departures departures;
 
@@ -100,6 +106,7 @@ final class PipelineRoute {
             failing = true;
             failingSinceNanos = now;
         }
+        unresponsive.removeIf(other -> !other.equals(member) && departures.isBack(other) && excused.add(other));
         if (failure.code() == ErrorCode.UNREACHABLE || failure.code() == ErrorCode.TIMEOUT) {
             unresponsive.add(member);
             datanodes.markUnreachable(member);
@@ -114,12 +121,23 @@ final class PipelineRoute {
             return false;
         }
         boolean follow = hint != null && !hint.equals(member) && !unresponsive.contains(hint);
-        next = follow ? hint : members.get((members.indexOf(member) + 1) % members.size());
+        next = follow ? hint : after(member);
         if ((failuresInRound >= members.size() && !follow) || failuresInRound > 2 * members.size()) {
             failuresInRound = 0;
             unresponsive.clear();
             pause = true;
         }
         return true;
+    }
+
+    /** Prefers members that have not failed in this round, and among those the members that are not silent. */
+    private String after(String member) {
+        List<String> others = new ArrayList<>(members);
+        Collections.rotate(others, -members.indexOf(member) - 1);
+        others.remove(member);
+        return others.stream()
+                .min(Comparator.<String, Boolean>comparing(unresponsive::contains)
+                        .thenComparing(datanodes::isSilent))
+                .orElse(member);
     }
 }

@@ -242,12 +242,15 @@ final class FakeDatanode extends DatanodeDataGrpc.DatanodeDataImplBase implement
             Rpc.fail(replies, ErrorCode.BLOCK_NOT_FOUND.failure("no such block"));
             return;
         }
-        Rpc.reply(
-                replies,
-                GetBlockReply.newBuilder()
-                        .setBlock(
-                                BlockRow.newBuilder().setLength(block.length()).setBcsid(block.bcsid))
-                        .build());
+        BlockRow.Builder row = BlockRow.newBuilder().setLength(block.length()).setBcsid(block.bcsid);
+        for (FakePipeline.FakeBlock.Chunk chunk : block.chunks) {
+            row.addChunksBuilder()
+                    .setOffset(chunk.offset())
+                    .setChecksum(chunk.checksum())
+                    .getExtentBuilder()
+                    .setLength(chunk.data().size());
+        }
+        Rpc.reply(replies, GetBlockReply.newBuilder().setBlock(row).build());
     }
 
     @Override

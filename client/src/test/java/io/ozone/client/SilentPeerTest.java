@@ -3,10 +3,16 @@ package io.ozone.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;
+import io.ozone.common.rpc.Departures;
 import io.ozone.common.rpc.LeaderCalls;
 import io.ozone.common.rpc.RetryPolicy;
+import io.ozone.common.rpc.WaitNotices;
 import io.ozone.common.settings.Settings;
+import io.ozone.wire.BlockLocation;
+import io.ozone.wire.Pipeline;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -37,9 +43,13 @@ class SilentPeerTest {
     private final FakeCluster cluster = new FakeCluster(ENDLESS);
     private final FakeDatanode leader = cluster.first.leader();
     private final byte[] small = FakeCluster.bytes(100, 1);
+    private final Channels channels = new Channels();
+    private final Datanodes datanodes = new Datanodes(channels, ENDLESS, new WaitNotices(reason -> {}));
+    private final Departures departures = new Departures(datanodes::liveness);
 
     @AfterEach
     void stop() {
+        channels.close();
         cluster.close();
     }
 
@@ -137,16 +147,15 @@ class SilentPeerTest {
     void aCallThatCouldActTwiceIsNotSentToASilentPeer() {
         String other = cluster.second.leader().address();
         leader.freeze();
-        try (Channels channels = new Channels()) {
-            LeaderCalls calls = new LeaderCalls(
-                    channels,
-                    List.of(leader.address(), other),
-                    RetryPolicy.steady(Duration.ofHours(1), Duration.ofHours(1)));
 
-            String called = calls.call((channel, time) -> channel.authority());
+        LeaderCalls calls = new LeaderCalls(
+                channels,
+                List.of(leader.address(), other),
+                RetryPolicy.steady(Duration.ofHours(1), Duration.ofHours(1)));
 
-            assertThat(called).isEqualTo(other);
-        }
+        String called = calls.call((channel, time) -> channel.authority());
+
+        assertThat(called).isEqualTo(other);
     }
 
     @Test
@@ -209,6 +218,71 @@ class SilentPeerTest {
 
         assertThat(cluster.bucket.checksums(key)).hasSize(1);
         thaw.join();
+    }
+
+    @Test
+    void aRouteReturnsToALeaderThatIsBackAndEndsWhenThatLeaderFailsToo() {
+        PipelineRoute route = route();
+        OzoneException unreachable = ErrorCode.UNREACHABLE.failure("no answer");
+        silence(cluster.first.members.get(2));
+        silence(leader);
+        departures.recordIfSilent(leader.address());
+        route.shouldRetry(route.next(), unreachable);
+        leader.thaw();
+        await().until(() -> departures.isBack(leader.address()));
+
+        route.shouldRetry(route.next(), OzoneException.notLeader("not here", leader.address()));
+
+        assertThat(route.next()).isEqualTo(leader.address());
+        assertThat(List.of(
+                        route.shouldRetry(route.next(), unreachable),
+                        route.shouldRetry(route.next(), unreachable),
+                        route.shouldRetry(route.next(), unreachable)))
+                .contains(false);
+    }
+
+    @Test
+    void aRouteWithoutAHintPassesOverASilentMember() {
+        PipelineRoute route = route();
+        silence(cluster.first.members.get(1));
+
+        route.shouldRetry(route.next(), OzoneException.notLeader("not here", null));
+
+        assertThat(route.next()).isEqualTo(cluster.first.members.get(2).address());
+    }
+
+    @Test
+    void aComputedChecksumWaitsForAReplicaThatHasProvedSlow() throws IOException {
+        cluster.om.allocateOnlyFrom(new FakePipeline("single", List.of(leader)));
+        put("key", small);
+        cluster.read("key");
+        BlockLocation truncated = BlockLocation.newBuilder()
+                .setBlock(leader.reads.get(0).getBlock().toBuilder().setLength(50))
+                .setPipeline(Pipeline.newBuilder().addMembers(leader.row()))
+                .build();
+        leader.arrivals.clear();
+        silence(leader);
+        leader.delay(Duration.ofSeconds(2));
+
+        new BlockChecksums(datanodes, block -> {
+                    leader.thaw();
+                    return block;
+                })
+                .of(truncated);
+
+        assertThat(leader.arrivals).containsOnlyOnce("Read");
+    }
+
+    private PipelineRoute route() {
+        Pipeline.Builder pipeline = Pipeline.newBuilder();
+        cluster.first.members.forEach(member -> pipeline.addMembers(member.row()));
+        return new PipelineRoute(datanodes, pipeline.build(), Duration.ofHours(1), false, departures);
+    }
+
+    private void silence(FakeDatanode datanode) {
+        datanode.freeze();
+        datanodes.liveness(datanode.address()).suspect();
+        await().until(() -> datanodes.isSilent(datanode.address()));
     }
 
     private CompletableFuture<Void> thawLeaderAtSecond(String method) {
