@@ -75,7 +75,7 @@ public final class DatanodeServer implements AutoCloseable {
     private static final Duration SNAPSHOT_CHECK = Duration.ofSeconds(2);
 
     /** One for each task, beside those of the disks: a task that waits for a broken disk holds up no other. */
-    private static final int TASK_THREADS = 4;
+    private static final int TASK_THREADS = 5;
 
     private static final long MEGABYTE = 1 << 20;
     private static final String MOUNTS = "volume-mounts";
@@ -302,6 +302,7 @@ public final class DatanodeServer implements AutoCloseable {
                 clock);
         Duration check = settings.get(DatanodeSettings.SNAPSHOT_INTERVAL);
         tasks.add("snapshots", check.compareTo(SNAPSHOT_CHECK) < 0 ? check : SNAPSHOT_CHECK, snapshots::run);
+        tasks.add("progress", settings.get(DatanodeSettings.DELETING_INTERVAL), pipelines::saveProgress);
         Reclaimer reclaimer = new Reclaimer(containers, pipelines, settings.get(DatanodeSettings.DELETING_LIMIT));
         List<Volume> working = volumes.working();
         for (Volume volume : working) {
@@ -430,7 +431,7 @@ public final class DatanodeServer implements AutoCloseable {
         return self;
     }
 
-    /** Runs a background task now, in the calling thread: "snapshots", "reclaim" or "duplicates". */
+    /** Runs a background task now, in the calling thread: "snapshots", "progress", "reclaim" or "duplicates". */
     public void runNow(String task) throws Exception {
         PeriodicTasks tasks;
         synchronized (this) {

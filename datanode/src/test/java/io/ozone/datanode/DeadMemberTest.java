@@ -200,7 +200,7 @@ class DeadMemberTest {
             Roles roles = killFollower(nodes, pipeline);
             for (int node : roles.living()) {
                 nodes.server(node).runNow("snapshots");
-                nodes.server(node).runNow("reclaim");
+                nodes.server(node).runNow("progress");
                 nodes.server(node).kill();
             }
             roles.living().forEach(nodes::restart);

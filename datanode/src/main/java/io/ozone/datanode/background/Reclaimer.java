@@ -84,9 +84,8 @@ public final class Reclaimer {
         int done = 0;
         RowKey last = null;
         do {
-            Page page = read(volume, last, Math.min(MAX_ROWS_AT_A_TIME, limit - done), reclaimable, held);
-            free(volume, durable(volume, page.extents));
-            done += page.extents.size();
+            Page page = read(volume, last, reclaimable, held);
+            done += free(volume, durable(volume, page.extents), limit - done);
             last = page.last;
         } while (last != null && done < limit && !Thread.currentThread().isInterrupted());
     }
@@ -105,12 +104,11 @@ public final class Reclaimer {
      */
     private record Page(List<FreeExtent> extents, RowKey last) {}
 
-    private Page read(
-            Volume volume, RowKey after, int max, ToLongFunction<String> reclaimable, Map<String, Long> held) {
+    private Page read(Volume volume, RowKey after, ToLongFunction<String> reclaimable, Map<String, Long> held) {
         List<FreeExtent> extents = new ArrayList<>();
         RowKey last = null;
         try (Cursor<RowKey, ReclaimRow> rows = volume.store().scan(VolumeTables.RECLAIM, null, after)) {
-            while (extents.size() < max) {
+            while (extents.size() < MAX_ROWS_AT_A_TIME) {
                 if (!rows.next()) {
                     return new Page(extents, null);
                 }
@@ -153,21 +151,30 @@ public final class Reclaimer {
         }
     }
 
-    /** A container whose file can't be changed keeps its rows, and holds up no others. */
-    private void free(Volume volume, List<FreeExtent> extents) {
+    /**
+     * A container whose file can't be changed keeps its rows, and holds up no others.
+     *
+     * @return the number of deleted rows; rows that stay would use up the limit of every run
+     */
+    private int free(Volume volume, List<FreeExtent> extents, int max) {
+        int done = 0;
         long bytes = 0;
         int start = 0;
-        for (int i = 1; i <= extents.size(); i++) {
+        for (int i = 1; i <= extents.size() && done < max; i++) {
             FreeExtent last = extents.get(i - 1);
             if (i == extents.size()
-                    || i - start == MAX_ROWS_OF_RANGE
+                    || i - start == Math.min(MAX_ROWS_OF_RANGE, max - done)
                     || !extents.get(i).follows(last)) {
                 try {
-                    bytes += FreeSpace.reclaim(
-                            last.replica,
-                            extents.subList(start, i).stream()
-                                    .map(FreeExtent::row)
-                                    .toList());
+                    List<ReclaimRow> rows = extents.subList(start, i).stream()
+                            .map(FreeExtent::row)
+                            .toList();
+                    if (FreeSpace.reclaim(last.replica, rows)) {
+                        done += rows.size();
+                        bytes += rows.stream()
+                                .mapToLong(row -> row.getExtent().getLength())
+                                .sum();
+                    }
                 } catch (IOException e) {
                     LOG.warn("Container {} keeps the space of deleted blocks: {}", last.replica.id(), e.getMessage());
                 }
@@ -175,7 +182,8 @@ public final class Reclaimer {
             }
         }
         if (bytes > 0) {
-            LOG.info("Freed {} bytes of {} deleted extents on {}", bytes, extents.size(), volume);
+            LOG.info("Freed {} bytes of {} deleted extents on {}", bytes, done, volume);
         }
+        return done;
     }
 }

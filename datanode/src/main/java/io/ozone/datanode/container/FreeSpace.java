@@ -43,24 +43,23 @@ public final class FreeSpace {
      * Frees extents, and deletes their rows. The deletion of their blocks must be on stable storage.
      *
      * @param adjacent in order, and without gaps
-     * @return the freed bytes; 0 when the rows are not those of this replica
+     * @return whether the rows were deleted; false when they are not this replica's, or the store refuses writes
      */
-    public static long reclaim(Container replica, List<ReclaimRow> adjacent) throws IOException {
+    public static boolean reclaim(Container replica, List<ReclaimRow> adjacent) throws IOException {
         Store store = replica.volume().store();
         synchronized (replica) {
             if (replica.isDeleted()
                     || !adjacent.stream()
                             .allMatch(row -> store.get(VolumeTables.RECLAIM, key(replica, row))
                                     .equals(Optional.of(row)))) {
-                return 0;
+                return false;
             }
             long from = adjacent.get(0).getExtent().getPosition();
             long to = end(adjacent.get(adjacent.size() - 1).getExtent());
             Batch batch = store.batch();
             free(replica, from, to, batch);
             adjacent.forEach(row -> batch.delete(VolumeTables.RECLAIM, key(replica, row)));
-            tryWrite(store, batch);
-            return to - from;
+            return tryWrite(store, batch);
         }
     }
 
@@ -73,11 +72,13 @@ public final class FreeSpace {
     }
 
     /** The store of a full disk refuses writes until enough extents are freed. A later run finds the rows again. */
-    private static void tryWrite(Store store, Batch batch) {
+    private static boolean tryWrite(Store store, Batch batch) {
         try {
             store.write(batch);
+            return true;
         } catch (OzoneException e) {
             LOG.debug("{} keeps the rows of freed extents", store, e);
+            return false;
         }
     }
 

@@ -40,6 +40,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.ToLongFunction;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.ClientId;
@@ -407,7 +408,7 @@ public final class Pipelines implements AutoCloseable {
                 });
     }
 
-    private PipelineStateMachine stateMachine(String pipelineId) {
+    PipelineStateMachine stateMachine(String pipelineId) {
         return Optional.ofNullable(stateMachines.get(pipelineId))
                 .orElseThrow(() ->
                         ErrorCode.PIPELINE_NOT_FOUND.failure("Datanode %s has left pipeline '%s'", selfId, pipelineId));
@@ -455,16 +456,22 @@ public final class Pipelines implements AutoCloseable {
 
     // ---------------------------------------------------------------- progress
 
-    /** Looks for dead members, and saves the members' progress. Call it periodically. */
+    /** Looks for dead members. Call it periodically. */
     public void observeMembers() {
+        forEachRunning((stateMachine, division) -> stateMachine
+                .progress()
+                .observe(division, clock.nanos(), options.retention().deadAfter()));
+    }
+
+    /** Saves the members' progress, and so may wait for every log's disk. Call it periodically. */
+    public void saveProgress() {
+        forEachRunning((stateMachine, division) -> stateMachine.saveProgress());
+    }
+
+    private void forEachRunning(BiConsumer<PipelineStateMachine, RaftServer.Division> action) {
         stateMachines.forEach((id, stateMachine) -> division(id)
                 .filter(found -> found.getInfo().getLifeCycleState() == LifeCycle.State.RUNNING)
-                .ifPresent(found -> {
-                    stateMachine
-                            .progress()
-                            .observe(found, clock.nanos(), options.retention().deadAfter());
-                    stateMachine.saveProgress();
-                }));
+                .ifPresent(found -> action.accept(stateMachine, found)));
     }
 
     /**

@@ -24,6 +24,7 @@ import io.ozone.wire.datanode.WriteChunk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
@@ -207,13 +208,42 @@ class ReclaimerTest extends OneMemberPipeline {
         assertThatThrownBy(volume.store()::flush).hasMessageContaining("flushing");
         assertThatThrownBy(volume.store()::requireWritable).hasMessageContaining("writing");
 
-        reclaim(volume);
+        new Reclaimer(containers, pipelines, 1).run(volume);
         kill();
         Files.move(away, store);
         start("a");
 
         assertIntact(SMALL, LARGE + 1);
         assertThat(before - pagesWithData()).isGreaterThanOrEqualTo(2 * (LARGE / PAGE));
+    }
+
+    @Test
+    void aRunStopsAtItsLimit() throws IOException {
+        pipelines.remove(id);
+        deleteWithoutFlush(LARGE);
+        deleteWithoutFlush(SMALL);
+
+        new Reclaimer(containers, pipelines, 1).run(container().volume());
+
+        assertThat(pagesWithData()).isBetween(1L, 3L);
+    }
+
+    @Test
+    void aHangingLogDiskHoldsUpNoRun() throws Exception {
+        deleteWithoutFlush(LARGE);
+        pipelines.snapshot(id);
+        FutureTask<Long> run = new FutureTask<>(() -> {
+            reclaim(container().volume());
+            return pagesWithData();
+        });
+
+        // A write to the log's disk holds this lock.
+        synchronized (pipelines.stateMachine(id).snapshot()) {
+            new Thread(run).start();
+            await().atMost(Duration.ofSeconds(20)).until(run::isDone);
+        }
+
+        assertThat(run.get()).isLessThan(LARGE / PAGE);
     }
 
     private void deleteWithoutFlush(long length) {
