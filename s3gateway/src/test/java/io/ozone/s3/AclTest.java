@@ -15,10 +15,8 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.AccessControlPolicy;
 import software.amazon.awssdk.services.s3.model.BucketCannedACL;
-import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.Grant;
 import software.amazon.awssdk.services.s3.model.ObjectCannedACL;
-import software.amazon.awssdk.services.s3.model.ObjectOwnership;
 import software.amazon.awssdk.services.s3.model.Permission;
 import software.amazon.awssdk.services.s3.model.Type;
 
@@ -49,15 +47,6 @@ class AclTest extends GatewayTest {
     }
 
     @Test
-    void theOwnerOfABucketHasFullControl() {
-        assertThat(s3.getBucketAcl(request -> request.bucket(bucket)).grants())
-                .containsExactly(grant("alice", Permission.FULL_CONTROL));
-        assertThat(s3.getBucketAcl(request -> request.bucket(bucket)).owner().id())
-                .isEqualTo("alice");
-        assertError(404, "NoSuchBucket", () -> s3.getBucketAcl(request -> request.bucket("absent")));
-    }
-
-    @Test
     void logsCanBeLetIn() {
         String logs = "http://acs.amazonaws.com/groups/s3/LogDelivery";
         s3.putPublicAccessBlock(
@@ -75,45 +64,6 @@ class AclTest extends GatewayTest {
         assertThat(s3.getBucketAcl(request -> request.bucket(bucket)).grants()).containsExactly(granted);
         s3.putBucketAcl(request -> request.bucket(bucket).grantWrite("uri=\"" + logs + "\""));
         assertThat(s3.getBucketAcl(request -> request.bucket(bucket)).grants()).containsExactly(granted[0]);
-    }
-
-    @Test
-    void anObjectBelongsToWhoWroteItUnlessItsBucketSaysOtherwise() {
-        gateway.store.addSecret("AKIDACLBOB", "bobs-secret", "bob");
-        try (S3Client bob = gateway.client("AKIDACLBOB", "bobs-secret", true)) {
-            bob.putObject(request -> request.bucket(bucket).key("key"), RequestBody.fromString("hello"));
-        }
-        assertThat(ownerOfKey()).isEqualTo("bob");
-        assertThat(ownersInListings()).containsExactly("bob", "bob");
-        s3.putBucketOwnershipControls(request -> request.bucket(bucket)
-                .ownershipControls(controls ->
-                        controls.rules(rule -> rule.objectOwnership(ObjectOwnership.BUCKET_OWNER_ENFORCED))));
-        assertThat(ownerOfKey()).isEqualTo("alice");
-        assertThat(ownersInListings()).containsExactly("alice", "alice");
-        assertError(
-                404,
-                "NoSuchKey",
-                () -> s3.getObjectAcl(request -> request.bucket(bucket).key("absent")));
-    }
-
-    private List<String> ownersInListings() {
-        return List.of(
-                s3.listObjects(request -> request.bucket(bucket))
-                        .contents()
-                        .get(0)
-                        .owner()
-                        .id(),
-                s3.listObjectsV2(request -> request.bucket(bucket).fetchOwner(true))
-                        .contents()
-                        .get(0)
-                        .owner()
-                        .id());
-    }
-
-    private String ownerOfKey() {
-        return s3.getObjectAcl(request -> request.bucket(bucket).key("key"))
-                .owner()
-                .id();
     }
 
     @Test
@@ -242,47 +192,6 @@ class AclTest extends GatewayTest {
     }
 
     @Test
-    void whatIsGrantedToEverybodyNeedsNoSignature() throws IOException {
-        s3.putObject(
-                request -> request.bucket(bucket).key("open").acl(ObjectCannedACL.PUBLIC_READ),
-                RequestBody.fromString("hello"));
-        put("shut", "hello");
-        s3.putObject(
-                request -> request.bucket(bucket).key("known").acl(ObjectCannedACL.AUTHENTICATED_READ),
-                RequestBody.fromString("hello"));
-        assertThat(unsigned("GET", "/open")).isEqualTo(200);
-        assertThat(unsigned("HEAD", "/open")).isEqualTo(200);
-        for (String path : List.of("/shut", "/known", "/absent", "", "/open?acl", "/open?tagging", "?acl")) {
-            assertThat(unsigned("GET", path)).as(path).isEqualTo(403);
-        }
-        assertThat(unsigned("PUT", "/open")).isEqualTo(403);
-        s3.copyObject(request -> request.sourceBucket(bucket)
-                .sourceKey("open")
-                .destinationBucket(bucket)
-                .destinationKey("copy"));
-        assertThat(unsigned("GET", "/copy")).isEqualTo(403);
-        s3.putObjectAcl(request -> request.bucket(bucket).key("shut").acl(ObjectCannedACL.PUBLIC_READ));
-        assertThat(unsigned("GET", "/shut")).isEqualTo(200);
-        put("open", "anew");
-        assertThat(unsigned("GET", "/open")).isEqualTo(403);
-
-        s3.putBucketAcl(request -> request.bucket(bucket).acl(BucketCannedACL.PUBLIC_READ_WRITE));
-        assertThat(unsigned("GET", "")).isEqualTo(200);
-        assertThat(unsigned("GET", "/absent")).isEqualTo(404);
-        assertThat(unsigned("GET", "/open")).isEqualTo(403);
-        assertThat(unsigned("PUT", "/new")).isEqualTo(200);
-        assertThat(unsigned("DELETE", "/new")).isEqualTo(204);
-        assertThat(unsigned("PUT", "?acl")).isEqualTo(403);
-        s3.putBucketPolicy(request -> request.bucket(bucket)
-                .policy(("{'Statement':{'Effect':'Deny','Principal':'*','Action':'s3:PutObject',"
-                                + "'Resource':'arn:aws:s3:::" + bucket + "/*'}}")
-                        .replace('\'', '"')));
-        assertThat(unsigned("PUT", "/new")).isEqualTo(403);
-        s3.putBucketAcl(request -> request.bucket(bucket).acl(BucketCannedACL.PRIVATE));
-        assertThat(unsigned("GET", "")).isEqualTo(403);
-    }
-
-    @Test
     void whatIsGrantedOfOneObjectIsNotOfAnotherInItsPlace() throws IOException {
         s3.putObject(
                 request -> request.bucket(bucket).key("open").acl(ObjectCannedACL.PUBLIC_READ),
@@ -294,98 +203,6 @@ class AclTest extends GatewayTest {
         gateway.store.beforeNextLookup(() -> put("new", "secret"));
         assertThat(unsigned("GET", "/new")).isEqualTo(409);
         assertThat(unsigned("GET", "/new")).isEqualTo(403);
-    }
-
-    @Test
-    void anUploadInPartsGrantsWhatItWasBegunWith() throws IOException {
-        String upload = s3.createMultipartUpload(
-                        request -> request.bucket(bucket).key("parts").acl(ObjectCannedACL.PUBLIC_READ))
-                .uploadId();
-        CompletedPart part = CompletedParts.of(
-                1,
-                s3.uploadPart(
-                        request -> request.bucket(bucket)
-                                .key("parts")
-                                .uploadId(upload)
-                                .partNumber(1),
-                        RequestBody.fromString("hello")));
-        s3.completeMultipartUpload(request ->
-                request.bucket(bucket).key("parts").uploadId(upload).multipartUpload(parts -> parts.parts(part)));
-        assertThat(unsigned("GET", "/parts")).isEqualTo(200);
-    }
-
-    @Test
-    void publicAclsCanBeBlockedOrIgnored() throws IOException {
-        s3.putObject(
-                request -> request.bucket(bucket).key("open").acl(ObjectCannedACL.PUBLIC_READ),
-                RequestBody.fromString("hello"));
-        s3.putPublicAccessBlock(request ->
-                request.bucket(bucket).publicAccessBlockConfiguration(block -> block.ignorePublicAcls(true)));
-        assertThat(unsigned("GET", "/open")).isEqualTo(403);
-        s3.putPublicAccessBlock(
-                request -> request.bucket(bucket).publicAccessBlockConfiguration(block -> block.blockPublicAcls(true)));
-        assertThat(unsigned("GET", "/open")).isEqualTo(200);
-        assertError(
-                403,
-                "AccessDenied",
-                () -> s3.putBucketAcl(request -> request.bucket(bucket).acl(BucketCannedACL.PUBLIC_READ)));
-        assertError(
-                403,
-                "AccessDenied",
-                () -> s3.putObjectAcl(
-                        request -> request.bucket(bucket).key("open").acl(ObjectCannedACL.AUTHENTICATED_READ)));
-        assertError(
-                403,
-                "AccessDenied",
-                () -> s3.putObject(
-                        request -> request.bucket(bucket).key("new").acl(ObjectCannedACL.PUBLIC_READ),
-                        RequestBody.fromString("hello")));
-        assertThat(gateway.store.has(bucket, "new")).isFalse();
-        s3.putObjectAcl(request -> request.bucket(bucket).key("open").acl(ObjectCannedACL.PRIVATE));
-        assertThat(unsigned("GET", "/open")).isEqualTo(403);
-    }
-
-    @Test
-    void whereTheBucketsOwnerOwnsAllAclsAreOff() throws IOException {
-        s3.putObject(
-                request -> request.bucket(bucket).key("open").acl(ObjectCannedACL.PUBLIC_READ),
-                RequestBody.fromString("hello"));
-        s3.putBucketOwnershipControls(request -> request.bucket(bucket)
-                .ownershipControls(controls ->
-                        controls.rules(rule -> rule.objectOwnership(ObjectOwnership.BUCKET_OWNER_ENFORCED))));
-        assertThat(unsigned("GET", "/open")).isEqualTo(403);
-        assertThat(grantsOf("open")).containsExactly(grant("alice", Permission.FULL_CONTROL));
-        String code = "AccessControlListNotSupported";
-        assertError(
-                400,
-                code,
-                () -> s3.putBucketAcl(request -> request.bucket(bucket).acl(BucketCannedACL.PUBLIC_READ)));
-        assertError(
-                400,
-                code,
-                () -> s3.putObjectAcl(
-                        request -> request.bucket(bucket).key("open").acl(ObjectCannedACL.PUBLIC_READ)));
-        assertError(
-                400,
-                code,
-                () -> s3.putObject(
-                        request -> request.bucket(bucket).key("new").grantRead("id=bob"),
-                        RequestBody.fromString("hello")));
-        s3.putObject(
-                request -> request.bucket(bucket).key("new").acl(ObjectCannedACL.BUCKET_OWNER_FULL_CONTROL),
-                RequestBody.fromString("hello"));
-        s3.deleteBucketOwnershipControls(request -> request.bucket(bucket));
-        // What was kept counts again.
-        assertThat(unsigned("GET", "/open")).isEqualTo(200);
-        assertError(
-                400,
-                "InvalidBucketAclWithObjectOwnership",
-                () -> s3.createBucket(request -> request.bucket("enforced-and-open")
-                        .acl(BucketCannedACL.PUBLIC_READ)
-                        .objectOwnership(ObjectOwnership.BUCKET_OWNER_ENFORCED)));
-        s3.createBucket(request -> request.bucket("made-open").acl(BucketCannedACL.PUBLIC_READ));
-        bucket = "made-open";
-        assertThat(unsigned("GET", "")).isEqualTo(200);
     }
 
     @Test

@@ -7,15 +7,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.s3.S3Client;
-import software.amazon.awssdk.services.s3.model.ObjectOwnership;
-import software.amazon.awssdk.services.s3.model.OwnershipControlsRule;
 import software.amazon.awssdk.services.s3.model.Payer;
-import software.amazon.awssdk.services.s3.model.PublicAccessBlockConfiguration;
 import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 import software.amazon.awssdk.services.s3.model.Tag;
 
@@ -48,19 +44,6 @@ class BucketConfigurationsTest extends GatewayTest {
     }
 
     @Test
-    void tagsAreSetReplacedAndDeleted() {
-        assertError(404, "NoSuchTagSet", () -> tags());
-        tag(tag("b", "2"), tag("a", ""), tag("größe", "<5 & >3>".substring(1, 2)), tag(" space ", " "));
-        assertThat(tags()).containsExactly(tag("b", "2"), tag("a", ""), tag("größe", "5"), tag(" space ", " "));
-        tag(tag("only", "one"));
-        assertThat(tags()).containsExactly(tag("only", "one"));
-        s3.deleteBucketTagging(request -> request.bucket(bucket));
-        s3.deleteBucketTagging(request -> request.bucket(bucket));
-        assertError(404, "NoSuchTagSet", () -> tags());
-        assertError(404, "NoSuchBucket", () -> s3.getBucketTagging(request -> request.bucket("absent")));
-    }
-
-    @Test
     void aBucketIsMadeWithItsTags() throws IOException {
         s3.deleteBucket(request -> request.bucket(bucket));
         assertThat(send("PUT", "/" + bucket, creation("<Key>a</Key><Value>1</Value><Value>2</Value>"))
@@ -79,23 +62,6 @@ class BucketConfigurationsTest extends GatewayTest {
     private static String creation(String tag) {
         return "<CreateBucketConfiguration><LocationConstraint>us-east-1</LocationConstraint><Tags><Tag>" + tag
                 + "</Tag></Tags></CreateBucketConfiguration>";
-    }
-
-    @Test
-    void tagsThatS3RefusesAreRefused() {
-        Tag[] many = IntStream.range(0, 51).mapToObj(i -> tag("k" + i, "v")).toArray(Tag[]::new);
-        assertError(400, "BadRequest", () -> tag(many));
-        assertError(400, "InvalidTag", () -> tag(tag("a", "1"), tag("a", "2")));
-        assertError(400, "InvalidTag", () -> tag(tag("", "1")));
-        assertError(400, "InvalidTag", () -> tag(tag("k".repeat(129), "1")));
-        assertError(400, "InvalidTag", () -> tag(tag("k", "v".repeat(257))));
-        assertError(400, "InvalidTag", () -> tag(tag("aws:k", "v")));
-        assertError(400, "InvalidTag", () -> tag(tag("k", "a&b")));
-        assertError(404, "NoSuchTagSet", () -> tags());
-        tag(IntStream.range(0, 50)
-                .mapToObj(i -> tag("k".repeat(100) + i, "v".repeat(256)))
-                .toArray(Tag[]::new));
-        assertThat(tags()).hasSize(50);
     }
 
     @ParameterizedTest
@@ -151,84 +117,6 @@ class BucketConfigurationsTest extends GatewayTest {
             volumeOwner.deleteBucketTagging(request -> request.bucket(bucket));
         }
         assertError(404, "NoSuchTagSet", this::tags);
-    }
-
-    @Test
-    void configurationsGoWithTheirBucket() {
-        tag(tag("a", "1"));
-        s3.deleteBucket(request -> request.bucket(bucket));
-        s3.createBucket(request -> request.bucket(bucket));
-        assertError(404, "NoSuchTagSet", () -> tags());
-    }
-
-    @Test
-    void ownershipIsSetWithTheBucketOrLater() {
-        assertError(404, "OwnershipControlsNotFoundError", this::ownership);
-        s3.putBucketOwnershipControls(request -> request.bucket(bucket)
-                .ownershipControls(controls -> controls.rules(OwnershipControlsRule.builder()
-                        .objectOwnership(ObjectOwnership.OBJECT_WRITER)
-                        .build())));
-        assertThat(ownership()).isEqualTo(ObjectOwnership.OBJECT_WRITER);
-        s3.deleteBucketOwnershipControls(request -> request.bucket(bucket));
-        assertError(404, "OwnershipControlsNotFoundError", this::ownership);
-        for (ObjectOwnership asked : ObjectOwnership.knownValues()) {
-            s3.deleteBucket(request -> request.bucket(bucket));
-            s3.createBucket(request -> request.bucket(bucket).objectOwnership(asked));
-            assertThat(ownership()).isEqualTo(asked);
-        }
-        assertError(
-                400,
-                "InvalidArgument",
-                () -> s3.createBucket(request -> request.bucket("others").objectOwnership("Nobody")));
-        assertError(404, "NoSuchBucket", () -> s3.deleteBucket(request -> request.bucket("others")));
-        assertError(
-                400,
-                "MalformedXML",
-                () -> s3.putBucketOwnershipControls(
-                        request -> request.bucket(bucket).ownershipControls(controls -> controls.rules(List.of()))));
-    }
-
-    private ObjectOwnership ownership() {
-        return s3.getBucketOwnershipControls(request -> request.bucket(bucket))
-                .ownershipControls()
-                .rules()
-                .get(0)
-                .objectOwnership();
-    }
-
-    @Test
-    void publicAccessIsBlockedAsAsked() throws IOException {
-        assertError(
-                404,
-                "NoSuchPublicAccessBlockConfiguration",
-                () -> s3.getPublicAccessBlock(request -> request.bucket(bucket)));
-        PublicAccessBlockConfiguration block = PublicAccessBlockConfiguration.builder()
-                .blockPublicAcls(true)
-                .ignorePublicAcls(true)
-                .blockPublicPolicy(true)
-                .restrictPublicBuckets(false)
-                .build();
-        s3.putPublicAccessBlock(request -> request.bucket(bucket).publicAccessBlockConfiguration(block));
-        assertThat(s3.getPublicAccessBlock(request -> request.bucket(bucket)).publicAccessBlockConfiguration())
-                .isEqualTo(block);
-        s3.putPublicAccessBlock(request ->
-                request.bucket(bucket).publicAccessBlockConfiguration(part -> part.restrictPublicBuckets(true)));
-        assertThat(s3.getPublicAccessBlock(request -> request.bucket(bucket))
-                        .publicAccessBlockConfiguration()
-                        .blockPublicAcls())
-                .isFalse();
-        assertThat(send(
-                                "PUT",
-                                "/" + bucket + "?publicAccessBlock",
-                                "<PublicAccessBlockConfiguration><BlockPublicAcls>yes</BlockPublicAcls>"
-                                        + "</PublicAccessBlockConfiguration>")
-                        .text())
-                .contains("<Code>MalformedXML</Code>");
-        s3.deletePublicAccessBlock(request -> request.bucket(bucket));
-        assertError(
-                404,
-                "NoSuchPublicAccessBlockConfiguration",
-                () -> s3.getPublicAccessBlock(request -> request.bucket(bucket)));
     }
 
     @Test

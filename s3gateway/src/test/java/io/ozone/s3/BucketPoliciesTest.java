@@ -93,26 +93,6 @@ class BucketPoliciesTest extends GatewayTest {
     }
 
     @Test
-    void aPolicyIsSetReplacedShownAndDeleted() {
-        assertError(404, "NoSuchBucketPolicy", () -> s3.getBucketPolicy(request -> request.bucket(bucket)));
-        policy(ANYBODY_READS);
-        assertThat(s3.getBucketPolicy(request -> request.bucket(bucket)).policy())
-                .isEqualTo(policyText(ANYBODY_READS));
-        assertThat(isPublic()).isTrue();
-        policy(deny("'*'", "'s3:PutObject'", ""));
-        assertThat(isPublic()).isFalse();
-        s3.deleteBucketPolicy(request -> request.bucket(bucket));
-        s3.deleteBucketPolicy(request -> request.bucket(bucket));
-        assertError(404, "NoSuchBucketPolicy", () -> s3.getBucketPolicy(request -> request.bucket(bucket)));
-        assertThat(isPublic()).isFalse();
-        assertError(
-                404,
-                "NoSuchBucket",
-                () -> s3.putBucketPolicy(request -> request.bucket("absent")
-                        .policy(policyText(ANYBODY_READS).replace(bucket, "absent"))));
-    }
-
-    @Test
     void aBucketIsPublicByItsAclAsFarAsThatCounts() {
         s3.putBucketAcl(request -> request.bucket(bucket).grantRead("id=bob"));
         assertThat(isPublic()).isFalse();
@@ -167,44 +147,6 @@ class BucketPoliciesTest extends GatewayTest {
         }
         assertThat(s3.getBucketPolicy(request -> request.bucket(bucket)).policy())
                 .isEqualTo(text);
-    }
-
-    @Test
-    void nobodyMayDoAnythingUntilAPolicySaysSo() throws IOException {
-        put("key", "hello");
-        assertDenied(unsigned("GET", "/key"));
-        policy(ANYBODY_READS);
-        Answer read = unsigned("GET", "/key");
-        assertThat(read.status()).isEqualTo(200);
-        assertThat(read.text()).isEqualTo("hello");
-        assertThat(unsigned("HEAD", "/key").status()).isEqualTo(200);
-        assertThat(unsigned("GET", "/key", Map.of("range", "bytes=1-2"), "").text())
-                .isEqualTo("el");
-        assertDenied(unsigned("PUT", "/key", Map.of(), "bye"));
-        assertDenied(unsigned("DELETE", "/key"));
-        assertDenied(unsigned("GET", "/key?tagging"));
-        assertDenied(unsigned("GET", "/key?acl"));
-        assertDenied(unsigned("GET", "/key?versionId=null"));
-        assertDenied(unsigned("GET", ""));
-        assertDenied(unsigned("GET", "?policy"));
-        assertDenied(unsigned("DELETE", "?policy"));
-        s3.deleteBucketPolicy(request -> request.bucket(bucket));
-        assertDenied(unsigned("GET", "/key"));
-        assertThat(unsigned("HEAD", "/key").body()).isEmpty();
-        assertThat(unsigned("HEAD", "/key").status()).isEqualTo(403);
-    }
-
-    @Test
-    void whoMayNotListIsNotToldWhatIsThere() throws IOException {
-        policy(ANYBODY_READS);
-        assertDenied(unsigned("GET", "/absent"));
-        assertThat(unsigned("HEAD", "/absent").status()).isEqualTo(403);
-        policy(
-                ANYBODY_READS,
-                "{'Effect':'Allow','Principal':'*','Action':'s3:ListBucket','Resource':'arn:aws:s3:::BUCKET'}");
-        assertThat(unsigned("GET", "/absent").text()).contains("<Code>NoSuchKey</Code>");
-        assertThat(unsigned("HEAD", "/absent").status()).isEqualTo(404);
-        assertThat(unsigned("GET", "?list-type=2").text()).contains("<KeyCount>0</KeyCount>");
     }
 
     /** S3 answers 404 to requests without a signature, too. */
@@ -284,34 +226,6 @@ class BucketPoliciesTest extends GatewayTest {
         }
     }
 
-    /** The gateway decides by policy and ACL; OM must not insist on the owner. */
-    @Test
-    void othersConfigureABucketWhereAPolicySaysSo() {
-        assertError(403, "AccessDenied", () -> tagAsBob());
-        policy("{'Effect':'Allow','Principal':{'AWS':'bob'},'Action':['s3:PutBucketTagging','s3:PutBucketCORS',"
-                + "'s3:PutLifecycleConfiguration','s3:PutBucketAcl'],'Resource':'arn:aws:s3:::BUCKET'}");
-        tagAsBob();
-        assertThat(s3.getBucketTagging(request -> request.bucket(bucket)).tagSet())
-                .containsExactly(Tag.builder().key("by").value("bob").build());
-        bob.deleteBucketTagging(request -> request.bucket(bucket));
-        bob.putBucketAcl(request -> request.bucket(bucket).acl(BucketCannedACL.PUBLIC_READ));
-        bob.deleteBucketCors(request -> request.bucket(bucket));
-        bob.deleteBucketLifecycle(request -> request.bucket(bucket));
-        assertError(
-                403,
-                "AccessDenied",
-                () -> bob.putBucketPolicy(request -> request.bucket(bucket).policy(policyText(ANYBODY_READS))));
-        assertError(403, "AccessDenied", () -> bob.deletePublicAccessBlock(request -> request.bucket(bucket)));
-        policy(deny("{'AWS':'bob'}", "'s3:PutBucketTagging'", ""));
-        assertError(403, "AccessDenied", () -> tagAsBob());
-    }
-
-    private void tagAsBob() {
-        bob.putBucketTagging(request -> request.bucket(bucket)
-                .tagging(
-                        tags -> tags.tagSet(Tag.builder().key("by").value("bob").build())));
-    }
-
     @Test
     void aFormNeedsNoSignatureWhereAnybodyMayWrite() throws IOException {
         String form = "--x\r\nContent-Disposition: form-data; name=\"key\"\r\n\r\nform\r\n"
@@ -328,19 +242,6 @@ class BucketPoliciesTest extends GatewayTest {
     }
 
     @Test
-    void nobodyMakesOrListsBuckets() throws IOException {
-        policy("{'Effect':'Allow','Principal':'*','Action':'s3:*','Resource':[" + ALL + "]}");
-        try (RawClient client = new RawClient(gateway.port())) {
-            assertDenied(client.unsignedHead("GET", "/", Map.of()).answer("GET"));
-            assertDenied(client.unsignedHead("PUT", "/made-by-nobody", Map.of("content-length", "0"))
-                    .answer("PUT"));
-            assertDenied(client.unsignedHead("PUT", "/" + bucket, Map.of("content-length", "0"))
-                    .answer("PUT"));
-        }
-        assertThat(unsigned("GET", "").status()).isEqualTo(200);
-    }
-
-    @Test
     void aPartOfASignatureIsNoneAndNotNobodys() throws IOException {
         put("key", "hello");
         policy(ANYBODY_READS);
@@ -353,66 +254,6 @@ class BucketPoliciesTest extends GatewayTest {
         assertThat(unsigned("GET", "/key", Map.of("x-amz-security-token", "x"), "")
                         .status())
                 .isEqualTo(400);
-    }
-
-    @Test
-    void aDenialCountsForTheOwnerToo() {
-        put("key", "hello");
-        policy(deny("'*'", "'s3:*'", ""));
-        assertError(403, "AccessDenied", () -> get("key"));
-        assertError(403, "AccessDenied", () -> put("key", "bye"));
-        assertError(403, "AccessDenied", () -> s3.listObjectsV2(request -> request.bucket(bucket)));
-        assertError(403, "AccessDenied", () -> s3.deleteBucket(request -> request.bucket(bucket)));
-        assertError(403, null, () -> s3.headBucket(request -> request.bucket(bucket)));
-        assertError(403, "AccessDenied", () -> bob.getBucketPolicy(request -> request.bucket(bucket)));
-        // Or it would be for ever.
-        assertThat(s3.getBucketPolicy(request -> request.bucket(bucket)).policy())
-                .contains("Deny");
-        policy(deny("{'AWS':'bob'}", "'s3:*'", ""));
-        assertThat(get("key").asUtf8String()).isEqualTo("hello");
-        assertError(
-                403,
-                "AccessDenied",
-                () -> bob.getObjectAsBytes(request -> request.bucket(bucket).key("key")));
-        s3.deleteBucketPolicy(request -> request.bucket(bucket));
-        assertThat(bob.getObjectAsBytes(request -> request.bucket(bucket).key("key"))
-                        .asUtf8String())
-                .isEqualTo("hello");
-    }
-
-    @Test
-    void aCopyNeedsBothEnds() {
-        put("secret/a", "hello");
-        put("open/a", "hello");
-        policy(
-                "{'Effect':'Deny','Principal':{'AWS':'bob'},'Action':'s3:GetObject',"
-                        + "'Resource':'arn:aws:s3:::BUCKET/secret/*'}",
-                "{'Effect':'Deny','Principal':{'AWS':'bob'},'Action':'s3:PutObject',"
-                        + "'Resource':'arn:aws:s3:::BUCKET/shut/*'}");
-        assertError(403, "AccessDenied", () -> copy("secret/a", "open/b"));
-        assertError(403, "AccessDenied", () -> copy("open/a", "shut/b"));
-        copy("open/a", "open/b");
-        String upload = bob.createMultipartUpload(
-                        request -> request.bucket(bucket).key("open/c"))
-                .uploadId();
-        assertError(
-                403,
-                "AccessDenied",
-                () -> bob.uploadPartCopy(request -> request.sourceBucket(bucket)
-                        .sourceKey("secret/a")
-                        .destinationBucket(bucket)
-                        .destinationKey("open/c")
-                        .uploadId(upload)
-                        .partNumber(1)));
-        assertThat(gateway.store.has(bucket, "open/b")).isTrue();
-        assertThat(gateway.store.has(bucket, "shut/b")).isFalse();
-    }
-
-    private void copy(String from, String to) {
-        bob.copyObject(request -> request.sourceBucket(bucket)
-                .sourceKey(from)
-                .destinationBucket(bucket)
-                .destinationKey(to));
     }
 
     @ParameterizedTest
@@ -570,25 +411,6 @@ class BucketPoliciesTest extends GatewayTest {
     private DeleteObjectsResponse deleteAsBob(String etag) {
         return bob.deleteObjects(request -> request.bucket(bucket)
                 .delete(delete -> delete.objects(one -> one.key("k").eTag(etag))));
-    }
-
-    @Test
-    void publicPoliciesCanBeBlockedOrCountForNothing() throws IOException {
-        put("key", "hello");
-        policy(ANYBODY_READS);
-        assertThat(unsigned("GET", "/key").status()).isEqualTo(200);
-        s3.putPublicAccessBlock(request ->
-                request.bucket(bucket).publicAccessBlockConfiguration(block -> block.restrictPublicBuckets(true)));
-        assertDenied(unsigned("GET", "/key"));
-        assertThat(get("key").asUtf8String()).isEqualTo("hello");
-        s3.putPublicAccessBlock(request ->
-                request.bucket(bucket).publicAccessBlockConfiguration(block -> block.blockPublicPolicy(true)));
-        // What is there stays; what is new is refused.
-        assertThat(unsigned("GET", "/key").status()).isEqualTo(200);
-        assertError(403, "AccessDenied", () -> policy(ANYBODY_READS));
-        policy("{'Effect':'Allow','Principal':{'AWS':'bob'},'Action':'s3:GetObject',"
-                + "'Resource':'arn:aws:s3:::BUCKET/*'}");
-        assertDenied(unsigned("GET", "/key"));
     }
 
     @Test

@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ozone.client.KeyInfo;
 import io.ozone.s3.RawClient.Answer;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -61,8 +59,6 @@ class CopyObjectTest extends GatewayTest {
                 RequestBody.fromString("hello"));
     }
 
-    // ---------------------------------------------------------------- what is copied
-
     @Test
     void aCopyIsLikeItsSource() {
         putDescribed("source");
@@ -82,7 +78,7 @@ class CopyObjectTest extends GatewayTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 1 << 20, (1 << 20) + 1, 9_000_000})
+    @ValueSource(ints = {0, 1, 1 << 20, (1 << 20) + 1, 7_000_000})
     void objectsOfAllSizesAreCopiedWhole(int size) {
         byte[] data = random(size);
         s3.putObject(request -> request.bucket(bucket).key("source"), RequestBody.fromBytes(data));
@@ -102,70 +98,6 @@ class CopyObjectTest extends GatewayTest {
     }
 
     @Test
-    void aCopyMayGoToAnotherBucket() {
-        put("source", "hello");
-        String other = bucket + "-b";
-        s3.createBucket(request -> request.bucket(other));
-        copy("source", "copy", request -> request.destinationBucket(other));
-        assertThat(gateway.store.has(other, "copy")).isTrue();
-        assertThat(gateway.store.has(bucket, "copy")).isFalse();
-    }
-
-    @Test
-    void metadataAndTagsCanBeReplaced() {
-        putDescribed("source");
-        copy(
-                "source",
-                "copy",
-                request -> request.metadataDirective(MetadataDirective.REPLACE)
-                        .metadata(Map.of("size", "big"))
-                        .contentLanguage("de"));
-        GetObjectResponse got = get("copy").response();
-        assertThat(got.metadata()).isEqualTo(Map.of("size", "big"));
-        assertThat(got.contentLanguage()).isEqualTo("de");
-        assertThat(got.contentType()).isEqualTo("binary/octet-stream");
-        assertThat(got.cacheControl()).isNull();
-        assertThat(got.tagCount()).isEqualTo(2);
-
-        copy(
-                "source",
-                "copy",
-                request -> request.taggingDirective(TaggingDirective.REPLACE).tagging("c=3"));
-        assertThat(get("copy").response().metadata()).isEqualTo(Map.of("colour", "blue"));
-        assertThat(gateway.store.head(bucket, "copy").tags()).isEqualTo(Map.of("c", "3"));
-        copy("source", "copy", request -> request.taggingDirective(TaggingDirective.REPLACE));
-        assertThat(gateway.store.head(bucket, "copy").tags()).isEmpty();
-    }
-
-    @Test
-    void whatComesWithACopyCountsOnlyWhenItReplaces() {
-        putDescribed("source");
-        copy(
-                "source",
-                "copy",
-                request -> request.metadata(Map.of("size", "big"))
-                        .contentType("text/plain")
-                        .tagging("c=3")
-                        .websiteRedirectLocation("/new"));
-        GetObjectResponse got = get("copy").response();
-        assertThat(got.metadata()).isEqualTo(Map.of("colour", "blue"));
-        assertThat(got.contentType()).isEqualTo("text/html");
-        assertThat(gateway.store.head(bucket, "copy").tags()).isEqualTo(Map.of("a", "1", "b", "2"));
-        assertThat(got.websiteRedirectLocation()).isEqualTo("/new");
-    }
-
-    @Test
-    void aDirectiveIsOneOfTwo() throws IOException {
-        put("source", "hello");
-        for (String header : List.of("x-amz-metadata-directive", "x-amz-tagging-directive")) {
-            Answer answer = rawCopy("copy", Map.of(header, "MERGE"));
-            assertThat(answer.status()).isEqualTo(400);
-            assertThat(answer.text()).contains("<Code>InvalidArgument</Code>");
-        }
-        assertThat(gateway.store.has(bucket, "copy")).isFalse();
-    }
-
-    @Test
     void theCopyIsKeptAsTheRequestSays() {
         s3.putObject(
                 request -> request.bucket(bucket).key("source").storageClass(StorageClass.REDUCED_REDUNDANCY),
@@ -175,15 +107,6 @@ class CopyObjectTest extends GatewayTest {
                 .isEqualTo(3);
         copy("source", "same", request -> request.storageClass(StorageClass.REDUCED_REDUNDANCY));
         assertThat(gateway.store.head(bucket, "same").replication().getFactor()).isEqualTo(1);
-    }
-
-    // ---------------------------------------------------------------- over itself
-
-    @Test
-    void anObjectIsNotCopiedOverItselfAsItIs() {
-        putDescribed("key");
-        assertError(400, "InvalidRequest", () -> copy("key", "key"));
-        assertError(400, "InvalidRequest", () -> copy("key", "key", request -> request.metadata(Map.of("a", "b"))));
     }
 
     @Test
@@ -205,8 +128,6 @@ class CopyObjectTest extends GatewayTest {
         assertThat(get("key").asByteArray()).isEqualTo(data);
         assertThat(get("key").response().metadata()).isEqualTo(Map.of("colour", "red"));
     }
-
-    // ---------------------------------------------------------------- checksums
 
     @Test
     void aCopyHasTheChecksumThatIsAskedForOrThatOfItsSource() {
@@ -251,72 +172,6 @@ class CopyObjectTest extends GatewayTest {
         assertThat(copy.eTag()).isEqualTo('"' + plain.etag() + '"');
         assertThat(copy.checksumSHA256()).isEqualTo(plain.metadata().get("x-amz-checksum-sha256"));
         assertThat(gateway.store.head(bucket, "copy").parts()).isEmpty();
-    }
-
-    @Test
-    void anAlgorithmThatIsNoneIsRefused() throws IOException {
-        put("source", "hello");
-        Answer answer = rawCopy("copy", Map.of("x-amz-checksum-algorithm", "MD5"));
-        assertThat(answer.status()).isEqualTo(400);
-        assertThat(answer.text()).contains("<Code>InvalidRequest</Code>");
-    }
-
-    // ---------------------------------------------------------------- conditions
-
-    @Test
-    void theSourceMustMeetItsConditions() {
-        put("source", "hello");
-        Instant before = Instant.now().minus(Duration.ofHours(1));
-        Instant after = Instant.now().plus(Duration.ofHours(1));
-        assertFails("copy", request -> request.copySourceIfMatch("\"other\""));
-        assertFails("copy", request -> request.copySourceIfNoneMatch(HELLO_MD5));
-        assertFails("copy", request -> request.copySourceIfModifiedSince(after));
-        assertFails("copy", request -> request.copySourceIfUnmodifiedSince(before));
-        copy("source", "copy", request -> request.copySourceIfMatch(HELLO_MD5).copySourceIfUnmodifiedSince(before));
-        assertError(
-                403, "AccessDenied", () -> copy("source", "copy", request -> request.expectedSourceBucketOwner("bob")));
-    }
-
-    @Test
-    void conditionsOnTheCopysKeyHoldWhenItIsStored() {
-        put("source", "hello");
-        copy("source", "copy", request -> request.ifNoneMatch("*"));
-        assertFails("copy", request -> request.ifNoneMatch("*"));
-        copy("source", "copy", request -> request.ifMatch(HELLO_MD5));
-        assertFails("copy", request -> request.ifMatch("\"other\""));
-        copy("source", "copy", request -> request.ifMatch("*").ifNoneMatch("\"other\""));
-        assertFails("copy", request -> request.ifNoneMatch(HELLO_MD5));
-        assertError(404, "NoSuchKey", () -> copy("source", "none", request -> request.ifMatch("*")));
-        assertError(404, "NoSuchKey", () -> copy("source", "none", request -> request.ifMatch(HELLO_MD5)));
-        assertThat(gateway.store.has(bucket, "none")).isFalse();
-    }
-
-    private void assertFails(String to, Consumer<CopyObjectRequest.Builder> condition) {
-        assertError(412, "PreconditionFailed", () -> copy("source", to, condition));
-    }
-
-    // ---------------------------------------------------------------- what can't be copied
-
-    /** The error names the source, not the key that is copied to. */
-    @Test
-    void whatIsMissingIsNamed() throws IOException {
-        put("source", "hello");
-        assertError(404, "NoSuchKey", () -> copy("none", "copy"));
-        assertError(404, "NoSuchBucket", () -> copy("source", "copy", request -> request.sourceBucket("no-such")));
-        assertError(404, "NoSuchBucket", () -> copy("source", "copy", request -> request.destinationBucket("no-such")));
-        try (RawClient client = new RawClient(gateway.port())) {
-            Map<String, String> headers = Map.of("x-amz-copy-source", "/" + bucket + "/none", "content-length", "0");
-            assertThat(client.head("PUT", "/" + bucket + "/copy", "UNSIGNED-PAYLOAD", headers)
-                            .answer("PUT")
-                            .text())
-                    .contains("<Code>NoSuchKey</Code>")
-                    .contains("<Key>none</Key>");
-            Map<String, String> bare = Map.of("x-amz-copy-source", "nothing-else", "content-length", "0");
-            assertThat(client.head("PUT", "/" + bucket + "/copy", "UNSIGNED-PAYLOAD", bare)
-                            .answer("PUT")
-                            .text())
-                    .contains("<Code>InvalidArgument</Code>");
-        }
     }
 
     @Test
@@ -374,15 +229,5 @@ class CopyObjectTest extends GatewayTest {
         }
         assertThat(gateway.store.has(bucket, "copy")).isFalse();
         assertThat(gateway.store.openWriters()).isZero();
-    }
-
-    private Answer rawCopy(String to, Map<String, String> headers) throws IOException {
-        Map<String, String> all = new TreeMap<>(headers);
-        all.put("x-amz-copy-source", "/" + bucket + "/source");
-        all.put("content-length", "0");
-        try (RawClient client = new RawClient(gateway.port())) {
-            return client.head("PUT", "/" + bucket + "/" + to, "UNSIGNED-PAYLOAD", all)
-                    .answer("PUT");
-        }
     }
 }

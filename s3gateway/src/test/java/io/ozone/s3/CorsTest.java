@@ -6,8 +6,6 @@ import io.ozone.s3.RawClient.Answer;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,61 +23,6 @@ class CorsTest extends GatewayTest {
 
     private static CORSRule rule(String origin, String... methods) {
         return CORSRule.builder().allowedOrigins(origin).allowedMethods(methods).build();
-    }
-
-    @Test
-    void theRulesComeBackAsTheyWereSet() {
-        CORSRule rule = CORSRule.builder()
-                .id("first")
-                .allowedOrigins("http://*.example.com", "https://a.b")
-                .allowedMethods("GET", "PUT", "POST", "DELETE", "HEAD")
-                .allowedHeaders("x-amz-*", "*")
-                .exposeHeaders("ETag", "x-amz-request-id")
-                .maxAgeSeconds(3000)
-                .build();
-        assertError(404, "NoSuchCORSConfiguration", () -> s3.getBucketCors(request -> request.bucket(bucket)));
-        allow(rule, rule("*", "GET"));
-        assertThat(s3.getBucketCors(request -> request.bucket(bucket)).corsRules())
-                .containsExactly(rule, rule("*", "GET"));
-        allow(rule("*", "PUT"));
-        assertThat(s3.getBucketCors(request -> request.bucket(bucket)).corsRules())
-                .containsExactly(rule("*", "PUT"));
-        s3.deleteBucketCors(request -> request.bucket(bucket));
-        s3.deleteBucketCors(request -> request.bucket(bucket));
-        assertError(404, "NoSuchCORSConfiguration", () -> s3.getBucketCors(request -> request.bucket(bucket)));
-        assertError(404, "NoSuchBucket", () -> s3.getBucketCors(request -> request.bucket("absent")));
-        assertError(404, "NoSuchBucket", () -> s3.deleteBucketCors(request -> request.bucket("absent")));
-    }
-
-    @Test
-    void rulesThatS3RefusesAreRefused() {
-        assertRefused("InvalidRequest", rule("*", "PATCH"));
-        assertRefused("InvalidRequest", rule("http://*.*", "GET"));
-        assertRefused(
-                "InvalidRequest",
-                rule("*", "GET").toBuilder().allowedHeaders("*-*").build());
-        assertRefused(
-                "InvalidRequest",
-                rule("*", "GET").toBuilder().exposeHeaders("x-*").build());
-        assertRefused(
-                "InvalidRequest",
-                rule("*", "GET").toBuilder().exposeHeaders("a\r\nb: c").build());
-        assertRefused(
-                "InvalidRequest",
-                rule("*", "GET").toBuilder().id("x".repeat(256)).build());
-        assertRefused(
-                "MalformedXML", rule("*", "GET").toBuilder().maxAgeSeconds(-1).build());
-        assertRefused("MalformedXML", CORSRule.builder().allowedMethods("GET").build());
-        assertRefused("MalformedXML", CORSRule.builder().allowedOrigins("*").build());
-        assertRefused(
-                "MalformedXML",
-                IntStream.range(0, 101).mapToObj(i -> rule("*", "GET")).toArray(CORSRule[]::new));
-        assertRefused("MalformedXML");
-        assertError(404, "NoSuchCORSConfiguration", () -> s3.getBucketCors(request -> request.bucket(bucket)));
-    }
-
-    private void assertRefused(String code, CORSRule... rules) {
-        assertError(400, code, () -> allow(rules));
     }
 
     @ParameterizedTest
@@ -121,60 +64,6 @@ class CorsTest extends GatewayTest {
     }
 
     @Test
-    void allOriginsGetTheSameAnswer() throws IOException {
-        allow(rule("*", "GET", "PUT").toBuilder()
-                .allowedHeaders("Content-*", "x-amz-date")
-                .exposeHeaders("ETag", "x-amz-meta-a")
-                .maxAgeSeconds(60)
-                .build());
-        Answer answer = preflight(
-                "/" + bucket,
-                Map.of(
-                        "origin",
-                        "null",
-                        "access-control-request-method",
-                        "PUT",
-                        "access-control-request-headers",
-                        "content-type, X-Amz-Date"));
-        assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.body()).isEmpty();
-        assertThat(answer.headers())
-                .containsEntry("access-control-allow-origin", "*")
-                .containsEntry("access-control-allow-methods", "GET, PUT")
-                .containsEntry("access-control-allow-headers", "content-type, x-amz-date")
-                .containsEntry("access-control-expose-headers", "ETag, x-amz-meta-a")
-                .containsEntry("access-control-max-age", "60")
-                .doesNotContainKey("access-control-allow-credentials");
-    }
-
-    @Test
-    void aHeaderThatNoRuleAllowsIsForbidden() throws IOException {
-        allow(rule("*", "GET").toBuilder().exposeHeaders("x-amz-meta-header1").build());
-        Map<String, String> asked = Map.of("origin", "example.origin", "access-control-request-method", "GET");
-        assertThat(preflight("/" + bucket, asked).status()).isEqualTo(200);
-        Map<String, String> more = new TreeMap<>(asked);
-        more.put("access-control-request-headers", "x-amz-meta-header2");
-        assertForbidden(preflight("/" + bucket, more));
-    }
-
-    @Test
-    void aPreflightSaysWhatIsMissing() throws IOException {
-        assertThat(preflight("/" + bucket, Map.of()).text()).contains("<Code>BadRequest</Code>");
-        assertThat(preflight("/" + bucket, Map.of("origin", "http://a")).status())
-                .isEqualTo(400);
-        assertThat(preflight("/" + bucket, Map.of("origin", "http://a", "access-control-request-method", "TRACE"))
-                        .status())
-                .isEqualTo(400);
-        Map<String, String> whole = Map.of("origin", "http://a", "access-control-request-method", "GET");
-        assertForbidden(preflight("/" + bucket, whole));
-        assertForbidden(preflight("/absent/key", whole));
-        allow(rule("*", "GET"));
-        assertThat(preflight("/" + bucket + "/key?X-Amz-Signature=abc&uploadId=x", whole)
-                        .status())
-                .isEqualTo(200);
-    }
-
-    @Test
     void answersSayWhichPagesMaySeeThem() throws IOException {
         put("key", "hello");
         allow(rule("http://page", "GET", "HEAD").toBuilder()
@@ -195,20 +84,6 @@ class CorsTest extends GatewayTest {
         assertThat(signed("PUT", "/" + bucket + "/key", Map.of("origin", "http://page", "content-length", "0"))
                         .headers())
                 .doesNotContainKey("access-control-allow-origin");
-    }
-
-    @Test
-    void errorsSayItToo() throws IOException {
-        allow(rule("http://page", "GET"));
-        Answer missing = signed("GET", "/" + bucket + "/absent", Map.of("origin", "http://page"));
-        assertThat(missing.status()).isEqualTo(404);
-        assertThat(missing.headers()).containsEntry("access-control-allow-origin", "http://page");
-        try (RawClient client = new RawClient(gateway.port())) {
-            Answer stranger = client.unsignedHead("GET", "/" + bucket + "/absent", Map.of("origin", "http://page"))
-                    .answer("GET");
-            assertThat(stranger.status()).isEqualTo(403);
-            assertThat(stranger.headers()).containsEntry("access-control-allow-origin", "http://page");
-        }
     }
 
     @Test

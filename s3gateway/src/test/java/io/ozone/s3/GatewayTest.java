@@ -3,7 +3,6 @@ package io.ozone.s3;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -58,13 +57,6 @@ abstract class GatewayTest {
 
     ResponseBytes<GetObjectResponse> getRange(String key, String range) {
         return s3.getObjectAsBytes(request -> request.bucket(bucket).key(key).range(range));
-    }
-
-    void assertRange(String range, String expected, String contentRange) {
-        ResponseBytes<GetObjectResponse> got = getRange("key", range);
-        assertThat(got.asString(StandardCharsets.US_ASCII)).isEqualTo(expected);
-        assertThat(got.response().contentRange()).isEqualTo(contentRange);
-        assertThat(got.response().sdkHttpResponse().statusCode()).isEqualTo(206);
     }
 
     DeleteObjectsResponse delete(List<String> keys, boolean quiet) {

@@ -20,10 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.model.CompleteMultipartUploadResponse;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
-import software.amazon.awssdk.services.s3.model.CreateMultipartUploadResponse;
 import software.amazon.awssdk.services.s3.model.ExpirationStatus;
 import software.amazon.awssdk.services.s3.model.LifecycleRule;
-import software.amazon.awssdk.services.s3.model.ListPartsResponse;
 import software.amazon.awssdk.services.s3.model.Tag;
 
 /** How lifecycles are set, and what is said of objects that they will end. */
@@ -65,63 +63,6 @@ class LifecycleTest extends GatewayTest {
     }
 
     @Test
-    void theRulesComeBackAsTheyWereSet() {
-        LifecycleRule[] rules = {
-            rule("old", rule -> rule.prefix("old/").expiration(expiration -> expiration.days(31))),
-            expiring("new", "new/", 1),
-            rule(
-                    "all",
-                    rule -> rule.filter(filter -> {}).status("Disabled").expiration(expiration -> expiration.days(3))),
-            rule(
-                    "date",
-                    rule -> rule.filter(filter -> filter.prefix(""))
-                            .expiration(expiration -> expiration.date(MIDNIGHT))),
-            rule(
-                    "tag",
-                    rule -> rule.filter(filter -> filter.tag(tag("colour", "green")))
-                            .expiration(expiration -> expiration.days(2))),
-            rule(
-                    "size",
-                    rule -> rule.filter(filter -> filter.objectSizeGreaterThan(0L))
-                            .expiration(expiration -> expiration.days(2))),
-            rule(
-                    "and",
-                    rule -> rule.filter(filter -> filter.and(and -> and.prefix("a/")
-                                    .tags(tag("a", "1"), tag("b", ""))
-                                    .objectSizeGreaterThan(500L)
-                                    .objectSizeLessThan(64000L)))
-                            .expiration(expiration -> expiration.days(2))),
-            rule(
-                    "abort",
-                    rule -> rule.filter(filter -> filter.prefix("a/"))
-                            .abortIncompleteMultipartUpload(abort -> abort.daysAfterInitiation(7))),
-            rule(
-                    "noncurrent",
-                    rule -> rule.filter(filter -> filter.and(
-                                    and -> and.prefix("a/").tags(tag("a", "1")).objectSizeGreaterThan(500L)))
-                            .noncurrentVersionExpiration(
-                                    expiration -> expiration.noncurrentDays(30).newerNoncurrentVersions(100))),
-            rule(
-                    "markers",
-                    rule -> rule.filter(filter -> filter.prefix("a/"))
-                            .expiration(expiration -> expiration.expiredObjectDeleteMarker(true))
-                            .noncurrentVersionExpiration(expiration -> expiration.noncurrentDays(1))),
-            rule(
-                    "no markers",
-                    rule -> rule.filter(filter -> filter.prefix("a/"))
-                            .expiration(expiration -> expiration.expiredObjectDeleteMarker(false)))
-        };
-        assertError(404, "NoSuchLifecycleConfiguration", this::rules);
-        configure(rules);
-        assertThat(rules()).containsExactly(rules);
-        configure(expiring("only", "", 1));
-        assertThat(rules()).containsExactly(expiring("only", "", 1));
-        s3.deleteBucketLifecycle(request -> request.bucket(bucket));
-        s3.deleteBucketLifecycle(request -> request.bucket(bucket));
-        assertError(404, "NoSuchLifecycleConfiguration", this::rules);
-    }
-
-    @Test
     void theClusterIsToldWhatTheRulesSay() {
         configure(
                 rule(
@@ -154,14 +95,6 @@ class LifecycleTest extends GatewayTest {
                         + " expiration_date_millis: " + MIDNIGHT.toEpochMilli() + " abort_upload_days: 7 }"
                         + " rules { id: \"versions\" enabled: true noncurrent_days: 30 newer_noncurrent_versions: 5"
                         + " expired_delete_markers: true } ");
-    }
-
-    @Test
-    void rulesWithoutANameAreNamed() {
-        configure(expiring(null, "a/", 1), expiring(null, "b/", 2));
-        List<LifecycleRule> named = rules();
-        assertThat(named).extracting(LifecycleRule::id).doesNotContainNull().doesNotHaveDuplicates();
-        assertThat(rules()).isEqualTo(named);
     }
 
     @Test
@@ -265,7 +198,7 @@ class LifecycleTest extends GatewayTest {
         assertThat(put("log/key", "hello").expiration()).isEqualTo(expected);
         assertThat(s3.putObject(
                                 request -> request.bucket(bucket).key("log/large"),
-                                RequestBody.fromBytes(random(9 << 20)))
+                                RequestBody.fromBytes(random(2 << 20)))
                         .expiration())
                 .isEqualTo(expected);
         assertThat(s3.headObject(request -> request.bucket(bucket).key("log/key"))
@@ -274,37 +207,6 @@ class LifecycleTest extends GatewayTest {
         assertThat(get("log/key").response().expiration()).isEqualTo(expected);
         assertThat(put("other", "hello").expiration()).isNull();
         assertThat(upload("log/parts").expiration()).isEqualTo(expected);
-    }
-
-    @Test
-    void uploadsSayWhenTheyAreAborted() {
-        CreateMultipartUploadResponse before = begin("log/before");
-        assertThat(before.abortDate()).isNull();
-        assertThat(before.abortRuleId()).isNull();
-        configure(
-                rule(
-                        "abort 1",
-                        rule -> rule.filter(filter -> filter.prefix("log/"))
-                                .abortIncompleteMultipartUpload(abort -> abort.daysAfterInitiation(2))),
-                rule(
-                        "off",
-                        rule -> rule.filter(filter -> filter.prefix(""))
-                                .status("Disabled")
-                                .abortIncompleteMultipartUpload(abort -> abort.daysAfterInitiation(1))));
-        CreateMultipartUploadResponse begun = begin("log/key");
-        assertThat(begun.abortRuleId()).isEqualTo("abort 1");
-        assertThat(begun.abortDate()).isEqualTo(midnight(3).toInstant());
-        for (CreateMultipartUploadResponse upload : List.of(before, begun)) {
-            ListPartsResponse parts = s3.listParts(
-                    request -> request.bucket(bucket).key(upload.key()).uploadId(upload.uploadId()));
-            assertThat(parts.abortRuleId()).isEqualTo("abort 1");
-            assertThat(parts.abortDate()).isEqualTo(midnight(3).toInstant());
-        }
-        assertThat(begin("other").abortDate()).isNull();
-    }
-
-    private CreateMultipartUploadResponse begin(String key) {
-        return s3.createMultipartUpload(request -> request.bucket(bucket).key(key));
     }
 
     private CompleteMultipartUploadResponse upload(String key) {

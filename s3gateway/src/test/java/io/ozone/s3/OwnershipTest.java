@@ -244,18 +244,6 @@ class OwnershipTest extends GatewayTest {
     }
 
     @Test
-    void whatIsSharedStaysTheWritersElsewhere() {
-        putAsBob("none", SHARES_ALL);
-        assertThat(ownerOf("none")).isEqualTo("bob");
-        set(ObjectOwnership.OBJECT_WRITER);
-        putAsBob("writer", SHARES_ALL);
-        assertThat(ownerOf("writer")).isEqualTo("bob");
-        assertThat(s3.getObjectAcl(request -> request.bucket(bucket).key("writer"))
-                        .grants())
-                .hasSize(2);
-    }
-
-    @Test
     void whoGaveAnObjectAwayHasNoMoreOfItThanOthers() {
         try (TestGateway strict = new TestGateway(Map.of("ozone.acl.enabled", "true"))) {
             strict.store.addSecret("AKIDOWNERGIVER", "givers-secret", "giver");
@@ -325,14 +313,5 @@ class OwnershipTest extends GatewayTest {
         client.putBucketPolicy(request -> request.bucket("strict")
                 .policy("{\"Statement\":{\"Effect\":\"Deny\",\"Principal\":{\"AWS\":\"beginner\"},\"Action\":[\""
                         + String.join("\",\"", actions) + "\"],\"Resource\":\"arn:aws:s3:::strict/*\"}}"));
-    }
-
-    @Test
-    void aBucketThatGrantsOthersAnythingIsNotItsOwnersAlone() {
-        s3.putBucketAcl(request -> request.bucket(bucket).grantReadACP("id=bob"));
-        assertError(400, "InvalidBucketAclWithObjectOwnership", () -> set(ObjectOwnership.BUCKET_OWNER_ENFORCED));
-        set(ObjectOwnership.BUCKET_OWNER_PREFERRED);
-        s3.putBucketAcl(request -> request.bucket(bucket).grantRead("id=alice"));
-        set(ObjectOwnership.BUCKET_OWNER_ENFORCED);
     }
 }

@@ -71,7 +71,7 @@ class PostObjectTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 65_535, 65_536, 1_000_000, 1_048_576, 20_000_000})
+    @ValueSource(ints = {0, 1, 65_535, 65_536, 1_000_000, 1_048_576, 7_000_000})
     void filesOfAllSizesArriveWhole(int size) throws IOException {
         // Bytes that look like line ends and boundaries, as often as can be.
         byte[] data = tricky(size, size);

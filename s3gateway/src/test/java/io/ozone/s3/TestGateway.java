@@ -196,6 +196,7 @@ final class TestGateway implements AutoCloseable {
     @Override
     public void close() {
         s3.close();
-        gateway.close();
+        // A graceful stop waits a second for the idle connections that Java's HTTP client keeps.
+        gateway.kill();
     }
 }

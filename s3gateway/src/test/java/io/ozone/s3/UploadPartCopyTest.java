@@ -4,11 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.s3.body.ContentChecksum.Kind;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.List;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +16,6 @@ import software.amazon.awssdk.services.s3.model.ChecksumType;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.CopyPartResult;
 import software.amazon.awssdk.services.s3.model.Part;
-import software.amazon.awssdk.services.s3.model.UploadPartCopyRequest;
 import software.amazon.awssdk.services.s3.model.UploadPartCopyResponse;
 
 /** Parts that are copied from objects. */
@@ -82,49 +78,6 @@ class UploadPartCopyTest extends MultipartUploads {
     }
 
     @Test
-    void rangesToCopyMustLieInTheSource() {
-        put("source", "hello");
-        String id = create("key");
-        for (String range : List.of("0-1", "bytes=0-1,3-4", "bytes=1-", "bytes=-2", "bytes=3-2", "bytes=a-b")) {
-            assertError(400, "InvalidArgument", () -> copyPart(id, 1, "source", range));
-        }
-        assertError(416, "InvalidRange", () -> copyPart(id, 1, "source", "bytes=0-5"));
-        assertError(416, "InvalidRange", () -> copyPart(id, 1, "source", "bytes=5-6"));
-        copyPart(id, 1, "source", "bytes=0-4");
-        assertError(404, "NoSuchKey", () -> copyPart(id, 1, "missing", null));
-        assertError(404, "NoSuchUpload", () -> copyPart("no-such", 1, "source", null));
-    }
-
-    @Test
-    void theSourceOfACopyMustMeetItsConditions() {
-        String etag = put("source", "hello").eTag();
-        String id = create("key");
-        Instant before = Instant.now().minus(Duration.ofHours(1));
-        Instant after = Instant.now().plus(Duration.ofHours(1));
-        assertCopyFails(id, copy -> copy.copySourceIfMatch("\"other\""));
-        assertCopyFails(id, copy -> copy.copySourceIfNoneMatch(etag));
-        assertCopyFails(id, copy -> copy.copySourceIfUnmodifiedSince(before));
-        assertCopyFails(id, copy -> copy.copySourceIfModifiedSince(after));
-        assertCopyFails(id, copy -> copy.copySourceIfNoneMatch(etag).copySourceIfModifiedSince(before));
-        s3.uploadPartCopy(copy -> from(copy, id).copySourceIfMatch(etag).copySourceIfUnmodifiedSince(before));
-        s3.uploadPartCopy(
-                copy -> from(copy, id).copySourceIfNoneMatch("\"other\"").copySourceIfModifiedSince(before));
-        s3.uploadPartCopy(copy -> from(copy, id).expectedSourceBucketOwner("alice"));
-        assertError(
-                403,
-                "AccessDenied",
-                () -> s3.uploadPartCopy(copy -> from(copy, id).expectedSourceBucketOwner("bob")));
-        assertError(
-                400,
-                "InvalidArgument",
-                () -> s3.uploadPartCopy(copy -> from(copy, id).sourceVersionId("v1")));
-        assertError(
-                400,
-                "InvalidArgument",
-                () -> s3.uploadPartCopy(copy -> from(copy, id).copySourceSSECustomerAlgorithm("AES256")));
-    }
-
-    @Test
     void aSourceThatCanNotBeReadToItsEndGivesNoPart() {
         put("unreadable-source", "hello");
         String id = create("key");
@@ -138,19 +91,6 @@ class UploadPartCopyTest extends MultipartUploads {
                         .parts())
                 .isEmpty();
         assertThat(gateway.store.openWriters()).isZero();
-    }
-
-    private void assertCopyFails(String id, Consumer<UploadPartCopyRequest.Builder> condition) {
-        assertError(412, "PreconditionFailed", () -> s3.uploadPartCopy(copy -> condition.accept(from(copy, id))));
-    }
-
-    private UploadPartCopyRequest.Builder from(UploadPartCopyRequest.Builder copy, String id) {
-        return copy.sourceBucket(bucket)
-                .sourceKey("source")
-                .destinationBucket(bucket)
-                .destinationKey("key")
-                .uploadId(id)
-                .partNumber(1);
     }
 
     private UploadPartCopyResponse copyPart(String id, int number, String source, String range) {

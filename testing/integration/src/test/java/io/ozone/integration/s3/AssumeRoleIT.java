@@ -21,6 +21,7 @@ import software.amazon.awssdk.services.sts.model.Credentials;
 import software.amazon.awssdk.services.sts.model.StsException;
 
 /** Temporary credentials: AssumeRole, GetSessionToken and GetCallerIdentity. */
+@Backend.Only(Backend.CLUSTER)
 final class AssumeRoleIT extends Conformance {
     private static final String ROLE = "arn:aws:iam::123456789012:role/demo";
 
@@ -30,7 +31,7 @@ final class AssumeRoleIT extends Conformance {
     @BeforeEach
     void open(SharedCluster shared) {
         cluster = shared;
-        sts = shared.sts(SharedCluster.OWNER);
+        sts = shared.sts(SharedGateway.OWNER);
     }
 
     @AfterEach

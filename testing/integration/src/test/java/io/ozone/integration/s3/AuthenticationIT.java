@@ -2,15 +2,25 @@ package io.ozone.integration.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.services.s3.S3Client;
 
+@Tag("smoke")
 final class AuthenticationIT extends Conformance {
     @Test
     void whoSignsWithAnotherSecretIsRefused() {
-        AwsBasicCredentials wrong = AwsBasicCredentials.create(SharedCluster.OWNER.accessKeyId(), "guessed");
+        AwsBasicCredentials wrong = AwsBasicCredentials.create(SharedGateway.OWNER.accessKeyId(), "guessed");
         assertRefused(403, "SignatureDoesNotMatch", raw.sendAs(wrong, "GET", "/" + bucket, ""));
         assertRefused(403, "SignatureDoesNotMatch", raw.sendAs(wrong, "PUT", "/" + bucket + "/key", "x"));
+        try (S3Client chunked = gateway.client(wrong)) {
+            refuses(403, "SignatureDoesNotMatch", chunked::listBuckets);
+            refuses(
+                    403,
+                    "SignatureDoesNotMatch",
+                    () -> chunked.putObject(r -> r.bucket(bucket).key("key"), text("x".repeat(100_000))));
+        }
         assertThat(keys()).isEmpty();
     }
 

@@ -30,6 +30,7 @@ final class BucketAclIT extends Conformance {
                 404,
                 "NoSuchBucket",
                 () -> s3.putBucketAcl(r -> r.bucket(newName()).acl("private")));
+        assertThat(acl().grants().get(0).grantee().displayName()).isEqualTo("conformance");
     }
 
     @ParameterizedTest
@@ -52,6 +53,9 @@ final class BucketAclIT extends Conformance {
         s3.createBucket(r -> r.bucket(made).acl("public-read").objectOwnership("ObjectWriter"));
         assertThat(Grants.of(s3.getBucketAcl(r -> r.bucket(made)).grants())).contains("READ AllUsers");
         assertThat(raw.anonymous("GET", "/" + made, "").status()).isEqualTo(200);
+        bucket = newName();
+        s3.createBucket(r -> r.bucket(bucket).acl("public-read"));
+        assertThat(anonymously("GET", "")).isEqualTo(200);
     }
 
     @Test
@@ -88,9 +92,18 @@ final class BucketAclIT extends Conformance {
         assertThat(anonymously("PUT", "/new")).isEqualTo(403);
         s3.putBucketAcl(r -> r.bucket(bucket).acl("public-read-write"));
         assertThat(anonymously("PUT", "/new")).isEqualTo(200);
+        assertThat(anonymously("GET", "/key")).isEqualTo(403);
         assertThat(anonymously("DELETE", "/key")).isEqualTo(204);
         assertThat(keys()).containsExactly("new");
         assertThat(anonymously("GET", "?acl")).isEqualTo(403);
+        assertThat(anonymously("PUT", "?acl")).isEqualTo(403);
+        assertThat(anonymously("GET", "/absent")).isEqualTo(404);
+        s3.putBucketPolicy(r -> r.bucket(bucket).policy("""
+                {"Statement": {"Effect": "Deny", "Principal": "*", "Action": "s3:PutObject",
+                               "Resource": "arn:aws:s3:::%s/*"}}""".formatted(bucket)));
+        assertThat(anonymously("PUT", "/new")).isEqualTo(403);
+        s3.putBucketAcl(r -> r.bucket(bucket).acl("private"));
+        assertThat(anonymously("GET", "")).isEqualTo(403);
     }
 
     @Test

@@ -47,12 +47,15 @@ final class BucketCorsIT extends Conformance {
     @Test
     void aBucketHasNoRulesUntilItIsGivenSome() {
         refuses(404, "NoSuchCORSConfiguration", () -> s3.getBucketCors(r -> r.bucket(bucket)));
-        rules(SITE, rule("*", "HEAD"));
-        assertThat(s3.getBucketCors(r -> r.bucket(bucket)).corsRules())
-                .hasSize(2)
-                .contains(SITE);
+        CORSRule any = CORSRule.builder()
+                .allowedOrigins("*")
+                .allowedHeaders("*")
+                .allowedMethods("POST", "DELETE", "HEAD")
+                .build();
+        rules(SITE, any);
+        assertThat(s3.getBucketCors(r -> r.bucket(bucket)).corsRules()).containsExactly(SITE, any);
         rules(rule("*", "GET"));
-        assertThat(s3.getBucketCors(r -> r.bucket(bucket)).corsRules()).hasSize(1);
+        assertThat(s3.getBucketCors(r -> r.bucket(bucket)).corsRules()).containsExactly(rule("*", "GET"));
         assertThat(s3.deleteBucketCors(r -> r.bucket(bucket)).sdkHttpResponse().statusCode())
                 .isEqualTo(204);
         refuses(404, "NoSuchCORSConfiguration", () -> s3.getBucketCors(r -> r.bucket(bucket)));
@@ -76,6 +79,12 @@ final class BucketCorsIT extends Conformance {
                 400,
                 "MalformedXML",
                 () -> rules(Collections.nCopies(101, rule("*", "GET")).toArray(CORSRule[]::new)));
+        refuses(400, "InvalidRequest", () -> rules(SITE.copy(r -> r.exposeHeaders("a\r\nb: c"))));
+        refuses(400, "InvalidRequest", () -> rules(SITE.copy(r -> r.id("x".repeat(256)))));
+        refuses(400, "MalformedXML", () -> rules(SITE.copy(r -> r.maxAgeSeconds(-1))));
+        refuses(400, "MalformedXML", () -> rules(SITE.copy(r -> r.allowedOrigins(List.of()))));
+        refuses(400, "MalformedXML", () -> rules(SITE.copy(r -> r.allowedMethods(List.of()))));
+        refuses(404, "NoSuchCORSConfiguration", () -> s3.getBucketCors(r -> r.bucket(bucket)));
         assertRefused(400, "MalformedXML", raw.send("PUT", "/" + bucket + "?cors", "no xml"));
         rules(Collections.nCopies(100, rule("*", "GET")).toArray(CORSRule[]::new));
     }
@@ -94,10 +103,16 @@ final class BucketCorsIT extends Conformance {
         assertThat(allowed.header("Access-Control-Allow-Credentials")).isEqualTo("true");
         assertThat(allowed.header("Vary")).contains("Origin");
 
+        assertRefused(403, "AccessForbidden", preflight("https://elsewhere.org", "GET", "x-amz-meta-a"));
         RawClient.Answer everybody = preflight("https://elsewhere.org", "GET", "");
         assertThat(everybody.status()).isEqualTo(200);
         assertThat(everybody.header("Access-Control-Allow-Origin")).isEqualTo("*");
         assertThat(everybody.header("Access-Control-Allow-Credentials")).isEmpty();
+        rules(SITE.copy(r -> r.allowedOrigins("*").allowedHeaders("Content-*", "x-amz-date")));
+        RawClient.Answer opaque = preflight("null", "PUT", "content-type, X-Amz-Date");
+        assertThat(opaque.body()).isEmpty();
+        assertThat(opaque.header("Access-Control-Allow-Origin")).isEqualTo("*");
+        assertThat(opaque.header("Access-Control-Allow-Headers")).isEqualTo("content-type, x-amz-date");
     }
 
     @ParameterizedTest
@@ -145,7 +160,12 @@ final class BucketCorsIT extends Conformance {
         String target = "/" + bucket + "/key";
         assertRefused(400, "BadRequest", raw.anonymous("OPTIONS", target, "", "Access-Control-Request-Method", "GET"));
         assertRefused(400, "BadRequest", raw.anonymous("OPTIONS", target, "", "Origin", "https://www.example.com"));
-        assertRefused(400, "BadRequest", preflight("https://www.example.com", "FLY", ""));
+        assertRefused(400, "BadRequest", preflight("https://www.example.com", "TRACE", ""));
+        String[] asked = {"Origin", "https://www.example.com", "Access-Control-Request-Method", "GET"};
+        assertRefused(403, "AccessForbidden", raw.anonymous("OPTIONS", "/absent/key", "", asked));
+        for (String path : List.of("/" + bucket, target + "?X-Amz-Signature=abc&uploadId=x")) {
+            assertThat(raw.anonymous("OPTIONS", path, "", asked).status()).isEqualTo(200);
+        }
     }
 
     @ParameterizedTest

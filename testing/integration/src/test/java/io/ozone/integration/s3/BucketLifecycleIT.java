@@ -3,15 +3,19 @@ package io.ozone.integration.s3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import software.amazon.awssdk.services.s3.model.CreateMultipartUploadResponse;
 import software.amazon.awssdk.services.s3.model.ExpirationStatus;
 import software.amazon.awssdk.services.s3.model.LifecycleExpiration;
 import software.amazon.awssdk.services.s3.model.LifecycleRule;
+import software.amazon.awssdk.services.s3.model.LifecycleRuleFilter;
+import software.amazon.awssdk.services.s3.model.ListPartsResponse;
 import software.amazon.awssdk.services.s3.model.Tag;
 
 final class BucketLifecycleIT extends Conformance {
@@ -45,23 +49,41 @@ final class BucketLifecycleIT extends Conformance {
                         .statusCode())
                 .isEqualTo(204);
         refuses(404, "NoSuchLifecycleConfiguration", this::found);
+        s3.deleteBucketLifecycle(r -> r.bucket(bucket));
     }
 
     @Test
+    @SuppressWarnings("deprecation") // Older clients put the prefix into the rule.
     void rulesComeBackAsTheyWereSet() {
         LifecycleRule[] rules = {
             rule("date", r -> r.expiration(e -> e.date(Instant.parse("2040-01-01T00:00:00Z")))),
+            rule("old", r -> r.filter((LifecycleRuleFilter) null).prefix("old/")),
+            rule("everything", r -> r.filter(f -> {})),
+            rule(
+                    "markers",
+                    r -> r.expiration(e -> e.expiredObjectDeleteMarker(true))
+                            .noncurrentVersionExpiration(e -> e.noncurrentDays(1))),
+            rule("no markers", r -> r.expiration(e -> e.expiredObjectDeleteMarker(false))),
+            rule(
+                    "noncurrent",
+                    r -> r.filter(f -> f.and(and -> and.prefix("a/")
+                                    .tags(t -> t.key("a").value(""))
+                                    .objectSizeGreaterThan(500L)))
+                            .expiration((LifecycleExpiration) null)
+                            .noncurrentVersionExpiration(
+                                    e -> e.noncurrentDays(30).newerNoncurrentVersions(100))),
             rule("off", r -> r.status(ExpirationStatus.DISABLED)),
             rule(
                     "tag",
                     r -> r.filter(f -> f.tag(Tag.builder().key("a").value("1").build()))),
-            rule("size", r -> r.filter(f -> f.objectSizeGreaterThan(1000L))),
+            rule("size", r -> r.filter(f -> f.objectSizeGreaterThan(0L))),
             rule(
                     "all",
                     r -> r.filter(f -> f.and(and -> and.prefix("p/")
                             .tags(
                                     Tag.builder().key("a").value("1").build(),
                                     Tag.builder().key("b").value("2").build())
+                            .objectSizeGreaterThan(500L)
                             .objectSizeLessThan(5000L)))),
             rule(
                     "uploads",
@@ -70,7 +92,7 @@ final class BucketLifecycleIT extends Conformance {
                             .abortIncompleteMultipartUpload(a -> a.daysAfterInitiation(7)))
         };
         rules(rules);
-        assertThat(found()).containsExactlyInAnyOrder(rules);
+        assertThat(found()).containsExactly(rules);
     }
 
     @Test
@@ -79,6 +101,10 @@ final class BucketLifecycleIT extends Conformance {
         assertThat(found())
                 .singleElement()
                 .satisfies(rule -> assertThat(rule.id()).isNotEmpty());
+        rules(rule(null, r -> {}), rule(null, r -> {}));
+        List<LifecycleRule> named = found();
+        assertThat(named).extracting(LifecycleRule::id).doesNotContainNull().doesNotHaveDuplicates();
+        assertThat(found()).isEqualTo(named);
     }
 
     @Test
@@ -140,5 +166,57 @@ final class BucketLifecycleIT extends Conformance {
         assertThat(expiration).endsWith(" 00:00:00 GMT\", rule-id=\"logs\"");
         assertThat(s3.headObject(r -> r.bucket(bucket).key("other")).expiration())
                 .isNull();
+    }
+
+    @Test
+    void oldVersionsHaveRulesOfTheirOwn() {
+        LifecycleRule noncurrent = rule(
+                "old",
+                r -> r.expiration((LifecycleExpiration) null)
+                        .noncurrentVersionExpiration(e -> e.noncurrentDays(30).newerNoncurrentVersions(2)));
+        rules(noncurrent);
+        assertThat(found()).containsExactly(noncurrent);
+        refuses(
+                400,
+                "InvalidArgument",
+                () -> rules(rule("a", r -> r.noncurrentVersionExpiration(e -> e.noncurrentDays(0)))));
+        refuses(
+                400,
+                "InvalidArgument",
+                () -> rules(rule(
+                        "a",
+                        r -> r.noncurrentVersionExpiration(
+                                e -> e.noncurrentDays(1).newerNoncurrentVersions(101)))));
+        assertThat(found()).containsExactly(noncurrent);
+    }
+
+    @Test
+    void anUploadThatWillBeAbortedSaysWhenAndWhy() {
+        CreateMultipartUploadResponse before =
+                s3.createMultipartUpload(r -> r.bucket(bucket).key("u/before"));
+        assertThat(before.abortDate()).isNull();
+        assertThat(before.abortRuleId()).isNull();
+        rules(
+                rule("off", r -> r.status("Disabled").abortIncompleteMultipartUpload(a -> a.daysAfterInitiation(1))),
+                rule(
+                        "old uploads",
+                        r -> r.filter(f -> f.prefix("u/"))
+                                .expiration((LifecycleExpiration) null)
+                                .abortIncompleteMultipartUpload(a -> a.daysAfterInitiation(7))));
+        CreateMultipartUploadResponse begun =
+                s3.createMultipartUpload(r -> r.bucket(bucket).key("u/key"));
+        assertThat(begun.abortRuleId()).isEqualTo("old uploads");
+        assertThat(begun.abortDate()).isEqualTo(begun.abortDate().truncatedTo(ChronoUnit.DAYS));
+        assertThat(begun.abortDate())
+                .isBetween(Instant.now().plus(7, ChronoUnit.DAYS), Instant.now().plus(8, ChronoUnit.DAYS));
+        ListPartsResponse parts =
+                s3.listParts(r -> r.bucket(bucket).key("u/key").uploadId(begun.uploadId()));
+        assertThat(parts.abortDate()).isEqualTo(begun.abortDate());
+        assertThat(parts.abortRuleId()).isEqualTo("old uploads");
+        assertThat(s3.createMultipartUpload(r -> r.bucket(bucket).key("other")).abortDate())
+                .isNull();
+        assertThat(s3.listParts(r -> r.bucket(bucket).key("u/before").uploadId(before.uploadId()))
+                        .abortRuleId())
+                .isEqualTo("old uploads");
     }
 }

@@ -19,6 +19,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 import software.amazon.awssdk.services.s3.model.Type;
 
 /** PutBucketLogging, GetBucketLogging, and what is logged. */
+@Backend.Only(Backend.CLUSTER)
 final class BucketLoggingIT extends Conformance {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     /** A word, or several in quotes or brackets. */

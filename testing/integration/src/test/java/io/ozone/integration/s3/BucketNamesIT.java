@@ -7,6 +7,7 @@ import io.ozone.client.OzoneClient;
 import org.junit.jupiter.api.Test;
 
 /** A bucket's rules hold for that bucket under each of its names, and for no later bucket of the same name. */
+@Backend.Only(Backend.CLUSTER)
 final class BucketNamesIT extends Conformance {
     @Test
     void aPolicyHoldsThroughALinkOfAnotherName(SharedCluster cluster) {

@@ -2,6 +2,7 @@ package io.ozone.integration.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -10,6 +11,7 @@ import software.amazon.awssdk.services.s3.model.MetadataDirective;
 import software.amazon.awssdk.services.s3.model.Tag;
 
 /** Policies, and what is done without any signature. Quotes in policies are single ones here. */
+@org.junit.jupiter.api.Tag("smoke")
 final class BucketPolicyIT extends Conformance {
     private static final String ANYBODY_READS = allow("'*'", "'s3:GetObject'", "BUCKET/*");
 
@@ -65,6 +67,9 @@ final class BucketPolicyIT extends Conformance {
                 .isEqualTo(204);
         refuses(404, "NoSuchBucketPolicy", this::policy);
         s3.deleteBucketPolicy(r -> r.bucket(bucket));
+        assertThat(isPublic()).isFalse();
+        policy(deny("'*'", "'s3:PutObject'", "BUCKET/*"));
+        assertThat(isPublic()).isFalse();
     }
 
     @Test
@@ -111,13 +116,21 @@ final class BucketPolicyIT extends Conformance {
         assertRefused(403, "AccessDenied", nobody("PUT", "/key", "other"));
         assertRefused(403, "AccessDenied", nobody("DELETE", "/key", ""));
         assertRefused(403, "AccessDenied", nobody("GET", "", ""));
+        assertThat(nobody("GET", "/key", "", "range", "bytes=1-2").body()).isEqualTo("on");
+        for (String target : List.of("/key?tagging", "/key?acl", "/key?versionId=null", "?policy")) {
+            assertRefused(403, "AccessDenied", nobody("GET", target, ""));
+        }
+        assertRefused(403, "AccessDenied", nobody("DELETE", "?policy", ""));
         // Who may not list is not told what there is.
         assertRefused(403, "AccessDenied", nobody("GET", "/absent", ""));
+        assertThat(nobody("HEAD", "/absent", "").status()).isEqualTo(403);
         policy(ANYBODY_READS, allow("'*'", "'s3:ListBucket'", "BUCKET"));
+        assertThat(nobody("HEAD", "/absent", "").status()).isEqualTo(404);
         assertRefused(404, "NoSuchKey", nobody("GET", "/absent", ""));
         assertThat(nobody("GET", "?list-type=2", "").body()).contains("<Key>key</Key>");
         s3.deleteBucketPolicy(r -> r.bucket(bucket));
         assertRefused(403, "AccessDenied", nobody("GET", "/key", ""));
+        assertThat(nobody("HEAD", "/key", "").status()).isEqualTo(403);
     }
 
     @Test
@@ -149,9 +162,15 @@ final class BucketPolicyIT extends Conformance {
         refuses(403, "AccessDenied", () -> get("key"));
         refuses(403, "AccessDenied", () -> s3.listObjectsV2(r -> r.bucket(bucket)));
         refuses(403, "AccessDenied", () -> other.getBucketPolicy(r -> r.bucket(bucket)));
+        refuses(403, "AccessDenied", () -> put("key", "x"));
+        refuses(403, "AccessDenied", () -> s3.deleteBucket(r -> r.bucket(bucket)));
+        refuses(403, () -> s3.headBucket(r -> r.bucket(bucket)));
+        policy(deny("'*'", "'s3:*'", "BUCKET"));
         assertThat(policy()).contains("Deny");
         s3.deleteBucketPolicy(r -> r.bucket(bucket));
         assertThat(get("key")).isEqualTo("content");
+        assertThat(other.getObjectAsBytes(r -> r.bucket(bucket).key("key")).asUtf8String())
+                .isEqualTo("content");
     }
 
     @Test
@@ -177,6 +196,17 @@ final class BucketPolicyIT extends Conformance {
         refuses(403, "AccessDenied", () -> copy("open/a", "shut/b"));
         copy("open/a", "open/b");
         assertThat(keys()).containsExactly("open/a", "open/b", "secret/a");
+        String id =
+                other.createMultipartUpload(r -> r.bucket(bucket).key("key")).uploadId();
+        refuses(
+                403,
+                "AccessDenied",
+                () -> other.uploadPartCopy(r -> r.sourceBucket(bucket)
+                        .sourceKey("secret/a")
+                        .destinationBucket(bucket)
+                        .destinationKey("key")
+                        .uploadId(id)
+                        .partNumber(1)));
     }
 
     private void copy(String from, String to) {
@@ -259,6 +289,23 @@ final class BucketPolicyIT extends Conformance {
         other.deleteBucketTagging(r -> r.bucket(bucket));
         refuses(404, "NoSuchTagSet", () -> s3.getBucketTagging(r -> r.bucket(bucket)));
         refuses(403, "AccessDenied", () -> other.deleteBucketPolicy(r -> r.bucket(bucket)));
+        policy(allow(
+                "{'AWS':'stranger'}",
+                "['s3:PutBucketCORS','s3:PutLifecycleConfiguration','s3:PutBucketAcl']",
+                "BUCKET"));
+        other.putBucketAcl(r -> r.bucket(bucket).acl("public-read"));
+        other.deleteBucketCors(r -> r.bucket(bucket));
+        other.deleteBucketLifecycle(r -> r.bucket(bucket));
+        refuses(
+                403,
+                "AccessDenied",
+                () -> other.putBucketPolicy(r -> r.bucket(bucket).policy(text(ANYBODY_READS, bucket))));
+        refuses(403, "AccessDenied", () -> other.deletePublicAccessBlock(r -> r.bucket(bucket)));
+        policy(deny("{'AWS':'stranger'}", "'s3:PutBucketTagging'", "BUCKET"));
+        refuses(
+                403,
+                "AccessDenied",
+                () -> other.putBucketTagging(r -> r.bucket(bucket).tagging(t -> t.tagSet(tag))));
     }
 
     @Test
@@ -267,5 +314,6 @@ final class BucketPolicyIT extends Conformance {
         assertRefused(403, "AccessDenied", raw.anonymous("GET", "/", ""));
         assertRefused(403, "AccessDenied", raw.anonymous("PUT", "/" + newName(), ""));
         assertThat(nobody("GET", "", "").status()).isEqualTo(200);
+        assertRefused(403, "AccessDenied", nobody("PUT", "", ""));
     }
 }

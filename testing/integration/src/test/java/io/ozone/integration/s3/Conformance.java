@@ -15,6 +15,11 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ArgumentsSource;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompleteMultipartUploadResponse;
@@ -26,12 +31,22 @@ import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 
 /**
  * What the tests of all operations share: a bucket of its own for each, clients, content, and how refusals are checked.
+ * Each subclass runs once on each {@link Backend}.
  */
+@ParameterizedClass(autoCloseArguments = false)
+@ArgumentsSource(Backend.Gateways.class)
 @ExtendWith(SharedCluster.Extension.class)
+// JUnit's default mode for classes does not apply to parameterized ones.
+@Execution(ExecutionMode.CONCURRENT)
 @Timeout(300)
 abstract class Conformance {
     /** The least that a part may have, unless it is the last. */
     static final int MIN_PART = 5 << 20;
+    /** A size that the gateway streams instead of storing it in one call. */
+    static final int STREAMED = (1 << 20) + 1;
+
+    @Parameter
+    SharedGateway gateway;
 
     String bucket;
     S3Client s3;
@@ -44,12 +59,12 @@ abstract class Conformance {
     S3Presigner presigner;
 
     @BeforeEach
-    final void enter(SharedCluster cluster) {
-        s3 = cluster.s3();
-        plain = cluster.plain();
-        other = cluster.other();
-        raw = cluster.raw();
-        presigner = cluster.presigner();
+    final void enter() {
+        s3 = gateway.s3();
+        plain = gateway.plain();
+        other = gateway.other();
+        raw = gateway.raw();
+        presigner = gateway.presigner();
         bucket = newBucket();
     }
 

@@ -70,6 +70,16 @@ final class CopyObjectIT extends Conformance {
         putSource();
         copy(r -> r.metadata(Map.of("shape", "round")).metadataDirective(MetadataDirective.COPY));
         assertThat(headOfCopy().metadata()).isEqualTo(Map.of("colour", "green"));
+        copy(r -> r.metadata(Map.of("shape", "round"))
+                .contentType("text/html")
+                .tagging("c=3")
+                .websiteRedirectLocation("/new"));
+        assertThat(headOfCopy().metadata()).isEqualTo(Map.of("colour", "green"));
+        assertThat(headOfCopy().contentType()).isEqualTo("text/plain");
+        assertThat(headOfCopy().websiteRedirectLocation()).isEqualTo("/new");
+        assertThat(s3.getObjectTagging(r -> r.bucket(bucket).key("copy")).tagSet())
+                .extracting(Tag::key)
+                .containsExactly("a");
     }
 
     @Test
@@ -83,6 +93,9 @@ final class CopyObjectIT extends Conformance {
         assertThat(headOfCopy().cacheControl()).isNull();
         assertThat(s3.getObjectTagging(r -> r.bucket(bucket).key("copy")).tagSet())
                 .hasSize(1);
+        copy(r -> r.metadataDirective(MetadataDirective.REPLACE).contentLanguage("de"));
+        assertThat(headOfCopy().contentLanguage()).isEqualTo("de");
+        assertThat(headOfCopy().contentType()).isEqualTo("binary/octet-stream");
     }
 
     @Test
@@ -118,6 +131,10 @@ final class CopyObjectIT extends Conformance {
         copy(r -> r.destinationKey("source").storageClass(StorageClass.REDUCED_REDUNDANCY));
         assertThat(s3.headObject(r -> r.bucket(bucket).key("source")).storageClass())
                 .isEqualTo(StorageClass.REDUCED_REDUNDANCY);
+        refuses(
+                400,
+                "InvalidRequest",
+                () -> copy(r -> r.destinationKey("source").metadata(Map.of("a", "b"))));
     }
 
     @Test
@@ -185,6 +202,9 @@ final class CopyObjectIT extends Conformance {
         refuses(404, "NoSuchBucket", () -> copy(r -> r.sourceBucket(newName())));
         putSource();
         refuses(404, "NoSuchBucket", () -> copy(r -> r.destinationBucket(newName())));
+        assertThat(raw.send("PUT", "/" + bucket + "/copy", "", "x-amz-copy-source", bucket + "/none")
+                        .body())
+                .contains("<Key>none</Key>");
     }
 
     @Test
@@ -204,6 +224,7 @@ final class CopyObjectIT extends Conformance {
         copy(r -> r.copySourceIfNoneMatch(etag("other")));
         copy(r -> r.copySourceIfModifiedSince(BEFORE));
         copy(r -> r.copySourceIfUnmodifiedSince(modified));
+        refuses(412, "PreconditionFailed", () -> copy(r -> r.copySourceIfModifiedSince(modified.plusSeconds(3600))));
     }
 
     @Test
@@ -214,6 +235,10 @@ final class CopyObjectIT extends Conformance {
         refuses(412, "PreconditionFailed", () -> copy(r -> r.ifMatch(etag("other"))));
         copy(r -> r.ifMatch(etag("content")));
         refuses(404, "NoSuchKey", () -> copy(r -> r.destinationKey("third").ifMatch(etag("content"))));
+        copy(r -> r.ifMatch("*").ifNoneMatch(etag("other")));
+        refuses(412, "PreconditionFailed", () -> copy(r -> r.ifNoneMatch(etag("content"))));
+        refuses(404, "NoSuchKey", () -> copy(r -> r.destinationKey("third").ifMatch("*")));
+        assertThat(keys()).containsExactly("copy", "source");
     }
 
     @Test
@@ -237,6 +262,7 @@ final class CopyObjectIT extends Conformance {
         RawClient.Answer head = raw.send("HEAD", "/" + bucket + "/copy", "", "x-amz-checksum-mode", "ENABLED");
         assertThat(head.header(kind.header())).isEqualTo(kind.base64(bytes("content")));
         assertThat(head.header("x-amz-checksum-type")).isEqualTo("FULL_OBJECT");
+        refuses(400, "InvalidRequest", () -> copy(r -> r.checksumAlgorithm("MD5")));
     }
 
     @Test
@@ -266,7 +292,7 @@ final class CopyObjectIT extends Conformance {
     @Test
     void theExpectedOwnerOfTheSourceIsChecked() {
         putSource();
-        copy(r -> r.expectedSourceBucketOwner(SharedCluster.OWNER.accessKeyId()));
+        copy(r -> r.expectedSourceBucketOwner(SharedGateway.OWNER.accessKeyId()));
         refuses(403, "AccessDenied", () -> copy(r -> r.expectedSourceBucketOwner("stranger")));
     }
 

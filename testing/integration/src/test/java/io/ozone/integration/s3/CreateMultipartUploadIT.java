@@ -2,9 +2,6 @@ package io.ozone.integration.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ozone.client.OzoneClient;
-import io.ozone.client.UploadOptions;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,31 +21,6 @@ final class CreateMultipartUploadIT extends Conformance {
         assertThat(first.uploadId()).isNotEmpty().isNotEqualTo(begin("key"));
     }
 
-    /** An id begins with its position in OM's log, which another writer can infer from an upload of its own. */
-    @Test
-    void anIdCannotBeDerivedFromAnother() {
-        String first = begin("key");
-        String second = begin("key");
-        assertThat(List.of(first, second))
-                .allMatch(id -> id.matches("u[0-9a-f]{48}"))
-                .isSorted();
-        refuses(404, "NoSuchUpload", () -> part("key", first.substring(0, 17), 1, "x"));
-        refuses(404, "NoSuchUpload", () -> part("key", first.substring(0, 17) + second.substring(17), 1, "x"));
-        complete("key", first, part("key", first, 1, "x"));
-    }
-
-    @Test
-    void anIdWithoutRandomDigitsStillWorks(SharedCluster cluster) {
-        try (OzoneClient client = cluster.ozone()) {
-            String id = client.bucket("s3v", bucket)
-                    .createUpload("key", UploadOptions.DEFAULT)
-                    .id();
-            assertThat(id).hasSize(17);
-            complete("key", id, part("key", id, 1, "x"));
-        }
-        assertThat(get("key")).isEqualTo("x");
-    }
-
     @Test
     void thereIsNoObjectUntilItIsComplete() {
         String id = begin("key");
@@ -65,10 +37,11 @@ final class CreateMultipartUploadIT extends Conformance {
                         .key("key")
                         .contentType("text/plain")
                         .contentEncoding("gzip")
+                        .acl("public-read")
                         .metadata(Map.of("colour", "green"))
                         .storageClass(StorageClass.REDUCED_REDUNDANCY)
                         .websiteRedirectLocation("/other")
-                        .tagging("a=1"))
+                        .tagging("b+c=%C3%BC"))
                 .uploadId();
         complete("key", id, part("key", id, 1, "x"));
         HeadObjectResponse head = s3.headObject(r -> r.bucket(bucket).key("key"));
@@ -78,7 +51,8 @@ final class CreateMultipartUploadIT extends Conformance {
         assertThat(head.storageClass()).isEqualTo(StorageClass.REDUCED_REDUNDANCY);
         assertThat(head.websiteRedirectLocation()).isEqualTo("/other");
         assertThat(s3.getObjectTagging(r -> r.bucket(bucket).key("key")).tagSet())
-                .containsExactly(Tag.builder().key("a").value("1").build());
+                .containsExactly(Tag.builder().key("b c").value("ü").build());
+        assertThat(raw.anonymous("GET", "/" + bucket + "/key", "").status()).isEqualTo(200);
     }
 
     @ParameterizedTest

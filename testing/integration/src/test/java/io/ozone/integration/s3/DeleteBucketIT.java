@@ -15,6 +15,8 @@ final class DeleteBucketIT extends Conformance {
                 .isEqualTo(204);
         refuses(404, () -> s3.headBucket(r -> r.bucket(bucket)));
         refuses(404, "NoSuchBucket", () -> s3.deleteBucket(r -> r.bucket(bucket)));
+        refuses(404, "NoSuchBucket", this::keys);
+        refuses(404, "NoSuchBucket", () -> put("key", "x"));
     }
 
     @Test

@@ -45,6 +45,7 @@ final class DeleteObjectIT extends Conformance {
         assertThat(keys()).containsExactly("key");
         s3.deleteObject(r -> r.bucket(bucket).key("key").ifMatch(etag));
         assertThat(keys()).isEmpty();
+        s3.deleteObject(r -> r.bucket(bucket).key("key").ifMatch(etag));
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,6 +15,7 @@ import software.amazon.awssdk.services.s3.model.DeletedObject;
 import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
 import software.amazon.awssdk.services.s3.model.S3Error;
 
+@Tag("smoke")
 final class DeleteObjectsIT extends Conformance {
     private static ObjectIdentifier key(String key) {
         return ObjectIdentifier.builder().key(key).build();
@@ -27,8 +29,13 @@ final class DeleteObjectsIT extends Conformance {
     void eachKeyHasItsResultAndWhatIsMissingIsDeleted() {
         putAll("a", "b", "c");
         DeleteObjectsResponse answer = delete(false, List.of(key("c"), key("missing"), key("a")));
-        assertThat(answer.deleted()).extracting(DeletedObject::key).containsExactlyInAnyOrder("c", "missing", "a");
+        assertThat(answer.deleted()).extracting(DeletedObject::key).containsExactly("c", "missing", "a");
         assertThat(answer.errors()).isEmpty();
+        List<ObjectIdentifier> invalid = List.of(
+                key("x".repeat(1025)), key("b").toBuilder().versionId("v").build());
+        assertThat(delete(true, invalid).errors())
+                .extracting(S3Error::code)
+                .containsExactly("KeyTooLongError", "InvalidArgument");
         assertThat(keys()).containsExactly("b");
     }
 

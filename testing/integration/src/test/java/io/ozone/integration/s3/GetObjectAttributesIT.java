@@ -1,17 +1,12 @@
 package io.ozone.integration.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.groups.Tuple.tuple;
 
 import org.junit.jupiter.api.Test;
-import software.amazon.awssdk.core.sync.RequestBody;
-import software.amazon.awssdk.services.s3.model.ChecksumAlgorithm;
 import software.amazon.awssdk.services.s3.model.ChecksumType;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
-import software.amazon.awssdk.services.s3.model.GetObjectAttributesParts;
 import software.amazon.awssdk.services.s3.model.GetObjectAttributesResponse;
 import software.amazon.awssdk.services.s3.model.ObjectAttributes;
-import software.amazon.awssdk.services.s3.model.ObjectPart;
 import software.amazon.awssdk.services.s3.model.StorageClass;
 
 final class GetObjectAttributesIT extends Conformance {
@@ -35,6 +30,9 @@ final class GetObjectAttributesIT extends Conformance {
         assertThat(all.checksum().checksumType()).isEqualTo(ChecksumType.FULL_OBJECT);
         assertThat(all.objectParts()).isNull();
         assertThat(all.lastModified()).isNotNull();
+        s3.putObject(r -> r.bucket(bucket).key("key").checksumAlgorithm("SHA256"), text("hello"));
+        assertThat(attributes(ObjectAttributes.CHECKSUM).checksum().checksumSHA256())
+                .isEqualTo(Checksums.SHA256.base64(bytes("hello")));
     }
 
     @Test
@@ -59,58 +57,6 @@ final class GetObjectAttributesIT extends Conformance {
     }
 
     @Test
-    void partsHaveSizesAndChecksumsAndComeInPages() {
-        String id = s3.createMultipartUpload(
-                        r -> r.bucket(bucket).key("key").checksumAlgorithm(ChecksumAlgorithm.SHA256))
-                .uploadId();
-        byte[] large = bytes(1, MIN_PART);
-        CompletedPart[] parts = new CompletedPart[2];
-        byte[][] data = {large, bytes("end")};
-        for (int i = 0; i < parts.length; i++) {
-            int number = i + 1;
-            String checksum = Checksums.SHA256.base64(data[i]);
-            String etag = s3.uploadPart(
-                            r -> r.bucket(bucket)
-                                    .key("key")
-                                    .uploadId(id)
-                                    .partNumber(number)
-                                    .checksumSHA256(checksum),
-                            RequestBody.fromBytes(data[i]))
-                    .eTag();
-            parts[i] = CompletedPart.builder()
-                    .partNumber(number)
-                    .eTag(etag)
-                    .checksumSHA256(checksum)
-                    .build();
-        }
-        complete("key", id, parts);
-
-        GetObjectAttributesResponse all = attributes(ObjectAttributes.OBJECT_PARTS, ObjectAttributes.CHECKSUM);
-        assertThat(all.checksum().checksumType()).isEqualTo(ChecksumType.COMPOSITE);
-        assertThat(all.objectParts().totalPartsCount()).isEqualTo(2);
-        assertThat(all.objectParts().parts())
-                .extracting(ObjectPart::partNumber, ObjectPart::size, ObjectPart::checksumSHA256)
-                .containsExactly(
-                        tuple(1, (long) MIN_PART, parts[0].checksumSHA256()), tuple(2, 3L, parts[1].checksumSHA256()));
-
-        GetObjectAttributesParts page = s3.getObjectAttributes(r -> r.bucket(bucket)
-                        .key("key")
-                        .objectAttributes(ObjectAttributes.OBJECT_PARTS)
-                        .maxParts(1))
-                .objectParts();
-        assertThat(page.isTruncated()).isTrue();
-        assertThat(page.nextPartNumberMarker()).isEqualTo(1);
-        assertThat(s3.getObjectAttributes(r -> r.bucket(bucket)
-                                .key("key")
-                                .objectAttributes(ObjectAttributes.OBJECT_PARTS)
-                                .partNumberMarker(1))
-                        .objectParts()
-                        .parts())
-                .extracting(ObjectPart::partNumber)
-                .containsExactly(2);
-    }
-
-    @Test
     void anAttributeIsOneOfFive() {
         put("key", "x");
         assertRefused(
@@ -119,6 +65,13 @@ final class GetObjectAttributesIT extends Conformance {
                 raw.send("GET", "/" + bucket + "/key?attributes", "", "x-amz-object-attributes", "ETag,Colour"));
         assertThat(raw.send("GET", "/" + bucket + "/key?attributes", "").status())
                 .isEqualTo(400);
+        String target = "/" + bucket + "/key?attributes";
+        String header = "x-amz-object-attributes";
+        assertRefused(400, "InvalidArgument", raw.send("GET", target, ""));
+        assertRefused(400, "InvalidArgument", raw.send("GET", target, "", header, "Etag"));
+        assertRefused(400, "InvalidArgument", raw.send("GET", target + "&versionId=v", "", header, "ETag"));
+        assertThat(raw.send("GET", target, "", header, "ETag, ObjectSize").body())
+                .endsWith("</ETag><ObjectSize>1</ObjectSize></GetObjectAttributesResponse>");
     }
 
     @Test

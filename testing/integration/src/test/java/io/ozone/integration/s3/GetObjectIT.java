@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -11,10 +12,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.core.ResponseBytes;
 import software.amazon.awssdk.services.s3.model.ChecksumMode;
 import software.amazon.awssdk.services.s3.model.ChecksumType;
-import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
+@Tag("smoke")
 final class GetObjectIT extends Conformance {
     private static final String CONTENT = "0123456789";
     private static final String ETAG = etag(CONTENT);
@@ -42,6 +43,8 @@ final class GetObjectIT extends Conformance {
         assertThat(object.response().deleteMarker()).isNull();
         assertThat(object.response().partsCount()).isNull();
         assertThat(object.response().sdkHttpResponse().statusCode()).isEqualTo(200);
+        assertThat(object.response().responseMetadata().requestId()).hasSize(16);
+        assertThat(object.response().contentEncoding()).isNull();
     }
 
     @Test
@@ -89,10 +92,24 @@ final class GetObjectIT extends Conformance {
     void anEmptyObjectHasNoRange(String range) {
         put("key", "");
         refuses(416, "InvalidRange", () -> range(range));
+        assertThat(range("bytes=-13").asByteArray()).isEmpty();
+        assertThat(s3.headObject(r -> r.bucket(bucket).key("key").range("bytes=-13"))
+                        .contentLength())
+                .isZero();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"bytes=5-2", "bytes=a-b", "bytes=-", "bytes=", "chunks=0-1", "0-1", "bytes=0-1,3-4"})
+    @ValueSource(
+            strings = {
+                "bytes=5-2",
+                "bytes=a-b",
+                "bytes=-",
+                "bytes=",
+                "chunks=0-1",
+                "0-1",
+                "bytes=0-1,3-4",
+                "bytes=nonsense"
+            })
     void whatIsNoSingleRangeIsPassedOver(String range) {
         put("key", CONTENT);
         ResponseBytes<GetObjectResponse> whole = range(range);
@@ -202,6 +219,10 @@ final class GetObjectIT extends Conformance {
         assertThat(answer.expiresString()).isEqualTo("Mon, 03 Feb 2031 04:05:06 GMT");
         assertThat(s3.headObject(r -> r.bucket(bucket).key("key")).contentType())
                 .isEqualTo("text/plain");
+        refuses(
+                400,
+                "InvalidArgument",
+                () -> s3.getObject(r -> r.bucket(bucket).key("key").responseContentType("a\r\nx: y")));
     }
 
     @Test
@@ -216,34 +237,6 @@ final class GetObjectIT extends Conformance {
                 .response();
         assertThat(answer.checksumCRC32()).isEqualTo(Checksums.CRC32.base64(bytes(CONTENT)));
         assertThat(answer.checksumType()).isEqualTo(ChecksumType.FULL_OBJECT);
-    }
-
-    @Test
-    void aPartIsGotByItsNumber() {
-        byte[] first = bytes(1, MIN_PART);
-        String id = begin("key");
-        CompletedPart one = part("key", id, 1, first);
-        CompletedPart two = part("key", id, 2, "the end");
-        String etag = complete("key", id, one, two).eTag();
-        ResponseBytes<GetObjectResponse> last =
-                s3.getObjectAsBytes(r -> r.bucket(bucket).key("key").partNumber(2));
-        assertThat(last.asUtf8String()).isEqualTo("the end");
-        assertThat(last.response().partsCount()).isEqualTo(2);
-        assertThat(last.response().eTag()).isEqualTo(etag);
-        assertThat(last.response().sdkHttpResponse().statusCode()).isEqualTo(206);
-        assertThat(last.response().contentRange())
-                .isEqualTo("bytes " + MIN_PART + "-" + (MIN_PART + 6) + "/" + (MIN_PART + 7));
-        assertThat(s3.getObjectAsBytes(r -> r.bucket(bucket).key("key").partNumber(1))
-                        .asByteArray())
-                .isEqualTo(first);
-        assertThat(s3.getObjectAsBytes(r ->
-                                r.bucket(bucket).key("key").range("bytes=" + (MIN_PART - 2) + "-" + (MIN_PART + 2)))
-                        .asByteArray())
-                .isEqualTo(joined(new byte[] {first[MIN_PART - 2], first[MIN_PART - 1]}, bytes("the")));
-        refuses(
-                400,
-                "InvalidPart",
-                () -> s3.getObject(r -> r.bucket(bucket).key("key").partNumber(3)));
     }
 
     @Test
@@ -270,7 +263,7 @@ final class GetObjectIT extends Conformance {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {-1, 0, 10_001})
+    @ValueSource(ints = {-1, 0, 10_001, 100_000})
     void numbersOfPartsAreFromOneToTenThousand(int number) {
         put("key", CONTENT);
         refuses(
@@ -282,7 +275,8 @@ final class GetObjectIT extends Conformance {
     @Test
     void aDeleteMarkerIsNoObject() {
         String versioned = newVersionedBucket();
-        s3.putObject(r -> r.bucket(versioned).key("key"), text(CONTENT));
+        String below =
+                s3.putObject(r -> r.bucket(versioned).key("key"), text(CONTENT)).versionId();
         String marker = s3.deleteObject(r -> r.bucket(versioned).key("key")).versionId();
         S3Exception newest = refuses(
                 404, "NoSuchKey", () -> s3.getObject(r -> r.bucket(versioned).key("key")));
@@ -292,8 +286,13 @@ final class GetObjectIT extends Conformance {
                 "MethodNotAllowed",
                 () -> s3.getObject(r -> r.bucket(versioned).key("key").versionId(marker)));
         assertThat(header(named, "x-amz-delete-marker")).isEqualTo("true");
-        assertThat(header(named, "Last-Modified")).isNotEmpty();
+        assertThat(header(named, "Last-Modified")).endsWith("GMT");
         assertThat(header(named, "Allow")).isEqualTo("DELETE");
+        assertThat(header(newest, "x-amz-version-id")).isEqualTo(marker);
+        assertThat(header(named, "x-amz-version-id")).isEqualTo(marker);
+        assertThat(s3.getObjectAsBytes(r -> r.bucket(versioned).key("key").versionId(below))
+                        .asUtf8String())
+                .isEqualTo(CONTENT);
     }
 
     @Test

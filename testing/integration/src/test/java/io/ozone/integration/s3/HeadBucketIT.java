@@ -8,7 +8,7 @@ import software.amazon.awssdk.services.s3.model.NoSuchBucketException;
 final class HeadBucketIT extends Conformance {
     @Test
     void aBucketThatIsThereIsInARegion() {
-        assertThat(s3.headBucket(r -> r.bucket(bucket)).bucketRegion()).isEqualTo(SharedCluster.REGION.id());
+        assertThat(s3.headBucket(r -> r.bucket(bucket)).bucketRegion()).isEqualTo(SharedGateway.REGION.id());
     }
 
     @Test
@@ -19,7 +19,7 @@ final class HeadBucketIT extends Conformance {
 
     @Test
     void itIsTheExpectedOwners() {
-        s3.headBucket(r -> r.bucket(bucket).expectedBucketOwner(SharedCluster.OWNER.accessKeyId()));
+        s3.headBucket(r -> r.bucket(bucket).expectedBucketOwner(SharedGateway.OWNER.accessKeyId()));
         refuses(403, () -> s3.headBucket(r -> r.bucket(bucket).expectedBucketOwner("stranger")));
     }
 }

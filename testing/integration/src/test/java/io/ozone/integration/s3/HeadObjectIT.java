@@ -2,10 +2,8 @@ package io.ozone.integration.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ozone.client.OzoneClient;
-import io.ozone.client.PutOptions;
-import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.s3.model.ChecksumMode;
@@ -26,8 +24,12 @@ final class HeadObjectIT extends Conformance {
                         .key("key")
                         .contentType("text/plain")
                         .contentLanguage("en")
+                        .cacheControl("no-store")
+                        .contentDisposition("inline")
+                        .contentEncoding("gzip")
+                        .expires(BEFORE)
                         .tagging("a=1")
-                        .metadata(Map.of("colour", "green")),
+                        .metadata(Map.of("colour", "green", "word", "grüße")),
                 text(CONTENT));
         for (String method : new String[] {"GET", "HEAD"}) {
             RawClient.Answer answer = raw.send(method, "/" + bucket + "/key", "");
@@ -36,12 +38,19 @@ final class HeadObjectIT extends Conformance {
             assertThat(answer.header("content-type")).isEqualTo("text/plain");
             assertThat(answer.header("content-language")).isEqualTo("en");
             assertThat(answer.header("accept-ranges")).isEqualTo("bytes");
+            assertThat(List.of("cache-control", "content-disposition", "content-encoding", "expires"))
+                    .map(answer::header)
+                    .containsExactly("no-store", "inline", "gzip", "Mon, 01 Jan 2001 00:00:00 GMT");
             assertThat(answer.header("etag")).isEqualTo(ETAG);
             assertThat(answer.header("x-amz-meta-colour")).isEqualTo("green");
             assertThat(answer.header("x-amz-request-id")).isNotEmpty();
             assertThat(answer.header("last-modified")).endsWith(" GMT");
             assertThat(answer.body()).isEqualTo(method.equals("GET") ? CONTENT : "");
         }
+        assertThat(s3.headObject(r -> r.bucket(bucket).key("key")).metadata())
+                .isEqualTo(s3.getObjectAsBytes(r -> r.bucket(bucket).key("key"))
+                        .response()
+                        .metadata());
     }
 
     @Test
@@ -67,6 +76,7 @@ final class HeadObjectIT extends Conformance {
                         r -> r.bucket(bucket).key("key").ifNoneMatch(ETAG).ifModifiedSince(BEFORE)));
         s3.headObject(r -> r.bucket(bucket).key("key").ifNoneMatch(etag("another")));
         s3.headObject(r -> r.bucket(bucket).key("key").ifModifiedSince(BEFORE));
+        refuses(304, () -> s3.headObject(r -> r.bucket(bucket).key("key").ifNoneMatch("*")));
     }
 
     @Test
@@ -122,23 +132,5 @@ final class HeadObjectIT extends Conformance {
         assertThat(s3.headObject(r -> r.bucket(versioned).key("key").versionId(first))
                         .versionId())
                 .isEqualTo(first);
-    }
-
-    @Test
-    void aKeyOfAnotherClientHasAnEtagThatChangesWithIt(SharedCluster cluster) {
-        try (OzoneClient client = cluster.ozone()) {
-            client.bucket("s3v", bucket).put("key", ByteBuffer.wrap(new byte[] {1}), PutOptions.DEFAULT);
-            String first = s3.headObject(r -> r.bucket(bucket).key("key")).eTag();
-
-            assertThat(first).matches("\"[0-9a-f]{32}(-1)?\"");
-            assertThat(s3.listObjectsV2(r -> r.bucket(bucket)).contents().get(0).eTag())
-                    .isEqualTo(first);
-            assertThat(s3.getObjectAsBytes(r -> r.bucket(bucket).key("key").ifMatch(first))
-                            .response()
-                            .eTag())
-                    .isEqualTo(first);
-            client.bucket("s3v", bucket).put("key", ByteBuffer.wrap(new byte[] {2}), PutOptions.DEFAULT);
-            refuses(412, () -> s3.headObject(r -> r.bucket(bucket).key("key").ifMatch(first)));
-        }
     }
 }

@@ -12,6 +12,8 @@ import io.ozone.s3.iam.Kind;
 import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -23,6 +25,9 @@ import software.amazon.awssdk.services.sts.StsClient;
 import software.amazon.awssdk.services.sts.model.Credentials;
 
 /** Users, groups and roles in a real OM. */
+@Backend.Only(Backend.CLUSTER)
+// The tests set up the same administrator.
+@Execution(ExecutionMode.SAME_THREAD)
 final class IamIT extends Conformance {
     private static final AwsBasicCredentials ADMINISTRATOR = AwsBasicCredentials.create("iam-admin", "iam-secret");
 
@@ -59,7 +64,7 @@ final class IamIT extends Conformance {
                     iam.createAccessKey(request -> request.userName("reader")).accessKey();
             assertThat(iam.listUsers().users())
                     .extracting(User::userName)
-                    .contains("reader", SharedCluster.OWNER.accessKeyId());
+                    .contains("reader", SharedGateway.OWNER.accessKeyId());
 
             AwsBasicCredentials own = AwsBasicCredentials.create(key.accessKeyId(), key.secretAccessKey());
             try (S3Client reader = cluster.client(own);

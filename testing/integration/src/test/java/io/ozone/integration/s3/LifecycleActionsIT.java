@@ -5,20 +5,17 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
-import software.amazon.awssdk.services.s3.model.CreateMultipartUploadResponse;
 import software.amazon.awssdk.services.s3.model.ExpirationStatus;
-import software.amazon.awssdk.services.s3.model.LifecycleExpiration;
 import software.amazon.awssdk.services.s3.model.LifecycleRule;
-import software.amazon.awssdk.services.s3.model.ListPartsResponse;
 
 /**
  * What lifecycles do. The shared cluster looks at them every second; rules with a date that is past need no waiting for
  * days.
  */
+@Backend.Only(Backend.CLUSTER)
 final class LifecycleActionsIT extends Conformance {
     private static final Duration SOON = Duration.ofSeconds(60);
 
@@ -34,10 +31,6 @@ final class LifecycleActionsIT extends Conformance {
 
     private void rules(LifecycleRule... rules) {
         s3.putBucketLifecycleConfiguration(r -> r.bucket(bucket).lifecycleConfiguration(c -> c.rules(rules)));
-    }
-
-    private List<LifecycleRule> found() {
-        return s3.getBucketLifecycleConfiguration(r -> r.bucket(bucket)).rules();
     }
 
     private static LifecycleRule overdue(String id) {
@@ -84,48 +77,5 @@ final class LifecycleActionsIT extends Conformance {
         assertThat(s3.listObjectVersions(r -> r.bucket(bucket)).versions())
                 .singleElement()
                 .satisfies(kept -> assertThat(kept.key()).isEqualTo("kept"));
-    }
-
-    @Test
-    void oldVersionsHaveRulesOfTheirOwn() {
-        LifecycleRule noncurrent = rule(
-                "old",
-                r -> r.expiration((LifecycleExpiration) null)
-                        .noncurrentVersionExpiration(e -> e.noncurrentDays(30).newerNoncurrentVersions(2)));
-        rules(noncurrent);
-        assertThat(found()).containsExactly(noncurrent);
-        refuses(
-                400,
-                "InvalidArgument",
-                () -> rules(rule("a", r -> r.noncurrentVersionExpiration(e -> e.noncurrentDays(0)))));
-        refuses(
-                400,
-                "InvalidArgument",
-                () -> rules(rule(
-                        "a",
-                        r -> r.noncurrentVersionExpiration(
-                                e -> e.noncurrentDays(1).newerNoncurrentVersions(101)))));
-        assertThat(found()).containsExactly(noncurrent);
-    }
-
-    @Test
-    void anUploadThatWillBeAbortedSaysWhenAndWhy() {
-        rules(rule(
-                "uploads",
-                r -> r.filter(f -> f.prefix("u/"))
-                        .expiration((LifecycleExpiration) null)
-                        .abortIncompleteMultipartUpload(a -> a.daysAfterInitiation(7))));
-        CreateMultipartUploadResponse begun =
-                s3.createMultipartUpload(r -> r.bucket(bucket).key("u/key"));
-        assertThat(begun.abortRuleId()).isEqualTo("uploads");
-        assertThat(begun.abortDate()).isEqualTo(begun.abortDate().truncatedTo(ChronoUnit.DAYS));
-        assertThat(begun.abortDate())
-                .isBetween(Instant.now().plus(7, ChronoUnit.DAYS), Instant.now().plus(8, ChronoUnit.DAYS));
-        ListPartsResponse parts =
-                s3.listParts(r -> r.bucket(bucket).key("u/key").uploadId(begun.uploadId()));
-        assertThat(parts.abortDate()).isEqualTo(begun.abortDate());
-        assertThat(parts.abortRuleId()).isEqualTo("uploads");
-        assertThat(s3.createMultipartUpload(r -> r.bucket(bucket).key("other")).abortDate())
-                .isNull();
     }
 }

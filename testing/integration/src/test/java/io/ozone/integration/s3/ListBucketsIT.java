@@ -22,7 +22,7 @@ final class ListBucketsIT extends Conformance {
         List<String> names = threeOf(newName());
         ListBucketsResponse list = s3.listBuckets();
         assertThat(list.buckets()).extracting(Bucket::name).containsAll(names).isSorted();
-        assertThat(list.owner().id()).isNotEmpty();
+        assertThat(list.owner().id()).isEqualTo("conformance");
         assertThat(list.buckets())
                 .filteredOn(found -> found.name().equals(bucket))
                 .singleElement()
@@ -35,7 +35,7 @@ final class ListBucketsIT extends Conformance {
     void aPrefixChooses() {
         String prefix = newName();
         List<String> names = threeOf(prefix);
-        ListBucketsResponse list = s3.listBuckets(r -> r.prefix(prefix));
+        ListBucketsResponse list = s3.listBuckets(r -> r.prefix(prefix).maxBuckets(10_000));
         assertThat(list.buckets()).extracting(Bucket::name).isEqualTo(names);
         assertThat(list.prefix()).isEqualTo(prefix);
         assertThat(list.continuationToken()).isNull();

@@ -29,10 +29,17 @@ final class ListMultipartUploadsIT extends Conformance {
         assertThat(list.uploads()).allSatisfy(upload -> {
             assertThat(upload.initiated())
                     .isBetween(Instant.now().minusSeconds(120), Instant.now().plusSeconds(2));
-            assertThat(upload.initiator().id()).isNotEmpty();
-            assertThat(upload.owner().id()).isNotEmpty();
+            assertThat(upload.initiator().id()).isEqualTo("conformance");
+            assertThat(upload.owner().id()).isEqualTo("conformance");
             assertThat(upload.storageClassAsString()).isEqualTo("STANDARD");
         });
+        ListMultipartUploadsResponse page =
+                s3.listMultipartUploads(r -> r.bucket(bucket).maxUploads(2));
+        assertThat(page.isTruncated()).isTrue();
+        assertThat(page.nextKeyMarker()).isEqualTo("b");
+        assertThat(page.nextUploadIdMarker()).isEqualTo(second);
+        assertThat(s3.listMultipartUploads(r -> r.bucket(bucket).maxUploads(0)).uploads())
+                .isEmpty();
     }
 
     @Test
@@ -46,10 +53,10 @@ final class ListMultipartUploadsIT extends Conformance {
 
     @Test
     void namesAreRolledUpAtTheDelimiter() {
-        List.of("a/1", "a/2", "b", "c/d/1").forEach(this::begin);
+        List.of("a/1", "a/2", "a", "b", "c/d/1").forEach(this::begin);
         ListMultipartUploadsResponse root =
                 s3.listMultipartUploads(r -> r.bucket(bucket).delimiter("/"));
-        assertThat(root.uploads()).extracting(MultipartUpload::key).containsExactly("b");
+        assertThat(root.uploads()).extracting(MultipartUpload::key).containsExactly("a", "b");
         assertThat(root.commonPrefixes()).extracting(CommonPrefix::prefix).containsExactly("a/", "c/");
         assertThat(s3.listMultipartUploads(r -> r.bucket(bucket).prefix("a/")).uploads())
                 .hasSize(2);
@@ -57,6 +64,8 @@ final class ListMultipartUploadsIT extends Conformance {
                         .commonPrefixes())
                 .extracting(CommonPrefix::prefix)
                 .containsExactly("c/d/");
+        assertThat(root.delimiter()).isEqualTo("/");
+        assertThat(list().uploads()).extracting(MultipartUpload::key).isSorted();
     }
 
     @ParameterizedTest

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.s3.model.CommonPrefix;
 import software.amazon.awssdk.services.s3.model.DeleteMarkerEntry;
+import software.amazon.awssdk.services.s3.model.EncodingType;
 import software.amazon.awssdk.services.s3.model.ListObjectVersionsResponse;
 import software.amazon.awssdk.services.s3.model.ObjectVersion;
 
@@ -62,6 +63,8 @@ final class ListObjectVersionsIT extends Conformance {
         assertThat(list().deleteMarkers())
                 .extracting(DeleteMarkerEntry::isLatest)
                 .containsExactly(false);
+        assertThat(list().deleteMarkers().get(0).owner().id()).isEqualTo("conformance");
+        assertThat(list().deleteMarkers().get(0).lastModified()).isNotNull();
     }
 
     @Test
@@ -138,5 +141,37 @@ final class ListObjectVersionsIT extends Conformance {
         assertThat(none.versions()).isEmpty();
         assertThat(none.isTruncated()).isFalse();
         assertRefused(400, "InvalidArgument", raw.send("GET", "/" + bucket + "?max-keys=-1&versions", ""));
+    }
+
+    @Test
+    void aListSaysWhatItWasAskedFor() {
+        String key = "sp ace/é+&<\u0001";
+        String version = put(key, "data").versionId();
+        ListObjectVersionsResponse list = s3.listObjectVersions(
+                r -> r.bucket(bucket).prefix("sp").keyMarker("a").maxKeys(7).encodingType(EncodingType.URL));
+        assertThat(list.name()).isEqualTo(bucket);
+        assertThat(list.maxKeys()).isEqualTo(7);
+        assertThat(list.prefix()).isEqualTo("sp");
+        assertThat(list.keyMarker()).isEqualTo("a");
+        assertThat(list.isTruncated()).isFalse();
+        assertThat(list.versions()).singleElement().satisfies(found -> {
+            assertThat(found.key()).isEqualTo(key);
+            assertThat(found.versionId()).isEqualTo(version);
+            assertThat(found.size()).isEqualTo(4);
+            assertThat(found.eTag()).hasSize(34);
+            assertThat(found.storageClassAsString()).isEqualTo("STANDARD");
+            assertThat(found.owner().id()).isEqualTo("conformance");
+        });
+        assertThat(s3.listObjectVersions(r -> r.bucket(bucket).maxKeys(0)).versions())
+                .isEmpty();
+        refuses(
+                400,
+                "InvalidArgument",
+                () -> s3.listObjectVersions(r -> r.bucket(bucket).versionIdMarker(version)));
+        refuses(
+                400,
+                "InvalidArgument",
+                () -> s3.listObjectVersions(r -> r.bucket(bucket).keyMarker(key).versionIdMarker("odd")));
+        refuses(404, "NoSuchBucket", () -> s3.listObjectVersions(r -> r.bucket("absent")));
     }
 }

@@ -140,6 +140,9 @@ final class ListObjectsIT extends Conformance {
             assertThat(marker != null).isEqualTo(more);
         }
         assertThat(names).containsExactlyInAnyOrder("a/", "b", "c/", "d");
+        assertThat(s3.listObjects(r -> r.bucket(bucket).delimiter("/").maxKeys(1))
+                        .nextMarker())
+                .isEqualTo("a/");
     }
 
     @Test

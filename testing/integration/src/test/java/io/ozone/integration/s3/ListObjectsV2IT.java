@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -11,6 +12,7 @@ import software.amazon.awssdk.services.s3.model.CommonPrefix;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
+@Tag("smoke")
 final class ListObjectsV2IT extends Conformance {
     private static List<String> keys(ListObjectsV2Response list) {
         return list.contents().stream().map(S3Object::key).toList();
@@ -44,7 +46,7 @@ final class ListObjectsV2IT extends Conformance {
                         .get(0)
                         .owner()
                         .id())
-                .isEqualTo(SharedCluster.OWNER.accessKeyId());
+                .isEqualTo(SharedGateway.OWNER.accessKeyId());
     }
 
     @Test
@@ -130,7 +132,14 @@ final class ListObjectsV2IT extends Conformance {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"max-keys=-1", "max-keys=x", "encoding-type=x", "continuation-token=x"})
+    @ValueSource(
+            strings = {
+                "max-keys=-1",
+                "max-keys=x",
+                "encoding-type=x",
+                "continuation-token=x",
+                "continuation-token=made%20up"
+            })
     void parametersAreChecked(String parameter) {
         assertRefused(400, "InvalidArgument", raw.send("GET", "/" + bucket + "?list-type=2&" + parameter, ""));
     }

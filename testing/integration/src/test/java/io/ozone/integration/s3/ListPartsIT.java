@@ -30,8 +30,8 @@ final class ListPartsIT extends Conformance {
         assertThat(list.uploadId()).isEqualTo(id);
         assertThat(list.isTruncated()).isFalse();
         assertThat(list.storageClass()).isEqualTo(StorageClass.STANDARD);
-        assertThat(list.initiator().id()).isNotEmpty();
-        assertThat(list.owner().id()).isNotEmpty();
+        assertThat(list.initiator().id()).isEqualTo("conformance");
+        assertThat(list.owner().id()).isEqualTo("conformance");
     }
 
     @Test
@@ -44,24 +44,28 @@ final class ListPartsIT extends Conformance {
     @Test
     void pagesGoOnBehindANumber() {
         String id = begin("key");
-        for (int number = 1; number <= 5; number++) {
+        for (int number = 1; number <= 9; number += 2) {
             part("key", id, number, "x");
         }
         ListPartsResponse first =
                 s3.listParts(r -> r.bucket(bucket).key("key").uploadId(id).maxParts(2));
-        assertThat(first.parts()).extracting(Part::partNumber).containsExactly(1, 2);
+        assertThat(first.parts()).extracting(Part::partNumber).containsExactly(1, 3);
         assertThat(first.isTruncated()).isTrue();
         assertThat(first.maxParts()).isEqualTo(2);
-        assertThat(first.nextPartNumberMarker()).isEqualTo(2);
+        assertThat(first.nextPartNumberMarker()).isEqualTo(3);
         assertThat(s3.listParts(r ->
                                 r.bucket(bucket).key("key").uploadId(id).partNumberMarker(first.nextPartNumberMarker()))
                         .parts())
                 .extracting(Part::partNumber)
-                .containsExactly(3, 4, 5);
+                .containsExactly(5, 7, 9);
         assertThat(s3.listPartsPaginator(
                                 r -> r.bucket(bucket).key("key").uploadId(id).maxParts(2))
                         .parts())
                 .hasSize(5);
+        ListPartsResponse none =
+                s3.listParts(r -> r.bucket(bucket).key("key").uploadId(id).maxParts(0));
+        assertThat(none.parts()).isEmpty();
+        assertThat(none.isTruncated()).isFalse();
     }
 
     @Test

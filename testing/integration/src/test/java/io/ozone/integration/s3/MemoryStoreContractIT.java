@@ -37,8 +37,8 @@ class MemoryStoreContractIT {
         List<String> differences = new ArrayList<>();
         for (int seed = 0; seed < SEEDS; seed++) {
             MemoryObjectStore memory = new MemoryObjectStore(Clock.SYSTEM);
-            String accessId = SharedCluster.OWNER.accessKeyId();
-            memory.addSecret(accessId, SharedCluster.OWNER.secretAccessKey(), accessId);
+            String accessId = SharedGateway.OWNER.accessKeyId();
+            memory.addSecret(accessId, SharedGateway.OWNER.secretAccessKey(), accessId);
             try (ObjectStore real = cluster.store("contract-" + seed)) {
                 List<Call> ofCluster = StoreCalls.make(real, seed, STEPS);
                 String difference = firstDifference(ofCluster, StoreCalls.make(memory, seed, STEPS));

@@ -7,6 +7,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What this gateway does not implement is refused as such, and changes nothing. */
+@Backend.Only(Backend.MEMORY)
 final class NotImplementedIT extends Conformance {
     @ParameterizedTest
     @ValueSource(
@@ -51,7 +52,8 @@ final class NotImplementedIT extends Conformance {
         "x-amz-write-offset-bytes,0",
         "x-amz-mfa,123456",
         "x-amz-no-such-header,1",
-        "x-amz-storage-class,GLACIER"
+        "x-amz-storage-class,GLACIER",
+        "x-amz-acl,aws-exec-read"
     })
     void aHeaderThatWouldChangeWhatIsStoredIsRefused(String name, String value) {
         assertRefused(501, "NotImplemented", raw.send("PUT", "/" + bucket + "/key", "content", name, value));

@@ -61,6 +61,11 @@ final class ObjectAclIT extends Conformance {
         s3.putObject(r -> r.bucket(bucket).key("key").acl("public-read"), text("content"));
         assertThat(raw.anonymous("GET", "/" + bucket + "/key", "").body()).isEqualTo("content");
         assertThat(anonymously("GET", "/key?acl")).isEqualTo(403);
+        assertThat(anonymously("HEAD", "/key")).isEqualTo(200);
+        s3.putObject(r -> r.bucket(bucket).key("known").acl("authenticated-read"), text("x"));
+        for (String path : List.of("/known", "/absent", "", "/key?tagging", "?acl")) {
+            assertThat(anonymously("GET", path)).as(path).isEqualTo(403);
+        }
         assertThat(anonymously("PUT", "/key")).isEqualTo(403);
         assertThat(anonymously("DELETE", "/key")).isEqualTo(403);
         s3.putObjectAcl(r -> r.bucket(bucket)
@@ -69,6 +74,8 @@ final class ObjectAclIT extends Conformance {
                 .grantReadACP("uri=\"" + Grants.ALL_USERS + "\""));
         assertThat(anonymously("GET", "/key?acl")).isEqualTo(200);
         assertThat(anonymously("GET", "/key")).isEqualTo(403);
+        set("key", "public-read");
+        assertThat(anonymously("GET", "/key")).isEqualTo(200);
     }
 
     @Test
@@ -77,6 +84,11 @@ final class ObjectAclIT extends Conformance {
         assertThat(grants("key")).containsExactlyInAnyOrder("FULL_CONTROL stranger", "FULL_CONTROL conformance");
         other.putObject(r -> r.bucket(bucket).key("read").acl("bucket-owner-read"), text("x"));
         assertThat(grants("read")).containsExactlyInAnyOrder("FULL_CONTROL stranger", "READ conformance");
+        assertThat(acl("key").owner().id()).isEqualTo("stranger");
+        own("ObjectWriter");
+        other.putObject(r -> r.bucket(bucket).key("key").acl("bucket-owner-full-control"), text("x"));
+        assertThat(acl("key").owner().id()).isEqualTo("stranger");
+        assertThat(grants("key")).hasSize(2);
     }
 
     @Test
@@ -89,6 +101,8 @@ final class ObjectAclIT extends Conformance {
         assertThat(grants("copy")).containsExactly("FULL_CONTROL conformance");
         put("key", "again");
         assertThat(grants("key")).containsExactly("FULL_CONTROL conformance");
+        assertThat(anonymously("GET", "/copy")).isEqualTo(403);
+        assertThat(anonymously("GET", "/key")).isEqualTo(403);
     }
 
     @Test
@@ -135,6 +149,12 @@ final class ObjectAclIT extends Conformance {
                 "AccessControlListNotSupported",
                 () -> s3.putObject(r -> r.bucket(bucket).key("new").acl("public-read"), text("x")));
         s3.putObject(r -> r.bucket(bucket).key("new").acl("bucket-owner-full-control"), text("x"));
+        refuses(
+                400,
+                "AccessControlListNotSupported",
+                () -> s3.putObject(r -> r.bucket(bucket).key("key").grantRead("id=stranger"), text("x")));
+        s3.deleteBucketOwnershipControls(r -> r.bucket(bucket));
+        assertThat(anonymously("GET", "/key")).isEqualTo(200);
         own("ObjectWriter");
         assertThat(anonymously("GET", "/key")).isEqualTo(200);
     }

@@ -29,7 +29,7 @@ final class ObjectLegalHoldIT extends Locked {
         refuses(403, "AccessDenied", () -> delete(version));
         refuses(403, "AccessDenied", () -> deleteBypassing(version));
         hold(null, "OFF");
-        assertThat(held(version)).isEqualTo("OFF");
+        assertThat(held(version)).isEqualTo(held(null)).isEqualTo("OFF");
         delete(version);
         refuses(404, "NoSuchVersion", () -> held(version));
     }

@@ -1,7 +1,6 @@
 package io.ozone.integration.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -37,11 +36,13 @@ final class ObjectLockConfigurationIT extends Locked {
         refusesAsItStands(() ->
                 s3.putBucketVersioning(r -> r.bucket(bucket).versioningConfiguration(v -> v.status("Suspended"))));
         s3.putBucketVersioning(r -> r.bucket(bucket).versioningConfiguration(v -> v.status("Enabled")));
+        s3.deleteBucket(r -> r.bucket(bucket));
     }
 
     @Test
     void aBucketMayGetItLater() {
-        String plain = newBucket();
+        String plain = newName();
+        s3.createBucket(r -> r.bucket(plain).objectLockEnabledForBucket(false));
         refuses(404, "ObjectLockConfigurationNotFoundError", () -> found(plain));
         refusesAsItStands(
                 () -> set(plain, retention -> retention.mode("GOVERNANCE").days(1)));
@@ -50,6 +51,12 @@ final class ObjectLockConfigurationIT extends Locked {
         set(versioned, retention -> retention.mode("GOVERNANCE").days(1));
         assertThat(found(versioned).rule().defaultRetention().days()).isEqualTo(1);
         refuses(404, "NoSuchBucket", () -> found(newName()));
+        Consumer<DefaultRetention.Builder> years =
+                retention -> retention.mode("COMPLIANCE").years(2);
+        set(versioned, years);
+        assertThat(found(versioned).rule().defaultRetention())
+                .isEqualTo(DefaultRetention.builder().applyMutation(years).build());
+        refuses(404, "NoSuchBucket", () -> set(newName(), years));
     }
 
     @Test
@@ -60,10 +67,13 @@ final class ObjectLockConfigurationIT extends Locked {
         assertThat(stored.modeAsString()).isEqualTo("GOVERNANCE");
         assertThat(stored.days()).isEqualTo(3);
         assertThat(stored.years()).isNull();
+        Instant start = Instant.now().minusSeconds(5);
         String after = putRetained(null, null);
         assertThat(retention(after).modeAsString()).isEqualTo("GOVERNANCE");
         assertThat(retention(after).retainUntilDate())
-                .isCloseTo(Instant.now().plus(3, ChronoUnit.DAYS), within(1, ChronoUnit.HOURS));
+                .isBetween(
+                        start.plus(3, ChronoUnit.DAYS),
+                        Instant.now().plusSeconds(5).plus(3, ChronoUnit.DAYS));
         String own = putRetained("COMPLIANCE", tomorrow);
         assertThat(retention(own).modeAsString()).isEqualTo("COMPLIANCE");
         assertThat(retention(own).retainUntilDate()).isEqualTo(tomorrow);
@@ -73,7 +83,9 @@ final class ObjectLockConfigurationIT extends Locked {
         deleteBypassing(after);
         s3.putObjectLockConfiguration(
                 r -> r.bucket(bucket).objectLockConfiguration(lock -> lock.objectLockEnabled("Enabled")));
-        delete(putRetained(null, null));
+        String free = putRetained(null, null);
+        refuses(404, "NoSuchObjectLockConfiguration", () -> retention(free));
+        delete(free);
     }
 
     @ParameterizedTest
@@ -83,7 +95,12 @@ final class ObjectLockConfigurationIT extends Locked {
         "GOVERNANCE,  , 0,  InvalidRetentionPeriod",
         "GOVERNANCE, 1, 1,  MalformedXML",
         "GOVERNANCE,  ,  ,  MalformedXML",
-        "FOREVER,    1,  ,  MalformedXML"
+        "FOREVER,    1,  ,  MalformedXML",
+        "GOVERNANCE, , -1, InvalidRetentionPeriod",
+        "GOVERNANCE, 36501, , InvalidRetentionPeriod",
+        "GOVERNANCE, , 101, InvalidRetentionPeriod",
+        "governance, 1, , MalformedXML",
+        ", 1, , MalformedXML"
     })
     void aDefaultHasAModeAndAPeriod(String mode, Integer days, Integer years, String code) {
         refuses(

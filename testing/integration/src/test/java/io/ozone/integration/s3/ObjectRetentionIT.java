@@ -3,6 +3,7 @@ package io.ozone.integration.s3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +32,22 @@ final class ObjectRetentionIT extends Locked {
         String newer = putRetained(null, null);
         refuses(404, "NoSuchObjectLockConfiguration", () -> retention(newer));
         refuses(404, "NoSuchObjectLockConfiguration", () -> retention(null));
+        assertThat(s3.getObjectAsBytes(r -> r.bucket(bucket).key("key").versionId(version))
+                        .response()
+                        .objectLockModeAsString())
+                .isEqualTo("COMPLIANCE");
+        assertThat(s3.headObject(r -> r.bucket(bucket).key("key")).objectLockMode())
+                .isNull();
+        s3.putObject(
+                r -> r.bucket(bucket)
+                        .key("key")
+                        .objectLockMode("COMPLIANCE")
+                        .objectLockRetainUntilDate(later)
+                        .objectLockLegalHoldStatus("ON"),
+                text("x"));
+        head = s3.headObject(r -> r.bucket(bucket).key("key"));
+        assertThat(head.objectLockRetainUntilDate()).isEqualTo(later);
+        assertThat(head.objectLockLegalHoldStatusAsString()).isEqualTo("ON");
     }
 
     @Test
@@ -40,7 +57,16 @@ final class ObjectRetentionIT extends Locked {
         String marker = s3.deleteObject(r -> r.bucket(bucket).key("key")).versionId();
         refuses(404, "NoSuchKey", () -> get("key"));
         refuses(405, "MethodNotAllowed", () -> retention(marker));
+        refuses(403, "AccessDenied", () -> delete(version));
+        refuses(404, "NoSuchKey", () -> retention(null));
+        refuses(
+                405,
+                "MethodNotAllowed",
+                () -> s3.putObjectLegalHold(
+                        r -> r.bucket(bucket).key("key").versionId(marker).legalHold(h -> h.status("ON"))));
+        refuses(409, "BucketNotEmpty", () -> s3.deleteBucket(r -> r.bucket(bucket)));
         delete(marker);
+        assertThat(retention(null).retainUntilDate()).isEqualTo(tomorrow);
         assertThat(get("key")).isEqualTo("content");
         refuses(409, "BucketNotEmpty", () -> s3.deleteBucket(r -> r.bucket(bucket)));
     }
@@ -55,6 +81,10 @@ final class ObjectRetentionIT extends Locked {
         assertThat(retention(version).retainUntilDate()).isEqualTo(later.plusSeconds(1));
         retain(version, "GOVERNANCE", tomorrow, true);
         assertThat(retention(version).retainUntilDate()).isEqualTo(tomorrow);
+        refuses(403, "AccessDenied", () -> retain(version, null, null, false));
+        retain(version, null, null, true);
+        refuses(404, "NoSuchObjectLockConfiguration", () -> retention(version));
+        retain(version, "GOVERNANCE", tomorrow, false);
         deleteBypassing(version);
         refuses(404, "NoSuchVersion", () -> retention(version));
     }
@@ -63,10 +93,12 @@ final class ObjectRetentionIT extends Locked {
     void complianceGivesWayToNobody() {
         String version = putRetained("COMPLIANCE", tomorrow);
         refuses(403, "AccessDenied", () -> deleteBypassing(version));
-        refuses(403, "AccessDenied", () -> retain(version, "COMPLIANCE", tomorrow.minusSeconds(60), true));
+        refuses(403, "AccessDenied", () -> retain(version, "COMPLIANCE", tomorrow.minusSeconds(1), true));
         refuses(403, "AccessDenied", () -> retain(version, "GOVERNANCE", later, true));
         retain(version, "COMPLIANCE", later, false);
         assertThat(retention(version).retainUntilDate()).isEqualTo(later);
+        refuses(403, "AccessDenied", () -> retain(version, null, null, true));
+        assertThat(retention(version).modeAsString()).isEqualTo("COMPLIANCE");
     }
 
     @Test
@@ -78,21 +110,6 @@ final class ObjectRetentionIT extends Locked {
         refuses(403, "AccessDenied", () -> deleteBypassing(version));
         s3.deleteBucketPolicy(r -> r.bucket(bucket));
         deleteBypassing(version);
-    }
-
-    @Test
-    void manyAreDeletedButForThoseThatAreRetained() {
-        String free = putRetained(null, null);
-        String kept = putRetained("COMPLIANCE", tomorrow);
-        DeleteObjectsResponse deleted = s3.deleteObjects(
-                r -> r.bucket(bucket).bypassGovernanceRetention(true).delete(d -> d.objects(named(free), named(kept))));
-        assertThat(deleted.deleted()).extracting(DeletedObject::versionId).containsExactly(free);
-        assertThat(deleted.errors()).extracting(S3Error::versionId).containsExactly(kept);
-        assertThat(deleted.errors()).extracting(S3Error::code).containsExactly("AccessDenied");
-    }
-
-    private static ObjectIdentifier named(String version) {
-        return ObjectIdentifier.builder().key("key").versionId(version).build();
     }
 
     @Test
@@ -113,6 +130,21 @@ final class ObjectRetentionIT extends Locked {
                 () -> retain(version, "COMPLIANCE", Instant.now().minusSeconds(60), false));
         refuses(400, "MalformedXML", () -> retain(version, "FOREVER", tomorrow, false));
         refuses(404, "NoSuchObjectLockConfiguration", () -> retention(version));
+        refuses(400, "InvalidArgument", () -> putRetained("governance", tomorrow));
+        refuses(
+                400,
+                "InvalidArgument",
+                () -> s3.putObject(r -> r.bucket(bucket).key("key").objectLockRetainUntilDate(tomorrow), text("x")));
+        refuses(
+                400,
+                "InvalidArgument",
+                () -> s3.putObject(r -> r.bucket(bucket).key("key").objectLockLegalHoldStatus("on"), text("x")));
+        assertThat(s3.listObjectVersions(r -> r.bucket(bucket)).versions()).hasSize(1);
+        String withOffset = "<Retention><Mode>COMPLIANCE</Mode>"
+                + "<RetainUntilDate>2099-01-01T02:00:00+02:00</RetainUntilDate></Retention>";
+        assertThat(raw.send("PUT", "/" + bucket + "/key?retention", withOffset).status())
+                .isEqualTo(200);
+        assertThat(retention(null).retainUntilDate()).isEqualTo("2099-01-01T00:00:00Z");
     }
 
     @ParameterizedTest
@@ -121,19 +153,51 @@ final class ObjectRetentionIT extends Locked {
                 "no xml",
                 "<Retention><Mode>COMPLIANCE</Mode></Retention>",
                 "<Retention><Mode>COMPLIANCE</Mode><RetainUntilDate>tomorrow</RetainUntilDate></Retention>",
-                "<LegalHold><Status>ON</Status></LegalHold>"
+                "<LegalHold><Status>ON</Status></LegalHold>",
+                "<Retention><RetainUntilDate>2099-01-01T00:00:00Z</RetainUntilDate></Retention>",
+                "<Retention><Other>x</Other></Retention>"
             })
     void aRetentionComesInADocument(String body) {
         putRetained(null, null);
         assertRefused(400, "MalformedXML", raw.send("PUT", "/" + bucket + "/key?retention", body));
+        refuses(404, "NoSuchObjectLockConfiguration", () -> retention(null));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void whereThereIsNoLockThereIsNoRetention(boolean versioned) {
+        bucket = versioned ? newVersionedBucket() : newBucket();
+        put("key", "x");
+        assertThat(refuses(400, "InvalidRequest", () -> retention(null)))
+                .hasMessageContaining("Bucket is missing Object Lock Configuration");
+        refuses(400, "InvalidRequest", () -> retain(null, "GOVERNANCE", tomorrow, false));
+        refuses(400, "InvalidRequest", () -> putRetained("GOVERNANCE", tomorrow));
+        refuses(
+                400,
+                "InvalidRequest",
+                () -> s3.createMultipartUpload(r -> r.bucket(bucket).key("key").objectLockLegalHoldStatus("ON")));
+        deleteBypassing("null");
     }
 
     @Test
-    void whereThereIsNoLockThereIsNoRetention() {
-        bucket = newVersionedBucket();
-        put("key", "x");
-        refuses(400, "InvalidRequest", () -> retention(null));
-        refuses(400, "InvalidRequest", () -> retain(null, "GOVERNANCE", tomorrow, false));
-        refuses(400, "InvalidRequest", () -> putRetained("GOVERNANCE", tomorrow));
+    void manyAreDeletedButForThoseThatAreLocked() {
+        String free = putRetained(null, null);
+        String governed = putRetained("GOVERNANCE", tomorrow);
+        String kept = putRetained("COMPLIANCE", tomorrow);
+        DeleteObjectsResponse first = deleteAll(false, free, governed, kept);
+        assertThat(first.deleted()).extracting(DeletedObject::versionId).containsExactly(free);
+        assertThat(first.errors()).extracting(S3Error::versionId).containsExactlyInAnyOrder(governed, kept);
+        assertThat(first.errors()).extracting(S3Error::code).containsOnly("AccessDenied");
+        DeleteObjectsResponse second = deleteAll(true, governed, kept);
+        assertThat(second.deleted()).extracting(DeletedObject::versionId).containsExactly(governed);
+        assertThat(second.errors()).extracting(S3Error::versionId).containsExactly(kept);
+    }
+
+    private DeleteObjectsResponse deleteAll(boolean bypass, String... ids) {
+        List<ObjectIdentifier> objects = List.of(ids).stream()
+                .map(id -> ObjectIdentifier.builder().key("key").versionId(id).build())
+                .toList();
+        return s3.deleteObjects(r ->
+                r.bucket(bucket).bypassGovernanceRetention(bypass ? true : null).delete(list -> list.objects(objects)));
     }
 }

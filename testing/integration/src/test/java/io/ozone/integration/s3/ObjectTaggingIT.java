@@ -34,6 +34,15 @@ final class ObjectTaggingIT extends Conformance {
         assertThat(getTags()).isEmpty();
         setTags(tag("a", "1"), tag("empty", ""));
         assertThat(getTags()).containsExactlyInAnyOrder(tag("a", "1"), tag("empty", ""));
+        setTags(tag("b", "2"), tag("a", "1"));
+        assertThat(getTags()).containsExactly(tag("a", "1"), tag("b", "2"));
+        assertThat(raw.send("HEAD", "/" + bucket + "/key", "").header("x-amz-tagging-count"))
+                .isEqualTo("2");
+        put("key", "x");
+        assertThat(s3.getObjectAsBytes(r -> r.bucket(bucket).key("key"))
+                        .response()
+                        .tagCount())
+                .isNull();
     }
 
     @Test
@@ -80,7 +89,7 @@ final class ObjectTaggingIT extends Conformance {
     @Test
     void aNameHas128CharactersAndAValue256() {
         put("key", "x");
-        Tag longest = tag("k".repeat(128), "v".repeat(256));
+        Tag longest = tag("é".repeat(128), "中".repeat(256));
         setTags(longest);
         refuses(400, "InvalidTag", () -> setTags(tag("k".repeat(129), "v")));
         refuses(400, "InvalidTag", () -> setTags(tag("k", "v".repeat(257))));
@@ -91,11 +100,15 @@ final class ObjectTaggingIT extends Conformance {
     @Test
     void tagsHaveLettersNumbersSpacesAndSomeSigns() {
         put("key", "x");
-        Tag odd = tag("Ünïcödé 漢字 1", "+ - = . _ : / @");
+        Tag odd = tag("Ünïcödé 漢字 1_.:/=+-@", " + - = . _ : / @é中e\u0301हिन्दी");
         setTags(odd);
         assertThat(getTags()).containsExactly(odd);
         refuses(400, "InvalidTag", () -> setTags(tag("a?", "1")));
         refuses(400, "InvalidTag", () -> setTags(tag("a", "1&2")));
+        for (Tag wrong : List.of(tag("AWS:x", "x"), tag("x!", "x"), tag("x", "a\nb"), tag("x", "<y>"))) {
+            refuses(400, "InvalidTag", () -> setTags(wrong));
+        }
+        assertThat(getTags()).containsExactly(odd);
     }
 
     @Test

@@ -2,6 +2,8 @@ package io.ozone.integration.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,7 +25,16 @@ final class OwnershipControlsIT extends Conformance {
     @ParameterizedTest
     @ValueSource(strings = {"BucketOwnerEnforced", "BucketOwnerPreferred", "ObjectWriter"})
     void whatIsSetComesBack(String ownership) {
+        refuses(404, "OwnershipControlsNotFoundError", this::get);
         set(ownership);
+        assertThat(get()).isEqualTo(ownership);
+        s3.deleteBucket(r -> r.bucket(bucket));
+        refuses(
+                400,
+                "InvalidArgument",
+                () -> s3.createBucket(r -> r.bucket(bucket).objectOwnership("Nobody")));
+        refuses(404, "NoSuchBucket", this::get);
+        s3.createBucket(r -> r.bucket(bucket).objectOwnership(ownership));
         assertThat(get()).isEqualTo(ownership);
     }
 
@@ -84,7 +95,9 @@ final class OwnershipControlsIT extends Conformance {
         for (String key : new String[] {"before", "plain", "shared"}) {
             assertThat(owner(key)).as(key).isEqualTo("conformance");
         }
+        assertThat(ownersInListings()).containsOnly("conformance");
         set("ObjectWriter");
+        assertThat(ownersInListings()).containsOnly("stranger");
         assertThat(owner("before")).isEqualTo("stranger");
         assertThat(owner("plain")).isEqualTo("conformance");
     }
@@ -95,5 +108,19 @@ final class OwnershipControlsIT extends Conformance {
         refuses(400, "InvalidBucketAclWithObjectOwnership", () -> set("BucketOwnerEnforced"));
         s3.putBucketAcl(r -> r.bucket(bucket).acl("private"));
         set("BucketOwnerEnforced");
+        set("ObjectWriter");
+        s3.putBucketAcl(r -> r.bucket(bucket).grantReadACP("id=stranger"));
+        refuses(400, "InvalidBucketAclWithObjectOwnership", () -> set("BucketOwnerEnforced"));
+        set("BucketOwnerPreferred");
+        s3.putBucketAcl(r -> r.bucket(bucket).grantRead("id=conformance"));
+        set("BucketOwnerEnforced");
+    }
+
+    private List<String> ownersInListings() {
+        return Stream.of(
+                        s3.listObjects(r -> r.bucket(bucket)).contents(),
+                        s3.listObjectsV2(r -> r.bucket(bucket).fetchOwner(true)).contents())
+                .map(objects -> objects.get(0).owner().id())
+                .toList();
     }
 }

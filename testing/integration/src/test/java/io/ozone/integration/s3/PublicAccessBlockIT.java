@@ -2,6 +2,7 @@ package io.ozone.integration.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.s3.model.PublicAccessBlockConfiguration;
@@ -27,11 +28,19 @@ final class PublicAccessBlockIT extends Conformance {
 
     @Test
     void whatIsSetComesBackAndWhatIsNotIsOff() {
+        refuses(404, "NoSuchPublicAccessBlockConfiguration", this::get);
         block(c -> c.blockPublicAcls(true).restrictPublicBuckets(true));
         assertThat(get().blockPublicAcls()).isTrue();
         assertThat(get().restrictPublicBuckets()).isTrue();
         assertThat(get().ignorePublicAcls()).isFalse();
         assertThat(get().blockPublicPolicy()).isFalse();
+        block(c -> c.ignorePublicAcls(true).blockPublicPolicy(true).restrictPublicBuckets(false));
+        assertThat(List.of(get().ignorePublicAcls(), get().blockPublicPolicy())).containsOnly(true);
+        assertThat(List.of(get().blockPublicAcls(), get().restrictPublicBuckets()))
+                .containsOnly(false);
+        String notBoolean = "<PublicAccessBlockConfiguration><BlockPublicAcls>yes</BlockPublicAcls>"
+                + "</PublicAccessBlockConfiguration>";
+        assertRefused(400, "MalformedXML", raw.send("PUT", "/" + bucket + "?publicAccessBlock", notBoolean));
     }
 
     @Test
@@ -47,11 +56,15 @@ final class PublicAccessBlockIT extends Conformance {
 
     @Test
     void publicPoliciesAreNotTaken() {
+        put("key", "x");
+        anybodyReads();
         block(c -> c.blockPublicPolicy(true));
+        assertThat(anonymously("key")).isEqualTo(200);
         refuses(403, "AccessDenied", this::anybodyReads);
         s3.putBucketPolicy(r -> r.bucket(bucket).policy("""
                 {"Statement": {"Effect": "Allow", "Principal": {"AWS": "stranger"}, "Action": "s3:GetObject",
                     "Resource": "arn:aws:s3:::%s/*"}}""".formatted(bucket)));
+        assertThat(anonymously("key")).isEqualTo(403);
     }
 
     @Test
@@ -94,5 +107,13 @@ final class PublicAccessBlockIT extends Conformance {
         assertThat(anonymously("key")).isEqualTo(403);
         s3.putObject(r -> r.bucket(bucket).key("new").acl("public-read"), text("x"));
         assertThat(anonymously("new")).isEqualTo(403);
+        block(c -> c.blockPublicAcls(true));
+        assertThat(anonymously("key")).isEqualTo(200);
+        refuses(
+                403,
+                "AccessDenied",
+                () -> s3.putObjectAcl(r -> r.bucket(bucket).key("key").acl("authenticated-read")));
+        s3.putObjectAcl(r -> r.bucket(bucket).key("key").acl("private"));
+        assertThat(anonymously("key")).isEqualTo(403);
     }
 }

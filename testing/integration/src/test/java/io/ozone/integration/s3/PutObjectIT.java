@@ -1,6 +1,7 @@
 package io.ozone.integration.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.groups.Tuple.tuple;
 
 import java.time.Instant;
 import java.util.Base64;
@@ -17,6 +18,7 @@ import software.amazon.awssdk.services.s3.model.PutObjectResponse;
 import software.amazon.awssdk.services.s3.model.StorageClass;
 import software.amazon.awssdk.services.s3.model.Tag;
 
+@org.junit.jupiter.api.Tag("smoke")
 final class PutObjectIT extends Conformance {
     @Test
     void theETagIsTheMd5OfTheBytes() {
@@ -24,6 +26,8 @@ final class PutObjectIT extends Conformance {
         assertThat(put("empty", "").eTag()).isEqualTo("\"d41d8cd98f00b204e9800998ecf8427e\"");
         assertThat(get("key")).isEqualTo("hello");
         assertThat(get("empty")).isEmpty();
+        assertThat(s3.headObject(r -> r.bucket(bucket).key("empty")).contentLength())
+                .isZero();
     }
 
     @Test
@@ -132,6 +136,14 @@ final class PutObjectIT extends Conformance {
                 404,
                 "NoSuchKey",
                 () -> s3.putObject(r -> r.bucket(bucket).key("missing").ifMatch(etag), text("third")));
+        refuses(
+                412,
+                "PreconditionFailed",
+                () -> s3.putObject(
+                        r -> r.bucket(bucket).key("key").ifMatch("*").ifNoneMatch(etag("second")), text("x")));
+        s3.putObject(
+                r -> r.bucket(bucket).key("key").ifMatch(etag("second")).ifNoneMatch(etag), text("x".repeat(STREAMED)));
+        assertThat(get("key")).hasSize(STREAMED);
     }
 
     @Test
@@ -147,6 +159,18 @@ final class PutObjectIT extends Conformance {
         s3.putObject(r -> r.bucket(versioned).key("key").ifNoneMatch("*"), text("second"));
         assertThat(s3.getObjectAsBytes(r -> r.bucket(versioned).key("key")).asUtf8String())
                 .isEqualTo("second");
+        bucket = versioned;
+        s3.deleteObject(r -> r.bucket(bucket).key("key"));
+        refuses(
+                404,
+                "NoSuchKey",
+                () -> s3.putObject(r -> r.bucket(bucket).key("key").ifMatch("*"), text("x")));
+        s3.putObject(r -> r.bucket(bucket).key("key").ifNoneMatch(etag("second")), text("first"));
+        refuses(
+                412,
+                "PreconditionFailed",
+                () -> s3.putObject(r -> r.bucket(bucket).key("key").ifNoneMatch(etag), text("x")));
+        assertThat(s3.listObjectVersions(r -> r.bucket(bucket)).versions()).hasSize(3);
     }
 
     @Test
@@ -189,10 +213,15 @@ final class PutObjectIT extends Conformance {
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CRC64NVME")
     void aNamedChecksumIsTheOneThatComes(Checksums kind) {
-        byte[] data = bytes(1, 1000);
+        byte[] data = bytes(1, 300_000);
         PutObjectResponse stored = plain.putObject(
                 r -> r.bucket(bucket).key("key").checksumAlgorithm(kind.algorithm()), RequestBody.fromBytes(data));
         assertThat(stored.sdkHttpResponse().firstMatchingHeader(kind.header())).hasValue(kind.base64(data));
+        RawClient.Answer head = raw.send("HEAD", "/" + bucket + "/key", "", "x-amz-checksum-mode", "ENABLED");
+        assertThat(head.header(kind.header())).isEqualTo(kind.base64(data));
+        assertThat(head.header("x-amz-checksum-type")).isEqualTo("FULL_OBJECT");
+        assertThat(s3.getObjectAsBytes(r -> r.bucket(bucket).key("key")).asByteArray())
+                .isEqualTo(data);
     }
 
     @Test
@@ -271,6 +300,7 @@ final class PutObjectIT extends Conformance {
         assertThat(keys()).containsExactly("x".repeat(1024), "é".repeat(512));
         refuses(400, "KeyTooLongError", () -> put("x".repeat(1025), ""));
         refuses(400, "KeyTooLongError", () -> put("é".repeat(512) + "x", ""));
+        assertThat(get("é".repeat(512))).isEqualTo("é".repeat(512));
     }
 
     @Test
@@ -304,6 +334,10 @@ final class PutObjectIT extends Conformance {
                 "InvalidTag",
                 () -> s3.putObject(r -> r.bucket(bucket).key("long").tagging("k".repeat(129) + "=1"), text("x")));
         assertThat(keys()).containsExactly("key");
+        s3.putObject(r -> r.bucket(bucket).key("key").tagging("b%20c=%C3%BC+x&none&%2B=%3D"), text("x"));
+        assertThat(s3.getObjectTagging(r -> r.bucket(bucket).key("key")).tagSet())
+                .extracting(Tag::key, Tag::value)
+                .containsExactly(tuple("+", "="), tuple("b c", "ü x"), tuple("none", ""));
     }
 
     @Test

@@ -62,7 +62,7 @@ final class RawClient {
      * @param headers name, value, name, value…
      */
     Answer send(String method, String target, String body, String... headers) {
-        return exchange(signed(SharedCluster.OWNER, method, target, body, headers), body);
+        return exchange(signed(SharedGateway.OWNER, method, target, body, headers), body);
     }
 
     /** The same in somebody's name. */
@@ -103,10 +103,10 @@ final class RawClient {
 
     /** A request that is signed in its query, by a clock of one's own. */
     SdkHttpRequest presigned(Clock clock, Duration validFor, String method, String target) {
-        return signer.sign(sign -> sign.identity(SharedCluster.OWNER)
+        return signer.sign(sign -> sign.identity(SharedGateway.OWNER)
                         .request(request(method, target))
                         .putProperty(AwsV4FamilyHttpSigner.SERVICE_SIGNING_NAME, "s3")
-                        .putProperty(AwsV4HttpSigner.REGION_NAME, SharedCluster.REGION.id())
+                        .putProperty(AwsV4HttpSigner.REGION_NAME, SharedGateway.REGION.id())
                         .putProperty(AwsV4FamilyHttpSigner.DOUBLE_URL_ENCODE, false)
                         .putProperty(AwsV4FamilyHttpSigner.NORMALIZE_PATH, false)
                         .putProperty(AwsV4FamilyHttpSigner.AUTH_LOCATION, AuthLocation.QUERY_STRING)
@@ -122,7 +122,7 @@ final class RawClient {
                         .request(request(method, target, headers))
                         .payload(ContentStreamProvider.fromUtf8String(body))
                         .putProperty(AwsV4FamilyHttpSigner.SERVICE_SIGNING_NAME, "s3")
-                        .putProperty(AwsV4HttpSigner.REGION_NAME, SharedCluster.REGION.id())
+                        .putProperty(AwsV4HttpSigner.REGION_NAME, SharedGateway.REGION.id())
                         .putProperty(AwsV4FamilyHttpSigner.DOUBLE_URL_ENCODE, false)
                         .putProperty(AwsV4FamilyHttpSigner.NORMALIZE_PATH, false))
                 .request();

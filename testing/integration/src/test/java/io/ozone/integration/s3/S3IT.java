@@ -3,15 +3,12 @@ package io.ozone.integration.s3;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ozone.client.OzoneClient;
-import io.ozone.cluster.EmbeddedCluster;
 import io.ozone.harness.Content;
 import io.ozone.integration.compatibility.ReleasedNames;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,8 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import org.junit.jupiter.api.extension.ExtendWith;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.ResponseBytes;
 import software.amazon.awssdk.core.ResponseInputStream;
@@ -44,38 +40,32 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 import software.amazon.awssdk.services.s3.model.UploadPartResponse;
 
 /** The AWS SDK against a whole cluster over HTTP. */
+@ExtendWith(SharedCluster.Extension.class)
 @Timeout(600)
 final class S3IT {
-    @TempDir
-    static Path directory;
-
-    private static EmbeddedCluster cluster;
+    private static SharedCluster cluster;
     private static S3Client s3;
 
     @BeforeAll
-    static void start() {
-        cluster = EmbeddedCluster.at(directory).ephemeralPorts().start();
-        cluster.awaitWritable(Duration.ofSeconds(60));
-        try (OzoneClient client = cluster.client()) {
-            client.setS3Secret("tester", "tester-secret", "tester");
-        }
-        s3 = s3Client("tester-secret");
+    static void start(SharedCluster shared) {
+        cluster = shared;
+        s3 = s3Client();
         s3.createBucket(request -> request.bucket("bucket1"));
     }
 
     @AfterAll
     static void stop() {
         s3.close();
-        cluster.close();
     }
 
-    private static S3Client s3Client(String secret) {
+    /** Unlike the shared clients, it has the SDK's retries and waits for 100-continue. */
+    private static S3Client s3Client() {
         return S3Client.builder()
-                .endpointOverride(cluster.s3Endpoint())
+                .endpointOverride(cluster.endpoint())
                 .region(Region.US_EAST_1)
                 .forcePathStyle(true)
                 .httpClientBuilder(UrlConnectionHttpClient.builder().socketTimeout(Duration.ofMinutes(5)))
-                .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create("tester", secret)))
+                .credentialsProvider(StaticCredentialsProvider.create(SharedGateway.OWNER))
                 .build();
     }
 
@@ -185,28 +175,6 @@ final class S3IT {
                 "NoSuchLifecycleConfiguration",
                 () -> s3.getBucketLifecycleConfiguration(request -> request.bucket("configured")));
         s3.deleteBucket(request -> request.bucket("configured"));
-    }
-
-    @Test
-    void errorsAreThoseOfS3() {
-        assertThatThrownBy(
-                        () -> s3.getObject(request -> request.bucket("bucket1").key("missing")))
-                .isInstanceOf(NoSuchKeyException.class);
-        s3.putObject(request -> request.bucket("bucket1").key("small"), RequestBody.fromString("12345"));
-        assertCode(
-                "InvalidRange",
-                () -> s3.getObject(
-                        request -> request.bucket("bucket1").key("small").range("bytes=5-")));
-        assertCode("BucketNotEmpty", () -> s3.deleteBucket(request -> request.bucket("bucket1")));
-        assertCode("NoSuchBucket", () -> s3.listObjectsV2(request -> request.bucket("nowhere")));
-        assertCode(
-                "PreconditionFailed",
-                () -> s3.putObject(
-                        request -> request.bucket("bucket1").key("small").ifNoneMatch("*"),
-                        RequestBody.fromString("again")));
-        try (S3Client wrong = s3Client("not-the-secret")) {
-            assertCode("SignatureDoesNotMatch", wrong::listBuckets);
-        }
     }
 
     @Test

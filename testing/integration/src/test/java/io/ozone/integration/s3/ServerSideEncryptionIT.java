@@ -27,6 +27,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 import software.amazon.awssdk.services.s3.model.UploadPartResponse;
 
 /** SSE-S3, SSE-C, SSE-KMS, and Get-, Put-, DeleteBucketEncryption. */
+@Backend.Only(Backend.CLUSTER)
 final class ServerSideEncryptionIT extends Conformance {
     private static final byte[] KEY = bytes(1, 32);
     private static final byte[] OTHER_KEY = bytes(2, 32);

@@ -24,6 +24,7 @@ import software.amazon.awssdk.services.s3.model.PutObjectResponse;
 import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 
 /** CopyObject shares blocks exactly when the copy would be stored like its source. */
+@Backend.Only(Backend.CLUSTER)
 final class SharedCopiesIT extends Conformance {
     private OzoneClient ozone;
 
@@ -62,7 +63,7 @@ final class SharedCopiesIT extends Conformance {
     @Test
     void aCopyThatIsStoredInAnotherWayHasItsOwnBlocks() {
         put("plain", "content");
-        ozone.as(SharedCluster.OWNER.accessKeyId())
+        ozone.as(SharedGateway.OWNER.accessKeyId())
                 .bucket("s3v", bucket)
                 .put("native", ByteString.copyFromUtf8("content"), PutOptions.DEFAULT);
 
@@ -101,7 +102,7 @@ final class SharedCopiesIT extends Conformance {
                 .eTag();
         complete("old", upload, CompletedPart.builder().partNumber(1).eTag(etag).build());
         OzoneBucket keys =
-                ozone.as(SharedCluster.OWNER.accessKeyId()).asGateway().bucket("s3v", bucket);
+                ozone.as(SharedGateway.OWNER.accessKeyId()).asGateway().bucket("s3v", bucket);
         KeyInfo source = keys.head("old");
 
         keys.share(source, "new", PutOptions.DEFAULT.withEtag(source.etag()).withEncryption(source.encryption()));
@@ -119,7 +120,7 @@ final class SharedCopiesIT extends Conformance {
     }
 
     private BlockId block(String key) {
-        return ozone.as(SharedCluster.OWNER.accessKeyId())
+        return ozone.as(SharedGateway.OWNER.accessKeyId())
                 .bucket("s3v", bucket)
                 .lookup(key)
                 .locations()

@@ -30,6 +30,7 @@ import software.amazon.awssdk.services.sts.StsClient;
 import software.amazon.awssdk.services.sts.model.Credentials;
 
 /** Snapshots of buckets through S3, and listings that stay in their snapshot. */
+@Backend.Only(Backend.CLUSTER)
 final class SnapshotReadsIT extends Conformance {
     private static final String VOLUME = "s3v";
     private static final String OLD = ".snapshot/old/";
@@ -220,7 +221,7 @@ final class SnapshotReadsIT extends Conformance {
                         statement("Allow", "GetObject", "/.snap*", ""),
                         statement("Deny", "GetObject", "/.snapshot/*/long", ""))
                 .replace("\"Principal\":\"*\",", "");
-        try (StsClient sts = cluster.sts(SharedCluster.OWNER)) {
+        try (StsClient sts = cluster.sts(SharedGateway.OWNER)) {
             Credentials issued = sts.assumeRole(r -> r.roleArn("arn:aws:iam::123456789012:role/demo")
                             .roleSessionName("job")
                             .policy(policy))
@@ -330,13 +331,13 @@ final class SnapshotReadsIT extends Conformance {
 
     private void useLayout(BucketLayout layout) {
         bucket = newName();
-        ozone.as(SharedCluster.OWNER.accessKeyId())
+        ozone.as(SharedGateway.OWNER.accessKeyId())
                 .asGateway()
                 .createBucket(VOLUME, bucket, BucketOptions.DEFAULT.withLayout(layout));
     }
 
     private OzoneBucket keysOfBucket() {
-        return ozone.as(SharedCluster.OWNER.accessKeyId()).bucket(VOLUME, bucket);
+        return ozone.as(SharedGateway.OWNER.accessKeyId()).bucket(VOLUME, bucket);
     }
 
     private void snapshot(String name) {

@@ -160,7 +160,7 @@ final class StoreCalls {
         String after = any.oneOf(List.of("", "locked", "m"));
         int limit = any.limit();
         call("listBuckets", List.of(prefix, after, limit), () -> store.listBuckets(prefix, after, limit));
-        String id = any.oneOf(List.of(SharedCluster.OWNER.accessKeyId(), "contract-nobody"));
+        String id = any.oneOf(List.of(SharedGateway.OWNER.accessKeyId(), "contract-nobody"));
         call("identities", List.of(id), () -> store.identities().signer(id).secret());
         // Keys belong to the whole cluster, so one that is not made now may be there from another sequence.
         String name = any.oneOf(List.of("contract-key", "contract-none"));

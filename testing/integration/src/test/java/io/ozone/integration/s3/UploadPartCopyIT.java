@@ -46,31 +46,6 @@ final class UploadPartCopyIT extends Conformance {
         assertThat(get("copy")).isEqualTo("0123456789");
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aCopyOntoItselfDoesNotUndoAPutThatWasAcknowledgedMeanwhile(boolean throughLink, SharedCluster cluster) {
-        String from = throughLink ? newName() : bucket;
-        if (throughLink) {
-            cluster.ozone().linkBucket("s3v", bucket, "s3v", from);
-        }
-        put("copy", "old");
-        String undisturbed = begin("copy");
-        complete(
-                "copy",
-                undisturbed,
-                part(copy(undisturbed, r -> r.sourceBucket(from).sourceKey("copy"))));
-        String id = begin("copy");
-        CompletedPart part = part(copy(id, r -> r.sourceBucket(from).sourceKey("copy")));
-
-        put("copy", "new");
-
-        refuses(409, "ConditionalRequestConflict", () -> complete("copy", id, part));
-        assertThat(get("copy")).isEqualTo("new");
-        if (throughLink) {
-            s3.deleteBucket(r -> r.bucket(from));
-        }
-    }
-
     @Test
     void aRangeIsAPart() {
         put("source", "0123456789");
@@ -83,7 +58,16 @@ final class UploadPartCopyIT extends Conformance {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"0-2", "bytes=0", "bytes=hello-world", "bytes=0-bar", "bytes=2-", "bytes=-2", "bytes=0-2,3-5"})
+            strings = {
+                "0-2",
+                "bytes=0",
+                "bytes=hello-world",
+                "bytes=0-bar",
+                "bytes=2-",
+                "bytes=-2",
+                "bytes=0-2,3-5",
+                "bytes=3-2"
+            })
     void aRangeHasAFirstAndALastByte(String range) {
         put("source", "0123456789");
         String id = begin("copy");
@@ -96,6 +80,7 @@ final class UploadPartCopyIT extends Conformance {
         put("source", "0123456789");
         String id = begin("copy");
         refuses(416, "InvalidRange", () -> copy(id, r -> r.copySourceRange(range)));
+        copy(id, r -> r.copySourceRange("bytes=0-9"));
     }
 
     @Test
@@ -121,6 +106,16 @@ final class UploadPartCopyIT extends Conformance {
         copy(id, r -> r.copySourceIfNoneMatch(etag("other")));
         assertThat(s3.listParts(r -> r.bucket(bucket).key("copy").uploadId(id)).parts())
                 .hasSize(1);
+        refuses(
+                412,
+                "PreconditionFailed",
+                () -> copy(id, r -> r.copySourceIfNoneMatch(etag("content")).copySourceIfModifiedSince(BEFORE)));
+        copy(id, r -> r.copySourceIfMatch(etag("content")).copySourceIfUnmodifiedSince(BEFORE));
+        copy(id, r -> r.copySourceIfNoneMatch(etag("other")).copySourceIfModifiedSince(BEFORE));
+        copy(id, r -> r.expectedSourceBucketOwner("conformance"));
+        refuses(403, "AccessDenied", () -> copy(id, r -> r.expectedSourceBucketOwner("stranger")));
+        refuses(400, "InvalidArgument", () -> copy(id, r -> r.sourceVersionId("v1")));
+        refuses(400, "InvalidArgument", () -> copy(id, r -> r.copySourceSSECustomerAlgorithm("AES256")));
     }
 
     @Test
@@ -144,6 +139,17 @@ final class UploadPartCopyIT extends Conformance {
                 copy(id, r -> r.sourceBucket(versioned).sourceKey("key").sourceVersionId(first));
         assertThat(copied.copySourceVersionId()).isEqualTo(first);
         assertThat(copied.copyPartResult().eTag()).isEqualTo(etag("first"));
+        Consumer<UploadPartCopyRequest.Builder> newest =
+                r -> r.sourceBucket(versioned).sourceKey("key").partNumber(2);
+        assertThat(copy(id, newest).copySourceVersionId())
+                .isEqualTo(s3.headObject(r -> r.bucket(versioned).key("key")).versionId());
+        String marker = s3.deleteObject(r -> r.bucket(versioned).key("key")).versionId();
+        assertThat(header(refuses(404, "NoSuchKey", () -> copy(id, newest)), "x-amz-delete-marker"))
+                .isEmpty();
+        refuses(400, "InvalidRequest", () -> copy(id, newest.andThen(r -> r.sourceVersionId(marker))));
+        refuses(404, "NoSuchVersion", () -> copy(id, newest.andThen(r -> r.sourceVersionId("null"))));
+        complete("copy", id, part(copied));
+        assertThat(get("copy")).isEqualTo("first");
     }
 
     @Test

@@ -7,7 +7,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.Part;
 
 final class UploadPartIT extends Conformance {
@@ -30,18 +29,8 @@ final class UploadPartIT extends Conformance {
         assertThat(get("key")).isEqualTo("new");
     }
 
-    @Test
-    void partsMayComeInAnyOrder() {
-        String id = begin("key");
-        CompletedPart second = part("key", id, 10_000, "end");
-        CompletedPart first = part("key", id, 3, bytes(1, MIN_PART));
-        complete("key", id, first, second);
-        assertThat(s3.headObject(r -> r.bucket(bucket).key("key")).contentLength())
-                .isEqualTo(MIN_PART + 3);
-    }
-
     @ParameterizedTest
-    @ValueSource(ints = {-1, 0, 10_001})
+    @ValueSource(ints = {-1, 0, 10_001, 100_000})
     void numbersAreFromOneToTenThousand(int number) {
         String id = begin("key");
         assertRefused(400, "InvalidArgument", send(id, number, "x"));
@@ -58,6 +47,7 @@ final class UploadPartIT extends Conformance {
                 "NoSuchUpload",
                 () -> s3.uploadPart(
                         r -> r.bucket(elsewhere).key("key").uploadId(id).partNumber(1), text("x")));
+        refuses(404, "NoSuchUpload", () -> part("key", "no-such-id", 1, new byte[STREAMED]));
     }
 
     @Test
@@ -68,6 +58,7 @@ final class UploadPartIT extends Conformance {
         String given = begin("key");
         s3.abortMultipartUpload(r -> r.bucket(bucket).key("key").uploadId(given));
         refuses(404, "NoSuchUpload", () -> part("key", given, 1, "x"));
+        refuses(404, "NoSuchUpload", () -> part("key", given, 1, new byte[STREAMED]));
     }
 
     @Test
