@@ -17,11 +17,13 @@ import org.junit.jupiter.api.Test;
 /** The manual has no broken link, no long page and no page that readers can't find. */
 class ManualTest {
     private static final Path REPOSITORY = Repository.resolve("");
+    private static final Path CHANGELOG = REPOSITORY.resolve("CHANGELOG.md");
+    private static final Path VERSIONS = REPOSITORY.resolve("docs/reference/versions.md");
     private static final Path TARBALL = REPOSITORY.resolve("dist/src/main");
 
     /** The build copies these from the root of the repository to the root of the tarball. */
     private static final Set<String> COPIED =
-            Set.of("docs", "LICENSE", "ARCHITECTURE.md", "CONTRIBUTING.md", "SECURITY.md");
+            Set.of("docs", "LICENSE", "ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md");
 
     private static final int MAX_LINES = 250;
     private static final Pattern NAMED_PAGE = Pattern.compile("(?<![\\w/-])docs/[\\w/.-]+\\.md(#[\\w-]+)?");
@@ -57,10 +59,34 @@ class ManualTest {
     void theIndexLinksEveryPage() throws IOException {
         Path index = REPOSITORY.resolve("docs/README.md");
         List<Path> unlisted = new ArrayList<>(pages(index.getParent()));
+        unlisted.add(CHANGELOG);
         unlisted.remove(index);
         new MarkdownPage(index).links().forEach(link -> unlisted.remove(target(index, link)));
 
         assertThat(unlisted).as("pages that docs/README.md does not link").isEmpty();
+    }
+
+    @Test
+    void theChangelogHasASectionForEachVersion() throws IOException {
+        assertThat(found("(?m)^## (\\S+)", CHANGELOG)).isNotEmpty().isEqualTo(found("(?m)^\\| (\\d\\S+)", VERSIONS));
+    }
+
+    @Test
+    void onlyTheTableOfVersionsNamesTheCommitsOfReleases() throws IOException {
+        String commits = "(" + String.join("|", found("`(\\p{XDigit}{7})\\p{XDigit}*`", VERSIONS)) + ")";
+        for (Path page : pages(REPOSITORY)) {
+            if (!page.equals(VERSIONS)) {
+                assertThat(found(commits, page)).as("commits in %s", page).isEmpty();
+            }
+        }
+    }
+
+    private static List<String> found(String pattern, Path page) throws IOException {
+        return Pattern.compile(pattern)
+                .matcher(Files.readString(page))
+                .results()
+                .map(match -> match.group(1))
+                .toList();
     }
 
     @Test
