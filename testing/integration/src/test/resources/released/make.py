@@ -1,15 +1,18 @@
 #!/usr/bin/env python3
 """Makes an archive of a small cluster's data for StoredDataIT, with a build of the release that wrote it.
 
-  make.py OZONE ARCHIVE stop|kill [keys|containers]
+  make.py OZONE ARCHIVE stop|kill [keys|containers|features]
 
 OZONE is the release's bin/ozone. The cluster is stopped cleanly or ended by SIGKILL. Needs boto3.
 
   keys        one datanode; keys, versions and uploads. stopped.zip and killed.zip have these in format 1.
   containers  three datanodes; closed and open containers, with copies and erasure-coded. containers.zip has these in
               format 2, killed.
+  features    as keys, and also a snapshot, an IAM user, a link and an appended file. features.zip has these in format 3,
+              from release 0.3, killed.
 """
 
+import json
 import pathlib
 import re
 import signal
@@ -37,10 +40,10 @@ def content(name, length):
     return "".join(lines)[:length].encode()
 
 
-def s3_client(directory):
+def gateway_client(directory, service="s3"):
     port = re.search(r"^s3g\.http=(\d+)", (directory / "ports.properties").read_text(), re.M).group(1)
     return boto3.client(
-        "s3",
+        service,
         endpoint_url=f"http://127.0.0.1:{port}",
         region_name="us-east-1",
         aws_access_key_id=ACCESS,
@@ -51,7 +54,7 @@ def s3_client(directory):
 
 def fill_keys(ozone, directory):
     def sh(*words):
-        subprocess.run([ozone, "--config", directory / "conf", "sh", *words], check=True, timeout=60)
+        subprocess.run([ozone, "--config", directory / "conf", "sh", *words], check=True, timeout=300)
 
     sh("volume", "create", "volume1")
     sh("bucket", "create", "volume1/bucket1")
@@ -61,7 +64,7 @@ def fill_keys(ozone, directory):
             file.write_bytes(content(name, length))
             sh("key", "put", f"volume1/bucket1/{name}", file)
 
-    s3 = s3_client(directory)
+    s3 = gateway_client(directory)
     bucket = {"Bucket": "versions"}
     s3.create_bucket(**bucket)
     s3.put_bucket_versioning(**bucket, VersioningConfiguration={"Status": "Enabled"})
@@ -83,6 +86,33 @@ def fill_keys(ozone, directory):
     upload = {**bucket, "Key": "unfinished"}
     upload["UploadId"] = s3.create_multipart_upload(**upload)["UploadId"]
     s3.upload_part(**upload, PartNumber=1, Body=content("unfinished", 70000))
+
+
+def fill_features(ozone, directory):
+    def run(*words, data=None):
+        subprocess.run([ozone, "--config", directory / "conf", *words], input=data, check=True, timeout=300)
+
+    fill_keys(ozone, directory)
+    s3 = gateway_client(directory)
+    run("sh", "bucket", "create", "volume1/files", "--layout", "FILE_SYSTEM_OPTIMIZED")
+    run("sh", "bucket", "link", "volume1/files", "s3v/linked")
+    log = content("log", 5000)
+    s3.put_object(Bucket="linked", Key="dir/log", Body=log[:3000])
+    s3.put_object(Bucket="linked", Key="dir/deleted", Body=content("deleted", 4000))
+    run("sh", "snapshot", "create", "volume1/files", "monday")
+    s3.delete_object(Bucket="linked", Key="dir/deleted")
+    run("fs", "-appendToFile", "-", "/volume1/files/dir/log", data=log[3000:])
+
+    iam = gateway_client(directory, "iam")
+    read = {"Effect": "Allow", "Action": "s3:GetObject", "Resource": "arn:aws:s3:::versions/key"}
+    policy = json.dumps({"Version": "2012-10-17", "Statement": [read]})
+    iam.create_group(GroupName="readers")
+    iam.put_group_policy(GroupName="readers", PolicyName="read", PolicyDocument=policy)
+    iam.create_user(UserName="reader")
+    iam.add_user_to_group(GroupName="readers", UserName="reader")
+    # The key pair is random, so the test finds it in the data.
+    key = iam.create_access_key(UserName="reader")["AccessKey"]
+    s3.put_object(Bucket="linked", Key="key-pair", Body=f"{key['AccessKeyId']} {key['SecretAccessKey']}")
 
 
 def wait_until(what, condition):
@@ -122,7 +152,7 @@ def fill_containers(ozone, directory):
         for bucket in buckets:
             s3.delete_object(Bucket=bucket, Key=key)
 
-    s3 = s3_client(directory)
+    s3 = gateway_client(directory)
     buckets = ("copies", "stripes")
     s3.create_bucket(Bucket="copies")
     run("sh", "bucket", "create", "s3v/stripes", "--type", "EC", "--replication", "xor-2-1-1024k")
@@ -142,6 +172,7 @@ def fill_containers(ozone, directory):
 
 KINDS = {
     "keys": (fill_keys, ["--datanodes", "1"]),
+    "features": (fill_features, ["--datanodes", "1"]),
     "containers": (
         fill_containers,
         [

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.TreeSet;
 
-/** Names of the first release that scripts, site files and dashboards rely on, one a line in {@code released/*.txt}. */
+/** Names of 0.1 to 0.3 that scripts, site files and dashboards rely on, one a line in {@code released/*.txt}. */
 public final class ReleasedNames {
     private ReleasedNames() {}
 
@@ -22,6 +22,6 @@ public final class ReleasedNames {
         }
         assertThat(missing).isNotEmpty();
         missing.removeAll(new TreeSet<>(today));
-        assertThat(missing).as("%s of the first release that are missing", kind).isEmpty();
+        assertThat(missing).as("released %s that are missing", kind).isEmpty();
     }
 }

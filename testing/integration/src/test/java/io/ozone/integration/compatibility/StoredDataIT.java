@@ -1,6 +1,7 @@
 package io.ozone.integration.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.StatusRuntimeException;
 import io.ozone.client.KeyInfo;
@@ -22,6 +23,7 @@ import io.ozone.wire.scm.ScmAdminGrpc;
 import io.ozone.wire.scm.SetOperationalStateRequest;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -62,7 +64,7 @@ final class StoredDataIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"stopped", "killed"})
-    void whatTheFirstReleaseStoredIsReadWholeAndWrittenOn(String archive) throws IOException {
+    void dataOfFormatOneIsReadWholeAndWrittenOn(String archive) throws IOException {
         unpack("/released/" + archive + ".zip", directory);
         // Other programs may have the ports that it had: always others, so that every run is alike.
         Files.delete(directory.resolve("ports.properties"));
@@ -88,7 +90,7 @@ final class StoredDataIT {
     }
 
     @Test
-    void whatTheFirstReleaseStoredMovesToOtherDatanodesLikeNewData() throws IOException {
+    void dataOfFormatOneMovesToOtherDatanodesLikeNewData() throws IOException {
         unpack("/released/killed.zip", directory);
         Files.delete(directory.resolve("ports.properties"));
         try (EmbeddedCluster cluster = EmbeddedCluster.at(directory)
@@ -161,6 +163,61 @@ final class StoredDataIT {
             try (Snapshot rows = cluster.om().node().store().snapshot()) {
                 assertThat(Invariants.violations(rows)).isEmpty();
             }
+        }
+    }
+
+    @Test
+    void snapshotsUsersLinksAndAppendedFilesOfFormatThreeAreReadWholeAndWrittenOn() throws IOException {
+        unpack("/released/features.zip", directory);
+        Files.delete(directory.resolve("ports.properties"));
+        try (EmbeddedCluster cluster = EmbeddedCluster.at(directory)
+                        .datanodes(1)
+                        .ephemeralPorts()
+                        .set("hdds.heartbeat.interval", "1s")
+                        .start();
+                OzoneClient client = cluster.client();
+                S3Client s3 = s3(cluster)) {
+            cluster.awaitWritable(Duration.ofSeconds(60));
+            OzoneBucket files = client.bucket("volume1", "files");
+            // SCM names the stored address until it has accepted the datanode at its new ports.
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(3))
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .untilAsserted(() -> checkKeys(client.bucket("volume1", "bucket1")));
+            checkVersions(s3);
+            checkParts(s3);
+            checkFiles(files, s3, 5000);
+            checkReader(cluster, files);
+
+            writeVersions(s3);
+            completeUpload(s3);
+            try (OutputStream out = files.files().append("dir/log")) {
+                out.write(content("log", 6000), 5000, 1000);
+            }
+            checkFiles(files, s3, 6000);
+            try (Snapshot rows = cluster.om().node().store().snapshot()) {
+                assertThat(Invariants.violations(rows)).isEmpty();
+            }
+        }
+    }
+
+    private static void checkFiles(OzoneBucket files, S3Client s3, int logLength) throws IOException {
+        assertThat(files.list("dir/", "", "", 0).keys())
+                .extracting(KeyInfo::name)
+                .contains("dir/log")
+                .doesNotContain("dir/deleted");
+        var linked = s3.getObjectAsBytes(request -> request.bucket("linked").key("dir/log"));
+        assertThat(linked.asByteArray()).isEqualTo(content("log", logLength));
+        assertThat(read(files, ".snapshot/monday/dir/log")).isEqualTo(content("log", 3000));
+        assertThat(read(files, ".snapshot/monday/dir/deleted")).isEqualTo(content("deleted", 4000));
+    }
+
+    /** The policy of the user's group allows one key. */
+    private static void checkReader(EmbeddedCluster cluster, OzoneBucket files) throws IOException {
+        String[] pair = new String(read(files, "key-pair"), StandardCharsets.US_ASCII).split(" ", 2);
+        try (S3Client reader = s3(cluster, pair[0], pair[1])) {
+            assertThat(get(reader, "key")).isEqualTo(content("version3", 3000));
+            assertThatThrownBy(() -> get(reader, "parts")).hasMessageContaining("Status Code: 403");
         }
     }
 
@@ -280,13 +337,16 @@ final class StoredDataIT {
 
     /** With the secret that is stored. */
     private static S3Client s3(EmbeddedCluster cluster) {
+        return s3(cluster, "released", "released-secret");
+    }
+
+    private static S3Client s3(EmbeddedCluster cluster, String accessKey, String secret) {
         return S3Client.builder()
                 .endpointOverride(cluster.s3Endpoint())
                 .region(Region.US_EAST_1)
                 .forcePathStyle(true)
                 .httpClientBuilder(UrlConnectionHttpClient.builder())
-                .credentialsProvider(
-                        StaticCredentialsProvider.create(AwsBasicCredentials.create("released", "released-secret")))
+                .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(accessKey, secret)))
                 .build();
     }
 
