@@ -1,0 +1,99 @@
+package io.ozone.integration.compatibility;
+
+import io.ozone.common.settings.Settings;
+import io.ozone.harness.load.S3Load;
+import io.ozone.harness.process.Spawner;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.awaitility.Awaitility;
+
+/** A secure {@code ozone node} at a loopback address. It needs no root, and clients in this JVM can reach it. */
+final class NodeProcess {
+    private static final Duration LONGEST_WAIT = Duration.ofMinutes(4);
+    private static final int PROBE_MILLIS = 5_000;
+    private static final Map<String, String> ENVIRONMENT = Map.ofEntries(
+            Map.entry("OZONE_CLUSTER_SECRET", "7d20c5e91fa8463b0e6d94c1a52f83b7"),
+            Map.entry("OZONE_S3_ACCESS_KEY", S3Load.ACCESS_KEY),
+            Map.entry("OZONE_S3_SECRET_KEY", S3Load.SECRET_KEY),
+            Map.entry("OZONE_LOG_STDOUT", "text"));
+
+    private final String address;
+    private final List<String> peers;
+    private final Path disk;
+    private final Path output;
+    private Process process;
+
+    /** @param ozone the command of a release, without arguments */
+    NodeProcess(List<String> ozone, String address, List<String> peers, Path disks, Path logs) {
+        this.address = address;
+        this.peers = peers;
+        disk = disks.resolve(address);
+        output = logs.resolve(address + ".log");
+        process = start(ozone);
+    }
+
+    private Process start(List<String> ozone) {
+        List<String> command = new ArrayList<>(ozone);
+        command.addAll(List.of("node", "--peers", String.join(",", peers), "--data-dir", disk.toString()));
+        command.addAll(List.of("--host", address, "--bind-host", address));
+        return Spawner.start(command, ENVIRONMENT, output);
+    }
+
+    void restart(List<String> ozone) {
+        requireRunning();
+        process.destroy();
+        Awaitility.await(address + " stops; see " + output).atMost(LONGEST_WAIT).until(() -> !process.isAlive());
+        process = start(ozone);
+        awaitReady();
+    }
+
+    void awaitReady() {
+        Awaitility.await(address + " is ready; see " + output)
+                .atMost(LONGEST_WAIT)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(this::isReady);
+    }
+
+    private boolean isReady() throws IOException {
+        requireRunning();
+        URI ready = URI.create("http://" + address + ":9854/ready");
+        HttpURLConnection connection = (HttpURLConnection) ready.toURL().openConnection(Proxy.NO_PROXY);
+        connection.setReadTimeout(PROBE_MILLIS);
+        try {
+            return connection.getResponseCode() == HttpURLConnection.HTTP_OK;
+        } finally {
+            connection.disconnect();
+        }
+    }
+
+    void requireRunning() {
+        if (!process.isAlive()) {
+            throw new IllegalStateException(address + " has ended; see " + output);
+        }
+    }
+
+    /** The node id of its OM and its SCM. */
+    String id() {
+        return address.replace('.', '-');
+    }
+
+    URI s3Endpoint() {
+        return URI.create("http://" + address + ":9878");
+    }
+
+    /** Those with which the node's user administers the cluster. */
+    Settings settings() {
+        return Settings.load(disk.resolve("metadata/conf"), Map.of());
+    }
+
+    void kill() {
+        process.destroyForcibly().onExit().join();
+    }
+}
