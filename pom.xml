@@ -340,5 +340,38 @@
         <test.excluded.groups/>
       </properties>
     </profile>
+    <profile>
+      <!-- Jars of sources and Javadoc, for dist/release. -->
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>3.3.1</version>
+            <executions><execution><goals><goal>jar-no-fork</goal></goals></execution></executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.11.2</version>
+            <configuration>
+              <!-- The packages that programs use. -->
+              <sourceFileIncludes>
+                <include>io/ozone/client/*.java</include>
+                <include>io/ozone/cluster/*.java</include>
+                <include>io/ozone/common/**/*.java</include>
+                <include>io/ozone/filesystem/*.java</include>
+              </sourceFileIncludes>
+              <doclint>none</doclint>
+              <quiet>true</quiet>
+              <detectOfflineLinks>false</detectOfflineLinks>
+              <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+            </configuration>
+            <executions><execution><goals><goal>jar</goal></goals></execution></executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>

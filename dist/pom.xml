@@ -42,11 +42,12 @@
             <configuration>
               <target>
                 <delete dir="${ozone.home}/lib" quiet="true"/>
+                <delete quiet="true"><fileset dir="${ozone.home}/share/ozone/lib" excludes="*-${project.version}.jar"/></delete>
                 <mkdir dir="${ozone.home}/lib/native"/>
                 <mkdir dir="${ozone.home}/share/ozone"/>
                 <copy todir="${ozone.home}" preservelastmodified="true"><fileset dir="src/main"/></copy>
                 <copy todir="${ozone.home}" preservelastmodified="true" failonerror="false">
-                  <fileset dir="${project.basedir}/.." includes="LICENSE,ARCHITECTURE.md,CONTRIBUTING.md,SECURITY.md,docs/**/*.md"/>
+                  <fileset dir="${project.basedir}/.." includes="LICENSE,ARCHITECTURE.md,CHANGELOG.md,CONTRIBUTING.md,SECURITY.md,docs/**/*.md,docs/images/**"/>
                 </copy>
                 <chmod perm="755"><fileset dir="${ozone.home}" includes="bin/*,sbin/*"/></chmod>
               </target>
@@ -164,12 +165,14 @@
                   <acceptPomPackaging>true</acceptPomPackaging>
                   <excludedScopes>test</excludedScopes>
                   <excludedGroups>io\.ozone</excludedGroups>
+                  <!-- Hadoop asks for it, but it is not bundled. -->
+                  <excludedArtifacts>snappy-java</excludedArtifacts>
                   <failOnMissing>true</failOnMissing>
                   <force>true</force>
                   <sortArtifactByName>false</sortArtifactByName>
-                  <fileTemplate>${project.basedir}/src/notice/NOTICE.ftl</fileTemplate>
-                  <outputDirectory>${ozone.home}</outputDirectory>
-                  <thirdPartyFilename>NOTICE</thirdPartyFilename>
+                  <fileTemplate>${project.basedir}/src/build/libraries.ftl</fileTemplate>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                  <thirdPartyFilename>libraries.txt</thirdPartyFilename>
                 </configuration>
               </execution>
             </executions>
@@ -200,10 +203,30 @@
                 <goals><goal>run</goal></goals>
                 <configuration>
                   <target>
-                    <tar destfile="${project.build.directory}/ozone-${project.version}.tar.gz" compression="gzip" longfile="posix">
-                      <tarfileset dir="${ozone.home}" prefix="ozone-${project.version}" filemode="755" includes="bin/*,sbin/*,lib/native/*"/>
-                      <tarfileset dir="${ozone.home}" prefix="ozone-${project.version}" excludes="bin/*,sbin/*,lib/native/*,logs/**,share/cache/**,.in-use"/>
-                    </tar>
+                    <delete dir="${ozone.home}/licenses" quiet="true"/>
+                    <delete><fileset dir="${project.build.directory}" includes="ozone-*.tar.gz"/></delete>
+                    <!-- The jar for Hadoop has its own version of this library. -->
+                    <xmlproperty file="../hadoop/filesystem-hadoop3/pom.xml" prefix="shaded"/>
+                    <echo file="${project.build.directory}/libraries.txt" append="true"
+                          message="com.github.ben-manes.caffeine|caffeine|${shaded.project.properties.caffeine.version}|https://github.com/ben-manes/caffeine|Apache-2.0"/>
+                    <presetdef name="run">
+                      <java fork="true" failonerror="true">
+                        <!-- A jar holds local times. -->
+                        <jvmarg line="-Duser.timezone=UTC -XX:TieredStopAtLevel=1 -XX:+UseSerialGC"/>
+                        <classpath><fileset dir="${ozone.home}/lib" includes="commons-*.jar,jackson-*.jar"/></classpath>
+                        <arg value="${ozone.home}"/>
+                      </java>
+                    </presetdef>
+                    <run sourcefile="${project.basedir}/src/build/Libraries.java">
+                      <arg value="${project.version}"/>
+                      <arg value="${project.build.directory}/libraries.txt"/>
+                      <arg value="${settings.localRepository}"/>
+                      <arg value="${project.basedir}/src/licenses"/>
+                    </run>
+                    <run sourcefile="${project.basedir}/src/build/Tarball.java">
+                      <arg value="ozone-${project.version}"/>
+                      <arg value="${project.build.outputTimestamp}"/>
+                    </run>
                   </target>
                 </configuration>
               </execution>

@@ -60,7 +60,7 @@ check_options() {
       *) before=", which the environment or $OZONE_CONF_DIR/ozone-env.sh sets" ;;
     esac
     die "$source has an option that $java refuses: ${reason:-it ended without a reason}
-Remove it from $source$before, or choose another Java with JAVA_HOME."
+Remove it from $source$before, or choose another Java with $java_variable."
   fi
   if [ -n "$accepted" ]; then
     { mkdir -p "$cache" && : >"$accepted"; } 2>/dev/null || true
