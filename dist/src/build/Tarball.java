@@ -11,12 +11,13 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import org.apache.commons.compress.archivers.zip.ZipFile;
+import org.apache.commons.compress.compressors.gzip.GzipCompressorOutputStream;
+import org.apache.commons.compress.compressors.gzip.GzipParameters;
 
 /**
  * Packs the distribution so that no byte depends on the time, the user or the umask of the build.
@@ -45,7 +46,11 @@ final class Tarball {
     public static void main(String[] arguments) throws IOException, NoSuchAlgorithmException {
         Path home = Path.of(arguments[0]);
         Path file = home.resolveSibling(arguments[1] + ".tar.gz");
-        try (var tar = new TarArchiveOutputStream(new GZIPOutputStream(Files.newOutputStream(file), 1 << 16))) {
+        GzipParameters gzip = new GzipParameters();
+        // Most of the content is compressed already, so higher levels only slow each build down.
+        gzip.setCompressionLevel(2);
+        gzip.setBufferSize(1 << 16);
+        try (var tar = new TarArchiveOutputStream(new GzipCompressorOutputStream(Files.newOutputStream(file), gzip))) {
             tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
             new Tarball(tar, arguments[1], Instant.parse(arguments[2])).addAll(home);
         }
