@@ -62,7 +62,7 @@ final class BackupFiguresIT {
                         .with(
                                 "ozone.backup.destination",
                                 directory.resolve("backup").toString())
-                        .jvm(JavaCommand.production(directory))
+                        .jvm(JavaCommand.production())
                         .start();
                 OzoneClient client = started.client()) {
             cluster = started;
@@ -97,7 +97,7 @@ final class BackupFiguresIT {
                 List.of("backup", "--config", om.host().home().resolve("conf").toString()));
         arguments.addAll(List.of(options));
         return Spawner.start(
-                JavaCommand.of(JavaCommand.production(directory), arguments),
+                JavaCommand.of(JavaCommand.production(), arguments),
                 Map.of("OZONE_LOG_DIR", directory.resolve("logs").toString()),
                 directory.resolve("backup.txt"));
     }

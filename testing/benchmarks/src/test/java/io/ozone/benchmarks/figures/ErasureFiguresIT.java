@@ -46,7 +46,7 @@ final class ErasureFiguresIT {
         new Random(1).nextBytes(data);
         try (ProcessCluster cluster = ProcessCluster.in(directory)
                         .shape(new Shape(1, 1, 5, 0))
-                        .jvm(JavaCommand.production(directory))
+                        .jvm(JavaCommand.production())
                         .start();
                 OzoneClient client = cluster.client()) {
             client.createVolume("v1", VolumeOptions.DEFAULT);

@@ -83,7 +83,7 @@ final class HaFiguresIT {
         cluster = ProcessCluster.in(directory)
                 .shape(shape)
                 .network(silence == Silence.FROZEN ? new LoopbackNetwork() : new NamespaceNetwork())
-                .jvm(JavaCommand.production(directory))
+                .jvm(JavaCommand.production())
                 .defaultTiming()
                 .start();
         groups = new Groups(cluster);

@@ -210,7 +210,7 @@ final class NamespaceFiguresIT {
 
     @Test
     void tenTimesTheKeys() throws InterruptedException {
-        List<String> jvm = JavaCommand.production(directory);
+        List<String> jvm = JavaCommand.production();
         try (Namespace small = new Namespace(KEYS / 10, jvm);
                 Namespace large = new Namespace(KEYS, jvm)) {
             small.fill();

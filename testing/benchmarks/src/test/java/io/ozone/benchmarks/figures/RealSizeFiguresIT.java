@@ -67,7 +67,7 @@ final class RealSizeFiguresIT {
                 Map.of("ozone.scm.ratis.pipeline.limit", "1", "ozone.scm.pipeline.owner.container.count", "1"));
         try (ProcessCluster cluster = ProcessCluster.in(directory)
                         .shape(new Shape(1, 1, 4, 0))
-                        .jvm(JavaCommand.production(directory))
+                        .jvm(JavaCommand.production())
                         .defaultTiming()
                         .withOwn(host -> host.role() == Role.SCM ? oneOpenContainer : Map.of())
                         .start();

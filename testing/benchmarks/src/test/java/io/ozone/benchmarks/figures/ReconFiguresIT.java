@@ -49,7 +49,7 @@ final class ReconFiguresIT {
         try (ProcessCluster cluster = ProcessCluster.in(directory)
                         .shape(new Shape(1, 1, 1, 0, 1))
                         .with("ozone.om.ratis.log.purge.preservation.log.num", "100000")
-                        .jvm(JavaCommand.production(directory))
+                        .jvm(JavaCommand.production())
                         .start();
                 OzoneClient client = cluster.client()) {
             om = cluster.all(Role.OM).get(0);

@@ -59,7 +59,7 @@ final class RepairFiguresIT {
     void aLostDatanodeIsCopied() throws Exception {
         try (ProcessCluster cluster = ProcessCluster.in(directory)
                         .shape(SHAPE)
-                        .jvm(JavaCommand.production(directory))
+                        .jvm(JavaCommand.production())
                         .with("ozone.scm.container.size", Integer.toString(OBJECTS_IN_CONTAINER * OBJECT_BYTES))
                         .with("ozone.scm.datanode.pipeline.limit", "2")
                         .with("ozone.datanode.replication.bandwidth", "0")

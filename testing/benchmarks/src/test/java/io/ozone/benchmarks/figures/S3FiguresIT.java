@@ -74,7 +74,7 @@ final class S3FiguresIT {
         new Random(2).nextBytes(SMALL);
         cluster = ProcessCluster.in(directory)
                 .shape(new Shape(1, 1, 1, 1))
-                .jvm(JavaCommand.production(directory))
+                .jvm(JavaCommand.production())
                 .start();
         gateway = cluster.all(Role.GATEWAY).get(0);
         datanode = cluster.all(Role.DATANODE).get(0);

@@ -12,7 +12,6 @@ import io.ozone.harness.process.JavaCommand;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -156,9 +155,8 @@ final class SecurityFiguresIT {
     }
 
     private ProcessCluster start(String name, boolean secure) throws IOException {
-        ProcessCluster.Builder builder = ProcessCluster.in(directory.resolve(name))
-                .shape(SHAPE)
-                .jvm(JavaCommand.production(Files.createDirectories(directory.resolve(name))));
+        ProcessCluster.Builder builder =
+                ProcessCluster.in(directory.resolve(name)).shape(SHAPE).jvm(JavaCommand.production());
         return secure ? builder.secure().start() : builder.start();
     }
 

@@ -64,7 +64,7 @@ final class SnapshotFiguresIT {
     void whatSnapshotsCost(@TempDir Path directory) throws InterruptedException {
         try (ProcessCluster cluster = ProcessCluster.in(directory)
                 .shape(new Shape(1, 1, 1, 0))
-                .jvm(JavaCommand.production(directory))
+                .jvm(JavaCommand.production())
                 // SCM does not know the blocks. This spares only the bucket without snapshots any work.
                 .with("ozone.block.deleting.service.interval", "1h")
                 .start()) {

@@ -45,7 +45,7 @@ class SyncFiguresIT {
         Path site = directory.resolve("site");
         try (ProcessCluster cluster = ProcessCluster.in(directory.resolve("hosts"))
                 .shape(new Shape(1, 1, 3, 0))
-                .jvm(JavaCommand.production(directory))
+                .jvm(JavaCommand.production())
                 .defaultTiming()
                 .start()) {
             cluster.writeClientSite(site);

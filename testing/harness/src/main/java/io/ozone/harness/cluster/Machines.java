@@ -17,14 +17,6 @@ import java.util.stream.Collectors;
 
 /** Machines that see each other, each with the distribution unpacked and somebody logged in. */
 public final class Machines implements AutoCloseable {
-    /** They share a few processors: their daemons compile little. */
-    private static final String MODEST = """
-            export OZONE_CACHE_DIR=none
-            export OZONE_SCM_OPTS=-XX:TieredStopAtLevel=1 OZONE_OM_OPTS=-XX:TieredStopAtLevel=1
-            export OZONE_DATANODE_OPTS=-XX:TieredStopAtLevel=1 OZONE_S3G_OPTS=-XX:TieredStopAtLevel=1
-            export OZONE_RECON_OPTS=-XX:TieredStopAtLevel=1 OZONE_START_TIMEOUT=120
-            """;
-
     private final Path directory;
     private final String home;
     private final NamespaceNetwork network = new NamespaceNetwork();
@@ -70,8 +62,8 @@ public final class Machines implements AutoCloseable {
             Files.createDirectories(machine.file(home).getParent());
             Distribution.unpack(machine.file(home));
             machine.login("export JAVA_HOME=%s OZONE_HOME=%s%nexport PATH=$OZONE_HOME/sbin:$OZONE_HOME/bin:$PATH%n"
-                            .formatted(System.getProperty("java.home"), home)
-                    + MODEST
+                            .formatted(Distribution.javaHome(), home)
+                    + "export OZONE_CACHE_DIR=none OZONE_START_TIMEOUT=120\n"
                     + login);
         }
     }

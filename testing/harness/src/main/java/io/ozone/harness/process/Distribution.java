@@ -1,24 +1,36 @@
 package io.ozone.harness.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ozone.harness.Repository;
-import java.io.File;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Arrays;
-import java.util.jar.Attributes;
-import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
-import java.util.stream.Collectors;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.stream.Stream;
 
-/** What an operator unpacks: the scripts of {@code dist}, and the classes of this build. */
+/** What an operator unpacks: the scripts and the libraries of {@code dist}. */
 public final class Distribution {
     private static final Path SCRIPTS = Repository.resolve("dist/src/main");
+    private static final String JAVA = """
+            #!/bin/sh
+            case "$*" in *OzoneCommand*) archive='%s' ;; *) archive='%s' ;; esac
+            exec '%s' -XX:TieredStopAtLevel=1 -XX:SharedArchiveFile="$archive" '-Xlog:cds*=off' "$@"
+            """;
+
+    private static Path javaHome;
 
     private Distribution() {}
+
+    static Path built() {
+        Path home = Repository.resolve("dist/target/ozone");
+        assertThat(home.resolve("lib/.stamp"))
+                .as("the distribution; 'mvn -Dfast package -DskipTests' builds it")
+                .exists();
+        return home;
+    }
 
     /** @param home does not exist yet */
     public static void unpack(Path home) throws IOException {
@@ -27,21 +39,28 @@ public final class Distribution {
                 Files.copy(file, home.resolve(SCRIPTS.relativize(file).toString()), StandardCopyOption.COPY_ATTRIBUTES);
             }
         }
-        Files.createDirectories(home.resolve("lib"));
-        classes(home.resolve("lib/ozone.jar"));
+        // An archive of classes fits only the same files.
+        Files.createSymbolicLink(home.resolve("lib"), built().resolve("lib"));
     }
 
-    /** A jar without classes that names those of this build. */
-    private static void classes(Path jar) throws IOException {
-        String path = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-        String urls = Arrays.stream(path.split(File.pathSeparator))
-                .map(entry -> Path.of(entry).toUri().toString())
-                .collect(Collectors.joining(" "));
-        Manifest manifest = new Manifest();
-        manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
-        manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, urls);
-        try (OutputStream out = Files.newOutputStream(jar)) {
-            new JarOutputStream(out, manifest).close();
+    /** A {@code JAVA_HOME} whose JVMs start quickly. It leaves the launcher's variables for JVM options to the test. */
+    public static synchronized Path javaHome() throws IOException {
+        if (javaHome == null) {
+            Path real = Path.of(System.getProperty("java.home"));
+            Path home = ClassArchives.temporaryDirectory();
+            Files.createDirectory(home.resolve("bin"));
+            for (String name : List.of("release", "lib", "bin/jps")) {
+                Files.createSymbolicLink(home.resolve(name), real.resolve(name));
+            }
+            Path java = Files.writeString(
+                    home.resolve("bin/java"),
+                    JAVA.formatted(
+                            ClassArchives.archiveCommands(home),
+                            ClassArchives.ofDaemons(built()),
+                            real.resolve("bin/java")));
+            Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwxr-xr-x"));
+            javaHome = home;
         }
+        return javaHome;
     }
 }

@@ -1,25 +1,15 @@
 package io.ozone.harness.process;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.sun.management.HotSpotDiagnosticMXBean;
 import io.ozone.cluster.Main;
-import io.ozone.harness.cluster.Daemon;
 import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 
-/** How a test starts Ozone's launcher from its own class path. */
+/** How a test starts Ozone's launcher from a distribution. Unlike the script, this writes nothing into it. */
 public final class JavaCommand {
     /** Many JVMs share few processors, so they compile little and keep small heaps. */
     private static final List<String> SMALL = List.of(
@@ -30,34 +20,15 @@ public final class JavaCommand {
             "-Xshare:auto",
             "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2");
 
-    private static final Duration LONGEST_START = Duration.ofMinutes(4);
-
-    private static List<String> small;
-
     private JavaCommand() {}
 
-    /** Flags for most tests. They start hundreds of daemons, so all share one archive of loaded classes. */
-    public static synchronized List<String> small() {
-        if (small == null) {
-            // The JVM archives from jars only, and an IDE has directories.
-            boolean jars = Stream.of(classPath().split(File.pathSeparator)).allMatch(entry -> entry.endsWith(".jar"));
-            small = jars ? withArchive(SMALL, temporaryDirectory()) : SMALL;
-        }
-        return small;
-    }
-
-    private static Path temporaryDirectory() {
-        try {
-            Path directory = Files.createTempDirectory("ozone-classes");
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> Daemon.delete(directory)));
-            return directory;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    /** Flags for most tests. */
+    public static List<String> small() {
+        return withArchive(SMALL, Distribution.built());
     }
 
     /** Flags as the launcher gives them to all daemons on Java 17. */
-    public static List<String> production(Path work) {
+    public static List<String> production() {
         List<String> flags = new ArrayList<>(List.of(
                 "-Xms64m",
                 "-Xmx1g",
@@ -78,32 +49,11 @@ public final class JavaCommand {
             flags.add("-D" + netty + ".leakDetection.level=disabled");
         }
         flags.add("-Xshare:on");
-        return withArchive(flags, work);
+        return withArchive(flags, Distribution.built());
     }
 
-    /** Adds an archive of loaded classes. A small cluster that starts and stops makes it, as for the launcher. */
-    private static List<String> withArchive(List<String> flags, Path work) {
-        Path archive = work.resolve("daemon.jsa");
-        List<String> making = new ArrayList<>(flags);
-        making.addAll(List.of("-Xlog:disable", "-XX:ArchiveClassesAtExit=" + archive));
-        Path console = work.resolve("archive.txt");
-        Process cluster = Spawner.start(
-                of(
-                        making,
-                        List.of(
-                                "local",
-                                "--ephemeral",
-                                "--data-dir",
-                                work.resolve("archive").toString())),
-                Map.of(),
-                console);
-        Awaitility.await("a cluster whose classes are archived")
-                .atMost(LONGEST_START)
-                .until(() -> !cluster.isAlive() || Files.readString(console).contains("Ozone is up"));
-        assertThat(console).content().contains("Ozone is up");
-        cluster.destroy();
-        Awaitility.await("the archive").atMost(LONGEST_START).until(() -> !cluster.isAlive());
-        assertThat(archive).isNotEmptyFile();
+    static List<String> withArchive(List<String> flags, Path distribution) {
+        Path archive = ClassArchives.ofDaemons(distribution);
         return Stream.concat(flags.stream(), Stream.of("-XX:SharedArchiveFile=" + archive, "-Xlog:disable"))
                 .toList();
     }
@@ -119,32 +69,31 @@ public final class JavaCommand {
 
     /** @param flags those of {@link #small} or {@link #production} */
     public static List<String> of(List<String> flags, List<String> arguments) {
-        return of(flags, classPath(), arguments);
+        return of(Distribution.built(), flags, arguments);
     }
 
-    /** The same with the libraries of a distribution. Unlike its launcher script, this writes nothing into it. */
+    /** The same with another distribution, and the flags of {@link #small}. */
     public static List<String> of(Path distribution, List<String> arguments) {
-        Path libraries = distribution.resolve("lib");
-        List<String> flags = new ArrayList<>(SMALL);
-        flags.add("-Djava.library.path=" + libraries.resolve("native"));
-        flags.add("-Dslf4j.provider=ch.qos.logback.classic.spi.LogbackServiceProvider");
-        return of(flags, libraries + File.separator + "*", arguments);
+        return of(distribution, withArchive(SMALL, distribution), arguments);
     }
 
-    private static List<String> of(List<String> flags, String classPath, List<String> arguments) {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(flags);
-        command.addAll(List.of("-cp", classPath, Main.class.getName()));
+    static List<String> of(Path distribution, List<String> flags, List<String> arguments) {
+        List<String> command = java(distribution, flags);
+        command.add("-Dslf4j.provider=ch.qos.logback.classic.spi.LogbackServiceProvider");
+        command.add(Main.class.getName());
         command.addAll(arguments);
         return command;
     }
 
-    /** Without the tests themselves, whose logging is set up otherwise. */
-    private static String classPath() {
-        String whole = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-        return Stream.of(whole.split(File.pathSeparator))
-                .filter(entry -> !entry.endsWith("test-classes"))
-                .collect(Collectors.joining(File.pathSeparator));
+    /** The command up to its main class. */
+    static List<String> java(Path distribution, List<String> flags) {
+        Path libraries = distribution.resolve("lib");
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(flags);
+        command.add("-Djava.library.path=" + libraries.resolve("native"));
+        command.add("-Dslf4j.internal.verbosity=WARN");
+        command.addAll(List.of("-cp", libraries + File.separator + "*"));
+        return command;
     }
 }

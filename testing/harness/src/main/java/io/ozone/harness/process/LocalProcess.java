@@ -1,7 +1,6 @@
 package io.ozone.harness.process;
 
 import io.ozone.client.OzoneClient;
-import io.ozone.cluster.Main;
 import io.ozone.common.settings.Settings;
 import io.ozone.harness.fault.LoopDisks;
 import java.io.IOException;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /** {@code ozone local} as a process of its own, which a test can end with {@code kill -9}. */
@@ -47,18 +47,11 @@ public final class LocalProcess implements AutoCloseable {
     }
 
     private static List<String> command(Path directory, String... jvmOptions) {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx1g",
-                "-cp",
-                System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                Main.class.getName(),
-                "local",
-                "--ephemeral",
-                "--data-dir",
-                directory.toString()));
-        command.addAll(1, List.of(jvmOptions));
-        return command;
+        List<String> flags =
+                Stream.concat(Stream.of("-Xmx1g"), Stream.of(jvmOptions)).toList();
+        return JavaCommand.of(
+                JavaCommand.withArchive(flags, Distribution.built()),
+                List.of("local", "--ephemeral", "--data-dir", directory.toString()));
     }
 
     private static LocalProcess start(List<String> command, Path directory, Path output) throws IOException {

@@ -3,6 +3,7 @@ package io.ozone.integration.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.cluster.SettingsManual;
+import io.ozone.harness.process.Distribution;
 import io.ozone.integration.operations.LauncherHome.Result;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,8 +39,12 @@ final class LauncherIT {
     private LauncherHome home;
 
     @BeforeEach
-    void unpack() throws Exception {
+    void unpack(TestInfo test) throws Exception {
         home = LauncherHome.create(Files.createDirectories(directory.resolve("My Store [1]")), HOST);
+        // The quick tier starts too few JVMs to gain from archives of classes.
+        if (!test.getTags().contains("smoke")) {
+            home.with("JAVA_HOME", Distribution.javaHome());
+        }
     }
 
     @AfterEach

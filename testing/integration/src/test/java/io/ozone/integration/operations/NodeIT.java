@@ -342,8 +342,8 @@ final class NodeIT {
                         home.toString(),
                         "OZONE_CACHE_DIR",
                         "none",
-                        "OZONE_OPTS",
-                        "-XX:TieredStopAtLevel=1"));
+                        "JAVA_HOME",
+                        Distribution.javaHome().toString()));
         Stream.of(9874, 9882, 19878).forEach(console -> node.awaitOk(console, "/ready"));
     }
 
