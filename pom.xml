@@ -100,12 +100,11 @@
     <skipUnitTests>${skipTests}</skipUnitTests>
     <!-- Only the checks that can fail the build. Error Prone's warnings take most of its time; -Pfull reports them. -->
     <errorprone.warnings>-XepDisableAllWarnings</errorprone.warnings>
-    <!-- Most tests end before the optimizing compiler pays for its time. Long runs and tests of clusters use it. -->
+    <!-- Most tests end before the optimizing compiler pays for its time. The soak uses it. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
-    <cluster.compiler>${test.compiler}</cluster.compiler>
     <test.jvm.args>${test.compiler} -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -Xmx1536m -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target</test.jvm.args>
     <!-- Complete clusters and their load generators share this heap. The compiler inlines as little as in a daemon. -->
-    <cluster.jvm.args>${cluster.compiler} -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -Xmx2g -XX:+ExitOnOutOfMemoryError -XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=800</cluster.jvm.args>
+    <cluster.jvm.args>${test.compiler} -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -Xmx2g -XX:+ExitOnOutOfMemoryError -XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=800</cluster.jvm.args>
   </properties>
 
   <dependencyManagement>
@@ -325,7 +324,6 @@
       <id>full</id>
       <properties>
         <errorprone.warnings/>
-        <cluster.compiler/>
         <it.groups/>
         <test.excluded.groups>soak</test.excluded.groups>
       </properties>

@@ -247,6 +247,7 @@ final class RestoreDrillsIT {
             other.prepare(words("ozone " + role.command() + " --bootstrap").get(1));
             other.start();
         }
+        others.forEach(Daemon::awaitUp);
         await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(admin("ozone admin " + role.command() + " roles")
                                 .lines()
