@@ -11,10 +11,15 @@ import io.ozone.wire.KeyValue;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.Key;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Decides whether a key's tags were meant for its content. Policies grant by tags, and a file keeps its tags when other
  * users append to it. Only the bucket's owner can tag future content.
+ *
+ * <p>A record lists digests. Each covers a set of tags, and either one content or one owner of the bucket.
  */
 final class TagRecords {
     private TagRecords() {}
@@ -23,16 +28,30 @@ final class TagRecords {
         String record = value(key, TAGGED_FOR);
         return key.getTagsCount() > 0
                 && hasLaterContent(key)
-                && !record.equals(forContent(key, key.getTagsList()))
-                && !record.equals(forOwner(bucket, key.getTagsList()));
+                && !record.contains(forContent(key, key.getTagsList()))
+                && !record.contains(forOwner(bucket, key.getTagsList()));
     }
 
     /** The record for the tags that a user is about to set; empty = they need none. */
     static String of(Bucket bucket, Key key, List<KeyValue> tags, String user) {
+        Set<String> digests = new TreeSet<>();
         if (Directories.areIn(bucket) && user.equals(bucket.getOwner())) {
-            return forOwner(bucket, tags);
+            digests.add(forOwner(bucket, tags));
         }
-        return hasLaterContent(key) ? forContent(key, tags) : "";
+        if (hasLaterContent(key) && key.getWriter() == 0) {
+            digests.add(forContent(key, tags));
+        }
+        // The present tags stay in force until the next command replaces them.
+        Stream.of(forOwner(bucket, key.getTagsList()), forContent(key, key.getTagsList()))
+                .filter(value(key, TAGGED_FOR)::contains)
+                .forEach(digests::add);
+        return String.join(" ", digests);
+    }
+
+    /** The part of the record that also holds for a write that replaces the key; empty = none. */
+    static String ofRewrite(Bucket bucket, Key replaced) {
+        String digest = forOwner(bucket, replaced.getTagsList());
+        return value(replaced, TAGGED_FOR).contains(digest) ? digest : "";
     }
 
     private static boolean hasLaterContent(Key key) {
@@ -40,16 +59,16 @@ final class TagRecords {
     }
 
     private static String forContent(Key key, List<KeyValue> tags) {
-        return digest(tags) + " content " + key.getReopenedId();
+        return digest(tags, "content " + key.getReopenedId());
     }
 
     private static String forOwner(Bucket bucket, List<KeyValue> tags) {
-        return digest(tags) + " owner " + bucket.getOwner();
+        return digest(tags, "owner " + bucket.getOwner());
     }
 
     /** The record and the tags are two commands, so a record must fit no other tags than its own. */
-    private static String digest(List<KeyValue> tags) {
-        Hasher hasher = Hashing.sha256().newHasher();
+    private static String digest(List<KeyValue> tags, String scope) {
+        Hasher hasher = Hashing.sha256().newHasher().putInt(scope.length()).putUnencodedChars(scope);
         for (KeyValue tag : tags) {
             hasher.putInt(tag.getKey().length()).putUnencodedChars(tag.getKey());
             hasher.putInt(tag.getValue().length()).putUnencodedChars(tag.getValue());

@@ -173,7 +173,9 @@ final class StaleWrites {
     private CompletableFuture<OmReply> submit(OmCommand command, Write write, boolean inTree) {
         // A leader has applied all commands of earlier terms, so their locks protect nothing.
         long term = node.term();
-        return locks.run(namesToLock(term, write, inTree), () -> {
+        // Tags and ACLs follow their records in the log, and no other record may come between.
+        boolean exclusive = write.isExclusive() || command.hasSetKeyTags() || command.hasSetKeyMetadata();
+        return locks.run(namesToLock(term, write, exclusive, inTree), () -> {
             if (!node.isLeader() || node.term() != term) {
                 throw OzoneException.notLeader(
                         "The leader has changed", node.leaderId().orElse(null));
@@ -222,10 +224,10 @@ final class StaleWrites {
                 Since.strip(command, node.version()));
     }
 
-    private static Map<String, Boolean> namesToLock(long term, Write write, boolean inTree) {
+    private static Map<String, Boolean> namesToLock(long term, Write write, boolean exclusive, boolean inTree) {
         String prefix = term + Rows.key(write.volume, write.bucket, "");
         Map<String, Boolean> names = new HashMap<>();
-        names.put(prefix + write.key, write.isExclusive());
+        names.put(prefix + write.key, exclusive);
         if (inTree) {
             if (!write.createdName.isEmpty()) {
                 names.put(prefix + write.createdName, true);
