@@ -48,12 +48,6 @@ final class TagRecords {
         return String.join(" ", digests);
     }
 
-    /** The part of the record that also holds for a write that replaces the key; empty = none. */
-    static String ofRewrite(Bucket bucket, Key replaced) {
-        String digest = forOwner(bucket, replaced.getTagsList());
-        return value(replaced, TAGGED_FOR).contains(digest) ? digest : "";
-    }
-
     private static boolean hasLaterContent(Key key) {
         return key.getReopenedId() != 0 || !value(key, OUTDATED_TAGS).isEmpty();
     }

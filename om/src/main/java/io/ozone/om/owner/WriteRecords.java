@@ -3,7 +3,6 @@ package io.ozone.om.owner;
 import static io.ozone.common.acl.GatewayMetadata.ACL;
 import static io.ozone.common.acl.GatewayMetadata.GUEST_OF;
 import static io.ozone.common.acl.GatewayMetadata.OWNER;
-import static io.ozone.common.acl.GatewayMetadata.TAGGED_FOR;
 import static io.ozone.om.owner.ObjectOwners.value;
 import static io.ozone.om.owner.ObjectOwners.with;
 
@@ -18,7 +17,6 @@ import io.ozone.wire.KeyValue;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.CommitKeyCommand;
 import io.ozone.wire.om.CompleteMultipartUploadCommand;
-import io.ozone.wire.om.CreateKeyCommand;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.Upload;
@@ -29,8 +27,7 @@ public record WriteRecords(Reader rows, Caller caller, boolean hasAcls) {
     public OmCommand addTo(OmCommand command) {
         if (command.hasCreateKey() && command.getCreateKey().getUploadId().isEmpty()) {
             var create = command.getCreateKey().toBuilder();
-            var metadata = recorded(
-                    create.getVolume(), create.getBucket(), create.getKey(), withTagRecord(command.getCreateKey()));
+            var metadata = recorded(create.getVolume(), create.getBucket(), create.getKey(), create.getMetadataList());
             if (create.getCommit().getMetadataCount() > 0) {
                 create.setCommit(recorded(create.getCommit()));
             } else if (metadata.equals(create.getMetadataList())) {
@@ -58,19 +55,6 @@ public record WriteRecords(Reader rows, Caller caller, boolean hasAcls) {
                     .build();
         }
         return command;
-    }
-
-    private List<KeyValue> withTagRecord(CreateKeyCommand create) {
-        if (caller.getGateway() || create.getTagsCount() == 0) {
-            return create.getMetadataList();
-        }
-        String record = rows.get(OmTables.BUCKETS, Rows.bucket(create.getVolume(), create.getBucket()))
-                .flatMap(bucket -> new TreeReader(rows)
-                        .get(OmTables.KEYS, Rows.key(create.getVolume(), create.getBucket(), create.getKey()))
-                        .map(replaced -> TagRecords.ofRewrite(bucket, replaced)))
-                .orElse("");
-        return with(Key.newBuilder().addAllMetadata(create.getMetadataList()).build(), TAGGED_FOR, record)
-                .getMetadataList();
     }
 
     /** The name that a commit writes, which differs from the session's name after a rename. */

@@ -243,8 +243,6 @@ final class AuthorizationIT {
         alice.putObjectTagging(r -> r.bucket(bucket)
                 .key("file")
                 .tagging(t -> t.tagSet(Tag.builder().key("open").value("yes").build())));
-        assertThat(ozone("alice", "sh key rewrite --replication 3 s3v/" + bucket + "/file"))
-                .isZero();
         append(files);
         read(bob, bucket, "file");
     }
