@@ -17,8 +17,6 @@ import io.ozone.wire.raft.Epoch;
 import io.ozone.wire.recon.Amount;
 import io.ozone.wire.scm.ScmCommand;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +26,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Compares the schema with that of release 0.2, whose names are in {@code released/schema.txt}. */
+/** Compares the schema with the names of release 0.2, and with those that 0.3 has added. */
 class SchemaTest {
     private static final List<FileDescriptor> FILES = Stream.of(
                     OmCommand.getDescriptor(),
@@ -44,16 +42,11 @@ class SchemaTest {
             .map(Descriptor::getFile)
             .toList();
 
-    private final Set<String> released;
+    private final Set<String> released = read("schema.txt");
     /** Each name with its version, or with that of the new message that has it; 0 = none. */
     private final Map<String, Integer> current = new TreeMap<>();
 
     SchemaTest() throws IOException {
-        try (InputStream in = SchemaTest.class.getResourceAsStream("/released/schema.txt")) {
-            released = Set.copyOf(new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .toList());
-        }
         for (FileDescriptor file : FILES) {
             file.getMessageTypes().forEach(this::add);
             file.getEnumTypes().forEach(this::add);
@@ -62,6 +55,10 @@ class SchemaTest {
                             .forEach(method -> current.put(
                                     method.getFullName(), method.getOptions().getExtension(SchemaOptions.rpcSince))));
         }
+    }
+
+    private static Set<String> read(String list) throws IOException {
+        return Set.copyOf(Files.readAllLines(Path.of("src/test/resources/released", list)));
     }
 
     private void add(Descriptor message) {
@@ -105,8 +102,8 @@ class SchemaTest {
     }
 
     @Test
-    void everyReleasedNameKeepsItsNumber() {
-        assertThat(current.keySet()).containsAll(released);
+    void everyReleasedNameKeepsItsNumber() throws IOException {
+        assertThat(current.keySet()).containsAll(released).containsAll(read("schema-0.3.txt"));
     }
 
     @Test
