@@ -44,6 +44,15 @@ class NodeTest {
         return server;
     }
 
+    private static boolean makeLeader(ScmServer wanted, ScmServer... others) {
+        for (ScmServer scm : others) {
+            if (scm.node().isLeader()) {
+                scm.node().transferLeadership(wanted.node().self().id());
+            }
+        }
+        return wanted.node().isLeader();
+    }
+
     @Test
     void anUnlistedScmLeaderMakesANodeUnreadyButDoesNotHoldUpItsStart() {
         Node.Options options = new Node.Options(
@@ -66,6 +75,7 @@ class NodeTest {
                         },
                         heldUp::completeExceptionally)) {
             join(2).close();
+            await().atMost(TIMEOUT).ignoreExceptions().until(() -> makeLeader(unlisted, other));
             CompletableFuture<ScmServer> start = CompletableFuture.supplyAsync(
                     () -> node.startOnlyScm(settings(2).with("ozone.scm.nodes.cluster1", "scm1,scm2")));
             assertThat(CompletableFuture.anyOf(start, heldUp))
@@ -73,11 +83,7 @@ class NodeTest {
                     .isInstanceOf(ScmServer.class);
 
             await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> {
-                for (ScmServer scm : List.of(other, start.join())) {
-                    if (scm.node().isLeader()) {
-                        scm.node().transferLeadership(unlisted.node().self().id());
-                    }
-                }
+                makeLeader(unlisted, other, start.join());
                 assertThat(node.findObstacle().orElse("ready")).contains(HOSTS.get(0), "is not in the settings");
             });
         }
