@@ -17,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,19 +47,22 @@ public final class Reclaimer {
     }
 
     /** Runs for different volumes may overlap. */
-    public void run(Volume volume) throws IOException {
+    public void run(Volume volume) {
         pipelines.observeMembers();
         Map<String, Long> held = reclaim(volume, Map.of());
         if (!held.isEmpty()) {
             // Extents that only wait for this member's snapshot are freed now: take the snapshot and run again.
-            snapshot(held.keySet());
+            held.keySet().forEach(this::snapshot);
             reclaim(volume, held);
         }
     }
 
-    private synchronized void snapshot(Set<String> pipelineIds) throws IOException {
-        for (String pipelineId : pipelineIds) {
+    /** Ratis joins concurrent requests for the snapshot of a pipeline. One that fails holds up no other pipeline. */
+    private void snapshot(String pipelineId) {
+        try {
             pipelines.snapshot(pipelineId);
+        } catch (IOException e) {
+            LOG.warn("Pipeline {} keeps the space of its latest deletions: {}", pipelineId, e.getMessage());
         }
     }
 
@@ -160,6 +162,7 @@ public final class Reclaimer {
         int done = 0;
         long bytes = 0;
         int start = 0;
+        Container unchangeable = null;
         for (int i = 1; i <= extents.size() && done < max; i++) {
             FreeExtent last = extents.get(i - 1);
             if (i == extents.size()
@@ -169,13 +172,14 @@ public final class Reclaimer {
                     List<ReclaimRow> rows = extents.subList(start, i).stream()
                             .map(FreeExtent::row)
                             .toList();
-                    if (FreeSpace.reclaim(last.replica, rows)) {
+                    if (!last.replica.equals(unchangeable) && FreeSpace.reclaim(last.replica, rows)) {
                         done += rows.size();
                         bytes += rows.stream()
                                 .mapToLong(row -> row.getExtent().getLength())
                                 .sum();
                     }
                 } catch (IOException e) {
+                    unchangeable = last.replica;
                     LOG.warn("Container {} keeps the space of deleted blocks: {}", last.replica.id(), e.getMessage());
                 }
                 start = i;

@@ -3,6 +3,9 @@ package io.ozone.datanode.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.google.protobuf.ByteString;
 import io.ozone.datanode.background.Reclaimer;
 import io.ozone.datanode.container.BlockChanges;
@@ -26,10 +29,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** Only a hole turns the random bytes of these blocks into zeros. */
 class ReclaimerTest extends OneMemberPipeline {
@@ -244,6 +249,32 @@ class ReclaimerTest extends OneMemberPipeline {
         }
 
         assertThat(run.get()).isLessThan(LARGE / PAGE);
+    }
+
+    @Test
+    void aFileThatCannotBeChangedIsReportedOnceAndFreedLater() throws IOException {
+        write(LARGE + 1);
+        deleteWithoutFlush(LARGE);
+        deleteWithoutFlush(LARGE + 1);
+        pipelines.snapshot(id);
+        Path away = Files.move(dataFile, directory.resolve("away"));
+        ListAppender<ILoggingEvent> events = new ListAppender<>();
+        events.list = new CopyOnWriteArrayList<>();
+        events.start();
+        Logger logger = (Logger) LoggerFactory.getLogger(Reclaimer.class);
+        logger.addAppender(events);
+        try {
+            reclaim(container().volume());
+        } finally {
+            logger.detachAppender(events);
+        }
+        assertThat(events.list)
+                .filteredOn(event -> event.getFormattedMessage().contains(dataFile.toString()))
+                .hasSize(1);
+
+        Files.move(away, dataFile);
+        reclaim(container().volume());
+        assertThat(pagesWithData()).isLessThan(LARGE / PAGE);
     }
 
     private void deleteWithoutFlush(long length) {
