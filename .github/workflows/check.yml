@@ -14,18 +14,11 @@ jobs:
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME_17_X64" .ci/run
   release:
     if: github.event_name == 'schedule'
-    runs-on: ubuntu-24.04
-    # A job may take six hours.
-    strategy:
-      fail-fast: false
-      matrix:
-        part: ["ci --only 'package/*' --only 'trial/*'", "'seeds/*'", "'fault/*'", "'soak/*'"]
+    runs-on: self-hosted
+    timeout-minutes: 1380
     steps:
       - {uses: actions/checkout@v4, with: {fetch-depth: 0}}
-      - run: sudo apt-get update && sudo apt-get install -y mmdebstrap debian-archive-keyring
-      - run: >-
-          sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME_17_X64" dist/release --jdk "$JAVA_HOME_25_X64"
-          --output /mnt/release --skip trial/chart --only ${{ matrix.part }}
-      - if: failure()
+      - run: dist/release --jdk "$JDK_25" --output "$RUNNER_TEMP/release"
+      - if: always()
         uses: actions/upload-artifact@v4
-        with: {name: 'logs-${{ strategy.job-index }}', path: /mnt/release/steps}
+        with: {name: logs, path: '${{ runner.temp }}/release/steps'}
