@@ -19,6 +19,7 @@ import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.Volumes;
 import io.ozone.raft.ClosingWatch;
 import io.ozone.raft.DurableReplies;
+import io.ozone.raft.EventLoops;
 import io.ozone.raft.PeerAddresses;
 import io.ozone.server.ServerSettings;
 import io.ozone.wire.Datanode;
@@ -572,7 +573,8 @@ public final class Pipelines implements AutoCloseable {
         ClosingWatch watch = new ClosingWatch(stateMachines.keySet().stream()
                 .flatMap(id -> division(id).stream())
                 .toList());
-        try (watch) {
+        try (watch;
+                EventLoops loops = new EventLoops(server)) {
             server.close();
         } catch (IOException e) {
             LOG.warn("The Raft server did not stop cleanly", e);
