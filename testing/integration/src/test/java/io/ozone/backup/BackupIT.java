@@ -108,6 +108,7 @@ final class BackupIT {
             builder.set(more[i], more[i + 1]);
         }
         cluster = builder.start();
+        cluster.awaitWritable(TIMEOUT);
         settings = cluster.clientSettings();
         archive = new Archive(new DirectoryDestination(directory.resolve("backup")), KEY);
         client = cluster.client();
