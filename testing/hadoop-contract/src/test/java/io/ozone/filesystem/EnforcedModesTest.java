@@ -21,6 +21,7 @@ import io.ozone.wire.om.BucketLayout;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Map;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FSDataOutputStream;
@@ -62,6 +63,7 @@ class EnforcedModesTest {
                 .set("ozone.acl.enabled", "true")
                 .set("hadoop.user.group.static.mapping.overrides", "alice=staff;bob=staff")
                 .start();
+        cluster.awaitWritable(Duration.ofMinutes(1));
         admin = cluster.client();
         admin.createVolume("volume", VolumeOptions.DEFAULT);
         admin.createBucket("volume", "bucket", BucketOptions.DEFAULT.withLayout(BucketLayout.FILE_SYSTEM_OPTIMIZED));

@@ -24,6 +24,7 @@ import io.ozone.wire.scm.ScmDatanodesGrpc;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -54,6 +55,7 @@ final class FinalizationIT {
             ReconClient recon = new ReconClient(cluster.address("recon.http"));
             client.createVolume("volume", VolumeOptions.DEFAULT);
             client.createBucket("volume", "bucket", BucketOptions.DEFAULT);
+            cluster.awaitWritable(Duration.ofMinutes(1));
             client.bucket("volume", "bucket").put("key", ByteString.copyFromUtf8("value"), PutOptions.DEFAULT);
             assertThat(uploadId(client)).hasSize(17);
             assertThat(layouts()).containsExactly("1", "0", "1");
