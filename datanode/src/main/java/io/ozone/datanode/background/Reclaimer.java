@@ -14,9 +14,11 @@ import io.ozone.wire.datanode.ReclaimRow;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -162,7 +164,7 @@ public final class Reclaimer {
         int done = 0;
         long bytes = 0;
         int start = 0;
-        Container unchangeable = null;
+        Set<Long> reported = new HashSet<>();
         for (int i = 1; i <= extents.size() && done < max; i++) {
             FreeExtent last = extents.get(i - 1);
             if (i == extents.size()
@@ -172,15 +174,19 @@ public final class Reclaimer {
                     List<ReclaimRow> rows = extents.subList(start, i).stream()
                             .map(FreeExtent::row)
                             .toList();
-                    if (!last.replica.equals(unchangeable) && FreeSpace.reclaim(last.replica, rows)) {
+                    if (FreeSpace.reclaim(last.replica, rows)) {
                         done += rows.size();
                         bytes += rows.stream()
                                 .mapToLong(row -> row.getExtent().getLength())
                                 .sum();
                     }
                 } catch (IOException e) {
-                    unchangeable = last.replica;
-                    LOG.warn("Container {} keeps the space of deleted blocks: {}", last.replica.id(), e.getMessage());
+                    if (reported.add(last.replica.id())) {
+                        LOG.warn(
+                                "Container {} keeps the space of deleted blocks: {}",
+                                last.replica.id(),
+                                e.getMessage());
+                    }
                 }
                 start = i;
             }
