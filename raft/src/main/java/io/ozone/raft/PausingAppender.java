@@ -62,6 +62,12 @@ public class PausingAppender extends GrpcLogAppender {
         return sendsOnlyHeartbeats() ? getHeartbeatWaitTimeMs() <= 0 : super.shouldSendAppendEntries();
     }
 
+    /** Without an open call Ratis would not wait at all, although it opens one only when it has something to send. */
+    @Override
+    public long getWaitTimeMs() {
+        return hasAppendEntries() ? super.getWaitTimeMs() : getHeartbeatWaitTimeMs();
+    }
+
     /**
      * A follower that was restored from a backup lacks entries that it has confirmed, and Ratis would go on offering it
      * only later ones. So the confirmation is withdrawn. One refusal is not enough for that, because it may be older

@@ -8,10 +8,17 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.util.Timestamp;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,6 +97,36 @@ class PausingAppenderTest {
 
             assertCatchesUpTwice(group, "p1");
         }
+    }
+
+    @Test
+    void anIdleLeaderWaitsBetweenItsCallsOfADeadFollower() {
+        try (TestGroup group = TestGroup.started(root, 3)) {
+            group.ask("put key 1");
+            group.awaitSameRows();
+            String dead = group.follower();
+            LogAppender appender = appender(group.leader(), dead);
+            group.kill(dead);
+
+            Set<Timestamp> calls = ConcurrentHashMap.newKeySet();
+            await().until(() -> {
+                calls.add(appender.getFollower().getLastRpcSendTime());
+                return calls.size() > 5 || !appender.isRunning();
+            });
+
+            // Each turn of the appender's loop takes an id.
+            assertThat(appender.getCallId()).isLessThan(2_000);
+        }
+    }
+
+    private static LogAppender appender(RaftNode<?, ?> leader, String follower) {
+        Object role =
+                RatisInternals.call(RatisInternals.method("server.impl.RaftServerImpl", "getRole"), leader.division());
+        Object state =
+                RatisInternals.call(RatisInternals.method("server.impl.RoleInfo", "getLeaderStateNonNull"), role);
+        Method find = RatisInternals.method("server.impl.LeaderStateImpl", "getLogAppender", RaftPeerId.class);
+        return (LogAppender)
+                ((Optional<?>) RatisInternals.call(find, state, RaftPeerId.valueOf(follower))).orElseThrow();
     }
 
     /** The stopped member catches up, returns to its present files, and catches up again. */
