@@ -50,7 +50,8 @@ public final class RenewableKeys extends X509ExtendedKeyManager {
             throw new GeneralSecurityException("it needs the certificate, those of its issuers, and the private key");
         }
         try {
-            KeyStore store = KeyStore.getInstance("PKCS12");
+            // The store is never written. PKCS12 would derive a key from the empty password twice, in 10,000 rounds.
+            KeyStore store = KeyStore.getInstance("JKS");
             store.load(null, null);
             store.setKeyEntry(ALIAS, pem.key(), new char[0], pem.certificates().toArray(X509Certificate[]::new));
             return of(store, new char[0]);
