@@ -98,13 +98,15 @@
     <!-- The counterpart of -DskipITs. -->
     <skipTests>false</skipTests>
     <skipUnitTests>${skipTests}</skipUnitTests>
-    <!-- Only the checks that can fail the build. Error Prone's warnings take most of its time; -Pfull reports them. -->
-    <errorprone.warnings>-XepDisableAllWarnings</errorprone.warnings>
+    <!-- Error Prone triples the time of compiling, so only -Pfull replaces this argument, which changes nothing. -->
+    <errorprone>-g</errorprone>
     <!-- Most tests end before the optimizing compiler pays for its time. The soak uses it. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
-    <test.jvm.args>${test.compiler} -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -Xmx1536m -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target</test.jvm.args>
+    <!-- Without that compiler the cache for machine code would have 48 MB, which a whole cluster overflows. -->
+    <shared.jvm.args>${test.compiler} -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -Djava.util.concurrent.ForkJoinPool.common.parallelism=2</shared.jvm.args>
+    <test.jvm.args>${shared.jvm.args} -XX:+UseParallelGC -Xmx1536m -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target</test.jvm.args>
     <!-- Complete clusters and their load generators share this heap. The compiler inlines as little as in a daemon. -->
-    <cluster.jvm.args>${test.compiler} -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -Xmx2g -XX:+ExitOnOutOfMemoryError -XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=800</cluster.jvm.args>
+    <cluster.jvm.args>${shared.jvm.args} -Xmx2g -XX:+ExitOnOutOfMemoryError -XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=800</cluster.jvm.args>
   </properties>
 
   <dependencyManagement>
@@ -299,7 +301,7 @@
               <compilerArgs combine.children="append">
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne ${errorprone.warnings} -Xep:StringConcatToTextBlock:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.*</arg>
+                <arg>${errorprone}</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
@@ -323,6 +325,7 @@
       <!-- Both tiers. -->
       <id>full</id>
       <properties>
+        <errorprone>-Xplugin:ErrorProne ${errorprone.warnings} -Xep:StringConcatToTextBlock:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.*</errorprone>
         <errorprone.warnings/>
         <it.groups/>
         <test.excluded.groups>soak</test.excluded.groups>

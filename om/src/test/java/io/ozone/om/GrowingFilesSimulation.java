@@ -41,6 +41,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -49,6 +50,7 @@ import org.junit.jupiter.api.Test;
  * <p>No freed id ever covers a segment of a file. After the last session, every segment that a datanode may store
  * belongs to a file or is freed. {@code -Dom.simulation.seeds} and {@code -Dom.simulation.first} choose the seeds.
  */
+@Tag("slow")
 class GrowingFilesSimulation {
     private static final long FIRST = Long.getLong("om.simulation.first", 1);
     private static final long SEEDS = Long.getLong("om.simulation.seeds", 100);

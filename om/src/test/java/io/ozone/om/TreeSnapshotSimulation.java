@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
  * and checks the {@link SnapshotModel}. {@code -Dom.simulation.seeds} and {@code -Dom.simulation.first} choose the
  * seeds.
  */
+@Tag("slow")
 class TreeSnapshotSimulation {
     private static final long FIRST = Long.getLong("om.simulation.first", 1);
     private static final long SEEDS = Long.getLong("om.simulation.seeds", 40);

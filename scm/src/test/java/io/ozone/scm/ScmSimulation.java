@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * are healthy, everything that was begun must be completed, and every container has its copies on two racks, without
  * deleted blocks.
  */
+@Tag("slow")
 class ScmSimulation {
     private static final int STEPS = 600;
     private static final int DATANODES = 5;

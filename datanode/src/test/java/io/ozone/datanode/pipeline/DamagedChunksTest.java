@@ -22,11 +22,13 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The other replicas may be damaged in a later block, which then depends on this replica. */
+@Tag("slow")
 class DamagedChunksTest extends OneMemberPipeline {
     private static final BlockId OTHER =
             block(SMALL).toBuilder().setContainerId(2).build();

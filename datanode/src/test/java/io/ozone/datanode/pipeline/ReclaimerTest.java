@@ -33,10 +33,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** Only a hole turns the random bytes of these blocks into zeros. */
+@Tag("slow")
 class ReclaimerTest extends OneMemberPipeline {
     private static final int PAGE = 4096;
 

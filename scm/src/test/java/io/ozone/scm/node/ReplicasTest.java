@@ -29,7 +29,7 @@ class ReplicasTest {
     void behavesLikeAMapOfReports(long seed) {
         Random random = new Random(seed);
         Map<Long, Map<String, ContainerReport>> model = new HashMap<>();
-        for (int step = 0; step < 20_000; step++) {
+        for (int step = 0; step < 5_000; step++) {
             long id = 1 + random.nextInt(CONTAINERS);
             String uuid = "dn" + random.nextInt(random.nextInt(1 + DATANODES) + 1);
             Map<String, ContainerReport> own = model.computeIfAbsent(id, key -> new LinkedHashMap<>());

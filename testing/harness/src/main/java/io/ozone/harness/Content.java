@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-import java.util.Random;
+import java.util.SplittableRandom;
 
 /** Bytes that follow from a seed, so that what was written need not be kept to be checked. */
 public final class Content {
@@ -13,7 +13,7 @@ public final class Content {
 
     public static byte[] of(long seed, int length) {
         byte[] bytes = new byte[length];
-        new Random(seed).nextBytes(bytes);
+        new SplittableRandom(seed).nextBytes(bytes);
         return bytes;
     }
 

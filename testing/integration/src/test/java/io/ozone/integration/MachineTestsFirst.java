@@ -9,8 +9,8 @@ import org.junit.jupiter.api.ClassOrdererContext;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Starts with the classes that lock {@link ProcessCluster#MACHINE}. They run one after another and take longest, so
- * one worker runs them without a gap while the other classes run beside them.
+ * Starts with the classes that have a lock, such as {@link ProcessCluster#MACHINE}. Those of one lock run one after
+ * another and take longest, so a worker runs them without a gap while the other classes run beside them.
  */
 public final class MachineTestsFirst implements ClassOrderer {
     @Override

@@ -18,6 +18,7 @@ import io.ozone.harness.cluster.Shape;
 import io.ozone.harness.cluster.StoredKeys;
 import io.ozone.harness.network.LoopbackNetwork;
 import io.ozone.harness.network.NamespaceNetwork;
+import io.ozone.harness.network.Network;
 import io.ozone.harness.process.JavaCommand;
 import io.ozone.wire.Datanode;
 import java.io.IOException;
@@ -47,6 +48,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Tag("soak")
 @ResourceLock(ProcessCluster.MACHINE)
+@ResourceLock(Network.INTERFACES)
 final class HaFiguresIT {
     private static final int KILLS = Integer.getInteger("figures.kills", 10);
     private static final List<Role> LEADERS = Arrays.stream(

@@ -8,6 +8,7 @@ import io.ozone.harness.cluster.NamedHosts.NamedHost;
 import io.ozone.harness.cluster.ProcessCluster;
 import io.ozone.harness.load.S3Load;
 import io.ozone.harness.network.NamespaceNetwork;
+import io.ozone.harness.network.Network;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /** How long three new nodes of the built distribution take to their first PUT, and their memory when idle. */
 @Tag("soak")
 @ResourceLock(ProcessCluster.MACHINE)
+@ResourceLock(Network.INTERFACES)
 final class NodeFiguresIT {
     private static final Path OZONE = Repository.resolve("dist/target/ozone/bin/ozone");
     private static final Duration APART = Duration.ofSeconds(Integer.getInteger("figures.apart", 5));

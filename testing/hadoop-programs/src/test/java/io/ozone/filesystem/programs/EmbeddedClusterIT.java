@@ -9,10 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The same programs on a cluster in one process, as {@code ozone local} starts it. */
+@Tag("soak")
 class EmbeddedClusterIT {
     private static final String ROWS = "20000";
 

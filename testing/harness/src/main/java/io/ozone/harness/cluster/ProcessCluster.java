@@ -27,7 +27,10 @@ import java.util.stream.Stream;
  * site file, {@code --init} or {@code --bootstrap}, and the standard ports.
  */
 public final class ProcessCluster implements AutoCloseable {
-    /** Tests with a dozen processes take turns: together they would measure the machine. */
+    /**
+     * Tests that keep all processors busy take turns, with this lock or with {@link Network#INTERFACES}. So at most two
+     * of them run at once. More would starve each other's elections.
+     */
     public static final String MACHINE = "the processors of the machine";
 
     private final Network network;

@@ -1,5 +1,6 @@
 package io.ozone.harness.load;
 
+import io.ozone.harness.Content;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Random;
@@ -22,9 +23,7 @@ public final class Payload {
     private Payload() {}
 
     public static byte[] of(long write) {
-        Random random = new Random(write);
-        byte[] bytes = new byte[LENGTHS[random.nextInt(LENGTHS.length)]];
-        random.nextBytes(bytes);
+        byte[] bytes = Content.of(write, LENGTHS[new Random(write).nextInt(LENGTHS.length)]);
         if (bytes.length >= HEAD) {
             ByteBuffer.wrap(bytes).putLong(write).putInt(bytes.length);
         }

@@ -4,6 +4,9 @@ import java.util.List;
 
 /** What connects the hosts of a {@code ProcessCluster}. Hosts are known by their names. */
 public interface Network extends AutoCloseable {
+    /** The lock of tests that add and remove network interfaces, and of tests that such changes would disturb. */
+    String INTERFACES = "the network interfaces of the machine";
+
     /** Connects one more host. @return its address, which this JVM reaches, too */
     String connect(String host);
 

@@ -17,6 +17,7 @@ import io.ozone.harness.cluster.Role;
 import io.ozone.harness.cluster.Shape;
 import io.ozone.harness.network.LoopbackNetwork;
 import io.ozone.harness.network.NamespaceNetwork;
+import io.ozone.harness.network.Network;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
 import io.ozone.om.state.OmTables;
@@ -48,7 +49,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** OMs and SCMs that get the leader's checkpoint, while what sends it or gets it is killed or cut off. */
 @Timeout(600)
-@ResourceLock(ProcessCluster.MACHINE)
+@ResourceLock(Network.INTERFACES)
 final class CatchUpIT {
     private static final long SEED = 11;
     private static final int CLIENTS = 6;

@@ -1,6 +1,5 @@
 package io.ozone.integration.ha;
 
-import io.ozone.harness.cluster.ProcessCluster;
 import io.ozone.harness.network.LoopbackNetwork;
 import io.ozone.harness.network.NamespaceNetwork;
 import io.ozone.harness.network.Network;
@@ -13,7 +12,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** A short proof with a fixed seed, for every build; {@link HaProofSoakIT} is the long one. */
 @Timeout(600)
-@ResourceLock(ProcessCluster.MACHINE)
+@ResourceLock(Network.INTERFACES)
 final class HaProofIT {
     /** Kills the SCM and loses the OM that lead, pauses the OM that leads, and cuts hosts off. */
     private static final long SEED = 525;

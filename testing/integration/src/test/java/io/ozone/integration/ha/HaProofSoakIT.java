@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("soak")
 @ResourceLock(ProcessCluster.MACHINE)
+@ResourceLock(Network.INTERFACES)
 final class HaProofSoakIT {
     static LongStream seeds() {
         long first = Long.getLong("proof.seed", 1);

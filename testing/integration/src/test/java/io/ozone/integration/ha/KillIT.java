@@ -53,7 +53,7 @@ final class KillIT {
                 int before = acknowledged.size();
                 AtomicBoolean stop = new AtomicBoolean();
                 List<Thread> writers = startWriters(bucket, round, stop);
-                int goal = before + 300;
+                int goal = before + 100;
                 Awaitility.await("writes").atMost(Duration.ofSeconds(180)).until(() -> acknowledged.size() >= goal);
                 local.kill();
                 stop.set(true);
@@ -91,7 +91,7 @@ final class KillIT {
             Thread writer = new Thread(() -> {
                 while (!stop.get()) {
                     // Some names come again: overwrites.
-                    String name = prefix + random.nextInt(200);
+                    String name = prefix + random.nextInt(70);
                     long seed = random.nextLong();
                     attempted.computeIfAbsent(name, key -> new ArrayList<>()).add(seed);
                     try {

@@ -13,6 +13,7 @@ import io.ozone.harness.cluster.ProcessCluster;
 import io.ozone.harness.cluster.Role;
 import io.ozone.harness.cluster.Shape;
 import io.ozone.harness.network.NamespaceNetwork;
+import io.ozone.harness.network.Network;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Tag("soak")
 @Timeout(600)
 @ResourceLock(ProcessCluster.MACHINE)
+@ResourceLock(Network.INTERFACES)
 final class ProcessClusterIT {
     @TempDir
     Path directory;

@@ -7,8 +7,8 @@ import io.ozone.client.OzoneClient;
 import io.ozone.cluster.EmbeddedCluster;
 import io.ozone.harness.cluster.NamedHosts;
 import io.ozone.harness.cluster.NamedHosts.NamedHost;
-import io.ozone.harness.cluster.ProcessCluster;
 import io.ozone.harness.network.NamespaceNetwork;
+import io.ozone.harness.network.Network;
 import io.ozone.harness.process.JavaCommand;
 import java.net.URI;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 
 /** The examples of "Test an application" in local-cluster.md. The first request must succeed without a retry. */
 @Timeout(600)
-@ResourceLock(ProcessCluster.MACHINE)
+@ResourceLock(Network.INTERFACES)
 final class ApplicationTestsIT {
     @TempDir
     Path directory;

@@ -29,7 +29,7 @@ import org.openqa.selenium.logging.LogType;
 /**
  * A headless Chromium, found on the path with its driver.
  *
- * <p>Its test must lock {@code ProcessCluster.MACHINE}. Other tests with that lock add and remove network interfaces,
+ * <p>Its test must lock {@code Network.INTERFACES}. Other tests with that lock add and remove network interfaces,
  * and Chromium then cancels its requests, even those to the loopback address.
  */
 final class Browser implements AutoCloseable {

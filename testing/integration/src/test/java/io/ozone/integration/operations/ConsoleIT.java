@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ozone.client.BucketChange;
 import io.ozone.client.BucketInfo;
 import io.ozone.common.erasure.Schemes;
-import io.ozone.harness.cluster.ProcessCluster;
+import io.ozone.harness.network.Network;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -44,7 +44,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** The console in Chromium, checked through S3. Pictures of all pages stay in {@code target/proof/console}. */
 @Timeout(600)
-@ResourceLock(ProcessCluster.MACHINE)
+@ResourceLock(Network.INTERFACES)
 final class ConsoleIT {
     private static final String ODD_NAME = "<img src=x onerror=alert(1)> #1&a=100%?+.html";
     private static final String PAGE = "<script>window.stolen = true</script>";

@@ -3,6 +3,7 @@ package io.ozone.integration.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.harness.cluster.ProcessCluster;
+import io.ozone.harness.network.Network;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Tag("soak")
 @Timeout(1200)
 @ResourceLock(ProcessCluster.MACHINE)
+@ResourceLock(Network.INTERFACES)
 final class ConsoleUploadSoakIT {
     private static final int MEGABYTES = 1024;
 

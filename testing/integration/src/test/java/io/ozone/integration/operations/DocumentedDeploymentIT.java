@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.ozone.common.kerberos.Kdc;
 import io.ozone.harness.cluster.Machine;
 import io.ozone.harness.cluster.Machines;
-import io.ozone.harness.cluster.ProcessCluster;
 import io.ozone.harness.network.NamespaceNetwork;
+import io.ozone.harness.network.Network;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * guide must get a cluster.
  */
 @Timeout(1200)
-@ResourceLock(ProcessCluster.MACHINE)
+@ResourceLock(Network.INTERFACES)
 final class DocumentedDeploymentIT {
     private static final List<String> MASTERS = List.of("ozom-1", "ozom-2", "ozom-3");
     private static final List<String> WORKERS = List.of("ozdn-1", "ozdn-2", "ozdn-3");

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ozone.harness.cluster.NamedHosts;
 import io.ozone.harness.cluster.NamedHosts.NamedHost;
-import io.ozone.harness.cluster.ProcessCluster;
 import io.ozone.harness.load.S3Load;
 import io.ozone.harness.network.NamespaceNetwork;
+import io.ozone.harness.network.Network;
 import io.ozone.harness.process.Distribution;
 import io.ozone.harness.process.JavaCommand;
 import java.io.IOException;
@@ -34,7 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Clusters of {@code ozone node}, on hosts that find each other by name. */
 @Timeout(900)
-@ResourceLock(ProcessCluster.MACHINE)
+@ResourceLock(Network.INTERFACES)
 final class NodeIT {
     private static final int NODE_PORT = 9854;
     private static final String SECRET = "4b8e1f60c92d7a35e0f4b61d8c27a9e3";

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ozone.harness.cluster.Machines;
-import io.ozone.harness.cluster.ProcessCluster;
 import io.ozone.harness.network.NamespaceNetwork;
+import io.ozone.harness.network.Network;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * three, hand over, replace a dead node, take a member away, look into a log.
  */
 @Timeout(1200)
-@ResourceLock(ProcessCluster.MACHINE)
+@ResourceLock(Network.INTERFACES)
 final class OperationsGuideIT {
     private static final List<String> HOSTS = List.of("host1", "host2", "host3");
     private static final Duration TIMEOUT = Duration.ofSeconds(90);

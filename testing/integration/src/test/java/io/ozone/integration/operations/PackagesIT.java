@@ -9,6 +9,7 @@ import io.ozone.harness.cluster.NamedHosts.NamedHost;
 import io.ozone.harness.cluster.ProcessCluster;
 import io.ozone.harness.load.S3Load;
 import io.ozone.harness.network.NamespaceNetwork;
+import io.ozone.harness.network.Network;
 import io.ozone.harness.process.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,6 +37,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 @Tag("soak")
 @Timeout(1200)
 @ResourceLock(ProcessCluster.MACHINE)
+@ResourceLock(Network.INTERFACES)
 final class PackagesIT {
     private static final Path HOME = Repository.resolve("dist/target/ozone");
     private static final Path SOURCES = Repository.resolve("dist/src/main");

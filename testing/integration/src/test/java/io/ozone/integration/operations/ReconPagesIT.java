@@ -17,6 +17,7 @@ import io.ozone.harness.cluster.ProcessCluster;
 import io.ozone.harness.cluster.ReconClient;
 import io.ozone.harness.cluster.Role;
 import io.ozone.harness.cluster.Shape;
+import io.ozone.harness.network.Network;
 import io.ozone.integration.blocks.BlockNemesis;
 import io.ozone.recon.watch.CapacityHistory;
 import io.ozone.wire.Replication;
@@ -47,7 +48,7 @@ import tools.jackson.databind.json.JsonMapper;
  * An operator is paged, and opens Recon in a browser. Pictures of all pages stay in {@code target/proof/recon}.
  */
 @Timeout(900)
-@ResourceLock(ProcessCluster.MACHINE)
+@ResourceLock(Network.INTERFACES)
 final class ReconPagesIT {
     private static final String RAISE_QUOTA = "sh bucket setquota /sales/reports --space-quota 6.0MB";
     private static final String ODD_NAME = "<img src=x onerror=alert(1)> 数据 #1&a=100%?";

@@ -30,7 +30,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * The smallest cluster on hosts that lack something: a disk that can be written, space on it, a free port, the end of a
@@ -38,7 +37,6 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  */
 @Timeout(600)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ResourceLock(ProcessCluster.MACHINE)
 final class ScarceHostIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     /** More than the room for a few segments of OM's log that a full disk may still have. */

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
-import io.ozone.harness.cluster.ProcessCluster;
+import io.ozone.harness.network.Network;
 import io.ozone.s3.MemoryGateway;
 import io.ozone.s3.MemoryObjectStore;
 import io.ozone.s3.S3Gateway;
@@ -42,7 +42,7 @@ import software.amazon.awssdk.services.sts.model.InvalidIdentityTokenException;
 
 /** A person signs in to the console through a real OpenID Connect server, and a program uses that server's tokens. */
 @Timeout(300)
-@ResourceLock(ProcessCluster.MACHINE)
+@ResourceLock(Network.INTERFACES)
 final class SingleSignOnIT {
     private static final String TRUST = """
             {"Version": "2012-10-17", "Statement": [{

@@ -110,7 +110,7 @@ class SourceRulesTest {
         assertThat(matching("src/test", users))
                 .filteredOn(file -> file.toString().endsWith("IT.java"))
                 .isNotEmpty()
-                .allMatch(file -> read(file).contains("@ResourceLock(ProcessCluster.MACHINE)"));
+                .allMatch(file -> read(file).contains("@ResourceLock(Network.INTERFACES)"));
     }
 
     /** In Turkish the lower case of I has no dot, and in Arabic 12 is written with other digits. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.cli.OzoneCommand;
 import io.ozone.cli.Terminal;
+import io.ozone.harness.cluster.ProcessCluster;
 import io.ozone.harness.process.LocalProcess;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
@@ -17,11 +18,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * More bytes through S3 than the process has heap (1 GB), at once and in one piece; each is compared when it is read.
  */
 @Timeout(600)
+@ResourceLock(ProcessCluster.MACHINE)
 final class LargeObjectsIT {
     @TempDir
     static Path directory;
