@@ -27,8 +27,8 @@ final class SettingNames {
         List<Setting<?>> own = Stream.<Collection<Setting<?>>>of(ClientSettings.ALL, CliSettings.ALL)
                 .<Setting<?>>flatMap(Collection::stream)
                 .toList();
-        List<String> unknown = UnknownNames.warnings(settings, own);
-        if (!unknown.isEmpty()) {
+        List<String> unknown = List.of();
+        if (UnknownNames.areGiven(settings, own)) {
             // Reading the file takes time, so only when a name is unknown to the client.
             unknown = documented()
                     .map(defaults -> Stream.concat(defaults.given().keySet().stream(), defaults.empty().stream())

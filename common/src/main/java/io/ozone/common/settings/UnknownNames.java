@@ -5,13 +5,13 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Finds names in the settings that are unknown, with the most similar known name, and names that have no effect. */
 public final class UnknownNames {
@@ -26,20 +26,31 @@ public final class UnknownNames {
      * known. So is a name that has another word in place of {@code NAME} in a declared one.
      */
     public static List<String> warnings(Settings settings, Collection<? extends Setting<?>> declared) {
-        Set<String> known = new HashSet<>(names());
-        known.addAll(names(declared));
-        List<String> warnings = new ArrayList<>();
-        for (String name : settings.given().keySet()) {
-            if (PREFIXES.stream().noneMatch(name::startsWith)
-                    || isKnown(name, known)
-                    || declared.stream().anyMatch(setting -> setting.isNamed(name))) {
-                continue;
-            }
-            Optional<String> nearest = nearest(name, known);
-            warnings.add("Unknown setting " + name
-                    + nearest.map(near -> "; did you mean " + near + "?").orElse(""));
-        }
-        return warnings;
+        Set<String> known = known(declared);
+        return unknown(settings, declared, known)
+                .map(name -> "Unknown setting " + name
+                        + nearest(name, known)
+                                .map(near -> "; did you mean " + near + "?")
+                                .orElse(""))
+                .toList();
+    }
+
+    /** Whether there would be {@link #warnings}. It saves their costly search for similar names. */
+    public static boolean areGiven(Settings settings, Collection<? extends Setting<?>> declared) {
+        return unknown(settings, declared, known(declared)).findAny().isPresent();
+    }
+
+    private static Stream<String> unknown(
+            Settings settings, Collection<? extends Setting<?>> declared, Set<String> known) {
+        return settings.given().keySet().stream()
+                .filter(name -> PREFIXES.stream().anyMatch(name::startsWith) && !isKnown(name, known))
+                .filter(name -> declared.stream().noneMatch(setting -> setting.isNamed(name)));
+    }
+
+    private static Set<String> known(Collection<? extends Setting<?>> declared) {
+        Set<String> known = names(declared);
+        known.addAll(names());
+        return known;
     }
 
     /**
