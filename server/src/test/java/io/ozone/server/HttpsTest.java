@@ -88,6 +88,17 @@ class HttpsTest {
                 .hasMessageContaining(file + ": ");
     }
 
+    @Test
+    void aChainWithAWrongIssuerIsRefused() throws Exception {
+        Path stranger = directory.resolve("stranger");
+        make(stranger, "EC");
+        Files.writeString(
+                file, pem(file) + block("CERTIFICATE", certificate(stranger).getEncoded()));
+
+        assertThatThrownBy(() -> console(HttpPolicy.HTTPS_ONLY).close())
+                .hasMessageContaining("must be followed by that of its issuer CN=localhost,O=RSA");
+    }
+
     private HttpConsole console(HttpPolicy policy) {
         Settings settings = Settings.of(Map.of(
                 "ozone.http.policy", policy.name(),
@@ -117,7 +128,7 @@ class HttpsTest {
     /** Makes a key store with a key and a certificate that it has signed itself. */
     private static void make(Path store, String kind) throws IOException, InterruptedException {
         String command = Path.of(System.getProperty("java.home"), "bin", "keytool")
-                + " -genkeypair -alias %s -keyalg %s -dname CN=localhost -ext san=ip:127.0.0.1 -storepass %s -keystore "
+                + " -genkeypair -alias %s -keyalg %s -dname CN=localhost,O=%<s -ext san=ip:127.0.0.1 -storepass %s -keystore "
                         .formatted(ALIAS, kind, PASSWORD)
                 + store;
         Process keytool = new ProcessBuilder(command.split(" "))

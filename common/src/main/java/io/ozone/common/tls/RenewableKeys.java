@@ -8,10 +8,12 @@ import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Supplier;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
+import javax.security.auth.x500.X500Principal;
 
 /**
  * Private keys with certificates that are replaced while a process runs. New connections get the newest ones; a
@@ -49,6 +51,7 @@ public final class RenewableKeys extends X509ExtendedKeyManager {
         if (pem.key() == null || pem.certificates().isEmpty()) {
             throw new GeneralSecurityException("it needs the certificate, those of its issuers, and the private key");
         }
+        requireChain(pem.certificates());
         try {
             // The store is never written. PKCS12 would derive a key from the empty password twice, in 10,000 rounds.
             KeyStore store = KeyStore.getInstance("JKS");
@@ -57,6 +60,16 @@ public final class RenewableKeys extends X509ExtendedKeyManager {
             return of(store, new char[0]);
         } catch (IOException e) {
             throw new IllegalStateException("an empty key store can be made", e);
+        }
+    }
+
+    private static void requireChain(List<X509Certificate> certificates) throws GeneralSecurityException {
+        for (int i = 1; i < certificates.size(); i++) {
+            X500Principal issuer = certificates.get(i - 1).getIssuerX500Principal();
+            if (!issuer.equals(certificates.get(i).getSubjectX500Principal())) {
+                throw new GeneralSecurityException(
+                        "certificate " + i + " must be followed by that of its issuer " + issuer.getName());
+            }
         }
     }
 
