@@ -15,6 +15,7 @@ import software.amazon.awssdk.services.s3.model.ChecksumType;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.CopyObjectRequest;
 import software.amazon.awssdk.services.s3.model.CopyObjectResponse;
+import software.amazon.awssdk.services.s3.model.CopyObjectResult;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.MetadataDirective;
 import software.amazon.awssdk.services.s3.model.StorageClass;
@@ -60,7 +61,8 @@ final class CopyObjectIT extends Conformance {
         assertThat(get("copy")).isEqualTo("content");
         assertThat(headOfCopy().contentType()).isEqualTo("text/plain");
         assertThat(headOfCopy().cacheControl()).isEqualTo("no-store");
-        assertThat(headOfCopy().metadata()).containsEntry("colour", "green");
+        assertThat(headOfCopy().metadata()).isEqualTo(Map.of("colour", "green"));
+        assertThat(headOfCopy().eTag()).isEqualTo(etag("content"));
         assertThat(s3.getObjectTagging(r -> r.bucket(bucket).key("copy")).tagSet())
                 .containsExactly(Tag.builder().key("a").value("1").build());
     }
@@ -135,6 +137,50 @@ final class CopyObjectIT extends Conformance {
                 400,
                 "InvalidRequest",
                 () -> copy(r -> r.destinationKey("source").metadata(Map.of("a", "b"))));
+    }
+
+    @Test
+    void anyChangeAllowsACopyOntoItselfAndKeepsTheRest() {
+        byte[] data = bytes(1, 3_000_000);
+        s3.putObject(r -> r.bucket(bucket).key("copy").tagging("a=1"), RequestBody.fromBytes(data));
+
+        copy(r ->
+                r.sourceKey("copy").metadataDirective(MetadataDirective.REPLACE).metadata(Map.of("colour", "red")));
+        copy(r -> r.sourceKey("copy").websiteRedirectLocation("/x"));
+        copy(r -> r.sourceKey("copy").taggingDirective(TaggingDirective.REPLACE));
+        copy(r -> r.sourceKey("copy").checksumAlgorithm("SHA256"));
+
+        assertThat(s3.getObjectAsBytes(r -> r.bucket(bucket).key("copy")).asByteArray())
+                .isEqualTo(data);
+        assertThat(headOfCopy().metadata()).isEqualTo(Map.of("colour", "red"));
+        assertThat(s3.getObjectTagging(r -> r.bucket(bucket).key("copy")).tagSet())
+                .isEmpty();
+    }
+
+    @Test
+    void anUnsupportedOptionCopiesNothing() {
+        putSource();
+
+        refuses(501, "NotImplemented", () -> copy(r -> r.acl("aws-exec-read")));
+        refuses(501, "NotImplemented", () -> copy(r -> r.serverSideEncryption("aws:kms:dsse")));
+        refuses(400, "InvalidArgument", () -> copy(r -> r.copySourceSSECustomerAlgorithm("AES256")));
+        refuses(400, "InvalidStorageClass", () -> copy(r -> r.storageClass("NONE")));
+
+        assertThat(keys()).containsExactly("source");
+    }
+
+    @Test
+    void anUploadTakesNoHeaderOfACopyExceptTheDirectivesToReplace() {
+        String path = "/" + bucket + "/key";
+        assertRefused(501, "NotImplemented", raw.send("PUT", path, "", "x-amz-metadata-directive", "COPY"));
+        assertRefused(501, "NotImplemented", raw.send("PUT", path, "", "x-amz-copy-source-if-match", "any"));
+        assertThat(keys()).isEmpty();
+
+        RawClient.Answer stored =
+                raw.send("PUT", path, "", "x-amz-metadata-directive", "REPLACE", "x-amz-tagging-directive", "REPLACE");
+
+        assertThat(stored.status()).isEqualTo(200);
+        assertThat(keys()).containsExactly("key");
     }
 
     @Test
@@ -277,6 +323,38 @@ final class CopyObjectIT extends Conformance {
     }
 
     @Test
+    void aChecksumOfPartsBecomesOneOfTheWholeOrGivesWayToANamedOne() {
+        String id = s3.createMultipartUpload(r -> r.bucket(bucket).key("source").checksumAlgorithm("SHA256"))
+                .uploadId();
+        String sha256 = Checksums.SHA256.base64(bytes("content"));
+        plain.uploadPart(
+                r -> r.bucket(bucket).key("source").uploadId(id).partNumber(1).checksumSHA256(sha256), text("content"));
+        complete(
+                "source",
+                id,
+                CompletedPart.builder()
+                        .partNumber(1)
+                        .eTag(etag("content"))
+                        .checksumSHA256(sha256)
+                        .build());
+
+        CopyObjectResult whole = copy(r -> {}).copyObjectResult();
+        assertThat(whole.checksumSHA256()).isEqualTo(sha256);
+        assertThat(whole.checksumType()).isEqualTo(ChecksumType.FULL_OBJECT);
+        assertThat(s3.headObject(r -> r.bucket(bucket).key("copy").partNumber(1))
+                        .partsCount())
+                .isNull();
+
+        CopyObjectResult named =
+                copy(r -> r.sourceKey("copy").checksumAlgorithm("CRC32")).copyObjectResult();
+        assertThat(named.checksumCRC32()).isEqualTo(Checksums.CRC32.base64(bytes("content")));
+        assertThat(named.checksumSHA256()).isNull();
+        assertThat(s3.headObject(r -> r.bucket(bucket).key("copy").checksumMode(ChecksumMode.ENABLED))
+                        .checksumSHA256())
+                .isNull();
+    }
+
+    @Test
     void theRedirectAndTheClassAreTheRequests() {
         s3.putObject(
                 r -> r.bucket(bucket)
@@ -287,6 +365,9 @@ final class CopyObjectIT extends Conformance {
         copy(r -> {});
         assertThat(headOfCopy().websiteRedirectLocation()).isNull();
         assertThat(headOfCopy().storageClass()).isNull();
+
+        copy(r -> r.storageClass(StorageClass.REDUCED_REDUNDANCY));
+        assertThat(headOfCopy().storageClass()).isEqualTo(StorageClass.REDUCED_REDUNDANCY);
     }
 
     @Test
