@@ -26,6 +26,9 @@ class ClusterSimulation {
     private static final int SEEDS = Integer.getInteger("cluster.simulation.seeds", 2);
     private static final int SOAK_SEEDS = 300;
     private static final int MOST_SKIPPED = 1_000_000;
+    private static final boolean STOPS = Boolean.getBoolean("cluster.simulation.stop");
+
+    private boolean failed;
 
     @BeforeAll
     static void rewriteClasses() {
@@ -49,7 +52,7 @@ class ClusterSimulation {
         assertThat(Run.of(FIRST)).isEqualTo(Run.of(FIRST));
     }
 
-    private static Stream<DynamicTest> seeds(long first, int count) {
+    private Stream<DynamicTest> seeds(long first, int count) {
         String wanted = System.getProperty("cluster.simulation.plan", "");
         List<Pattern> patterns =
                 Pattern.compile("&").splitAsStream(wanted).map(Pattern::compile).toList();
@@ -58,14 +61,17 @@ class ClusterSimulation {
                 .limit(count)
                 .toArray();
         assertThat(seeds.length).as("seeds whose plans match '%s'", wanted).isEqualTo(count);
-        return LongStream.of(seeds).mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> run(seed)));
+        // JUnit runs each test before it takes the next one.
+        return LongStream.of(seeds)
+                .takeWhile(seed -> !(STOPS && failed))
+                .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> run(seed)));
     }
 
     private static boolean matches(String plan, List<Pattern> patterns) {
         return patterns.stream().allMatch(pattern -> pattern.matcher(plan).find());
     }
 
-    private static void run(long seed) throws InterruptedException, IOException {
+    private void run(long seed) throws InterruptedException, IOException {
         long start = System.nanoTime();
         Run.Result result;
         try {
@@ -73,6 +79,7 @@ class ClusterSimulation {
         } catch (AssertionError e) {
             // Maven names the failures only after the last seed, which may be hours away.
             System.out.println("FAILED " + e.getMessage());
+            failed = true;
             throw e;
         }
 
