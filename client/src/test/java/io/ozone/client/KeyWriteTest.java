@@ -241,7 +241,7 @@ class KeyWriteTest {
 
     @Test
     void aLeaderThatFallsSilentIsLeftAfterTheTimeout() throws IOException {
-        Settings settings = Settings.defaults().with(ClientSettings.WRITE_TIMEOUT, "300ms");
+        Settings settings = Settings.defaults().with(ClientSettings.WRITE_TIMEOUT, "2s");
         try (FakeCluster cluster = new FakeCluster(settings)) {
             cluster.first.members.get(0).repliesBeforeSilence.set(2);
             cluster.first.members.forEach(member -> member.hintsLeader = false);

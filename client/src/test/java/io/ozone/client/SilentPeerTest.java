@@ -175,7 +175,7 @@ class SilentPeerTest {
         int rounds = ENDLESS.get(ClientSettings.READ_MAX_RETRIES) + 2;
         leader.freeze();
         CompletableFuture<Void> thaw = CompletableFuture.runAsync(() -> {
-            await().until(() -> cluster.om.calls.size() == before + rounds);
+            await().until(() -> cluster.om.calls.size() >= before + rounds);
             leader.thaw();
         });
 

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -258,7 +259,9 @@ class DeadMemberTest {
     @Test
     void aLeaderThatCannotReadAChunkWaitsBeforeItTriesAgain() throws IOException {
         Logger senders = (Logger) LoggerFactory.getLogger(PausingAppender.class);
-        List<Long> failedNanos = new CopyOnWriteArrayList<>();
+        // A new leader has another sender, which tries at once.
+        Map<Thread, Long> failedNanos = new ConcurrentHashMap<>();
+        List<Duration> pauses = new CopyOnWriteArrayList<>();
         try (Datanodes nodes = new Datanodes(directory, 3, Map.of("ozone.datanode.snapshot.interval", "1h"))) {
             Pipeline pipeline = nodes.pipeline();
             writeAndReadAt(nodes, 2, pipeline, 1);
@@ -277,7 +280,11 @@ class DeadMemberTest {
                 @Override
                 protected void append(ILoggingEvent event) {
                     if (event.getFormattedMessage().contains(group)) {
-                        failedNanos.add(System.nanoTime());
+                        long now = System.nanoTime();
+                        Long before = failedNanos.put(Thread.currentThread(), now);
+                        if (before != null) {
+                            pauses.add(Duration.ofNanos(now - before));
+                        }
                     }
                 }
             };
@@ -289,9 +296,8 @@ class DeadMemberTest {
                 }
                 nodes.restart(2);
 
-                Datanodes.await().until(() -> failedNanos.size() > 1);
-                assertThat(Duration.ofNanos(failedNanos.get(1) - failedNanos.get(0)))
-                        .isGreaterThan(Duration.ofSeconds(5));
+                Datanodes.await().until(() -> !pauses.isEmpty());
+                assertThat(pauses.get(0)).isGreaterThan(Duration.ofSeconds(5));
             } finally {
                 senders.detachAppender(watch);
             }

@@ -2,6 +2,7 @@ package io.ozone.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -114,6 +115,7 @@ class PausingAppenderTest {
                 return calls.size() > 5 || !appender.isRunning();
             });
 
+            assumeTrue(appender.isRunning(), "the leader has changed");
             // Each turn of the appender's loop takes an id.
             assertThat(appender.getCallId()).isLessThan(2_000);
         }

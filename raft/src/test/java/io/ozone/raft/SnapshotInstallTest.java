@@ -17,6 +17,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -96,15 +97,18 @@ class SnapshotInstallTest {
             }
             // Either may lead by now.
             group.nodes().forEach(RaftNode::snapshot);
-            await().atMost(TestGroup.TIMEOUT).until(SnapshotInstallTest::aSnapshotIsBeingSent);
+            await().atMost(TestGroup.TIMEOUT).until(() -> aSnapshotIsBeingSent(group));
             group.start(follower);
             group.awaitSameRows();
         }
     }
 
-    private static boolean aSnapshotIsBeingSent() {
-        return Thread.getAllStackTraces().values().stream()
-                .flatMap(Stream::of)
+    private static boolean aSnapshotIsBeingSent(TestGroup group) {
+        return Thread.getAllStackTraces().entrySet().stream()
+                .filter(thread -> thread.getKey()
+                        .getName()
+                        .contains(RaftGroupId.valueOf(group.groupId).toString()))
+                .flatMap(thread -> Stream.of(thread.getValue()))
                 .anyMatch(frame -> frame.getClassName().endsWith(".GrpcLogAppender")
                         && frame.getMethodName().equals("installSnapshot"));
     }

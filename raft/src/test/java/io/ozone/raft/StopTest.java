@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.StringValue;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -90,13 +92,12 @@ class StopTest {
         String type = "server.impl.StateMachineUpdater";
         // As with a backlog of committed entries.
         RatisInternals.write(RatisInternals.field(type, "stopIndex"), updater, new AtomicReference<>(Long.MAX_VALUE));
+        Thread applying = (Thread) RatisInternals.read(RatisInternals.field(type, "updater"), updater);
         Thread closing = new Thread(group::close);
         closing.start();
-        await().until(() -> Thread.getAllStackTraces().values().stream()
-                .flatMap(Stream::of)
-                .anyMatch(frame -> frame.getMethodName().equals("stopAndJoin")));
+        await().until(() -> isJoined(applying));
 
-        ((Thread) RatisInternals.read(RatisInternals.field(type, "updater"), updater)).interrupt();
+        applying.interrupt();
 
         closing.join();
         group.start("p1");
@@ -132,5 +133,12 @@ class StopTest {
             group.states.get("p1").corrected = false;
         }
         group.close();
+    }
+
+    /** Whoever joins a thread waits on its monitor. */
+    private static boolean isJoined(Thread thread) {
+        return Stream.of(ManagementFactory.getThreadMXBean().dumpAllThreads(false, false))
+                .map(ThreadInfo::getLockInfo)
+                .anyMatch(lock -> lock != null && lock.getIdentityHashCode() == System.identityHashCode(thread));
     }
 }

@@ -41,7 +41,11 @@ final class EndToEndIT {
 
     @BeforeAll
     static void start() {
-        cluster = EmbeddedCluster.at(directory).ephemeralPorts().start();
+        cluster = EmbeddedCluster.at(directory)
+                .ephemeralPorts()
+                .set("hdds.datanode.block.deleting.service.interval", "2s")
+                .set("ozone.datanode.snapshot.interval", "5s")
+                .start();
         cluster.awaitWritable(Duration.ofSeconds(60));
         client = cluster.client();
         client.createVolume("v1", VolumeOptions.DEFAULT);

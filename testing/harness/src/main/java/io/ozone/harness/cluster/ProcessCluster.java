@@ -28,8 +28,8 @@ import java.util.stream.Stream;
  */
 public final class ProcessCluster implements AutoCloseable {
     /**
-     * Tests that keep all processors busy take turns, with this lock or with {@link Network#INTERFACES}. So at most two
-     * of them run at once. More would starve each other's elections.
+     * Tests that keep all processors busy take turns, with this lock or with {@link Network#INTERFACES}. A module then
+     * runs at most two of them at once.
      */
     public static final String MACHINE = "the processors of the machine";
 
