@@ -105,7 +105,7 @@
     <!-- Without that compiler the cache for machine code would have 48 MB, which is little for a whole cluster.
          Tests that run side by side block threads of the common pool. -->
     <shared.jvm.args>${test.compiler} -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -Djava.util.concurrent.ForkJoinPool.common.parallelism=8 "-Djava.io.tmpdir=${java.io.tmpdir}"</shared.jvm.args>
-    <test.jvm.args>${shared.jvm.args} -XX:+UseParallelGC -Xmx1536m -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target</test.jvm.args>
+    <test.jvm.args>${shared.jvm.args} -Xmx1536m -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target</test.jvm.args>
     <!-- Complete clusters and their load generators share this heap. The compiler inlines as little as in a daemon. -->
     <cluster.jvm.args>${shared.jvm.args} -Xmx2g -XX:+ExitOnOutOfMemoryError -XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=800</cluster.jvm.args>
   </properties>

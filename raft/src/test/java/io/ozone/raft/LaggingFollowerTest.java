@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import org.apache.ratis.proto.RaftProtos.FileChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.CodeInjectionForTesting;
@@ -26,11 +27,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Counts what a leader sends to a follower that needs a snapshot. Ratis' hook for tests sees each request. */
 @Tag("slow")
-@Isolated
 class LaggingFollowerTest {
     private static final String HOOK = "RaftServerImpl.installSnapshot";
 
@@ -45,14 +44,17 @@ class LaggingFollowerTest {
 
     @BeforeEach
     void fallBehind() {
-        CodeInjectionForTesting.put(HOOK, (local, remote, arguments) -> {
-            SnapshotChunkProto chunk = ((InstallSnapshotRequestProto) arguments[0]).getSnapshotChunk();
-            received.add(chunk);
-            onRequest.accept(chunk);
-            return true;
-        });
         group = TestGroup.started(
                 root, 3, options -> TestGroup.shortLog(options).withElectionTimeout(Duration.ofSeconds(4)));
+        RaftGroupId own = RaftGroupId.valueOf(group.groupId);
+        CodeInjectionForTesting.put(HOOK, (local, remote, arguments) -> {
+            InstallSnapshotRequestProto request = (InstallSnapshotRequestProto) arguments[0];
+            if (request.getServerRequest().getRaftGroupId().getId().equals(own.toByteString())) {
+                received.add(request.getSnapshotChunk());
+                onRequest.accept(request.getSnapshotChunk());
+            }
+            return true;
+        });
         follower = group.follower();
         group.kill(follower);
         writeAndPurge(group.leader());

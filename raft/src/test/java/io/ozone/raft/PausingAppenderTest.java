@@ -4,10 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.AppenderBase;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
@@ -17,17 +13,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.util.Timestamp;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
-import org.slf4j.LoggerFactory;
 
 @Tag("slow")
-@Isolated("watches Ratis' loggers")
 class PausingAppenderTest {
     @TempDir
     Path root;
@@ -50,8 +44,10 @@ class PausingAppenderTest {
                 Files.move(segment, hidden(segment));
             }
 
-            try (Line replaced = new Line("org.apache.ratis.server.leader.LogAppenderDaemon", ".*->p3.* failed");
-                    Line paused = new Line(PausingAppender.class.getName(), "Entries for .*->p3 .*")) {
+            String sender = ".*" + RaftGroupId.valueOf(group.groupId) + "->p3";
+            try (Warning replaced =
+                            new Warning("org.apache.ratis.server.leader.LogAppenderDaemon", sender + ".* failed");
+                    Warning paused = new Warning(PausingAppender.class.getName(), "Entries for " + sender + " .*")) {
                 group.start("p3");
                 await().atMost(TestGroup.TIMEOUT).until(() -> paused.logged || replaced.logged);
                 for (Path segment : segments) {
@@ -181,33 +177,5 @@ class PausingAppenderTest {
 
     private static Path hidden(Path segment) {
         return segment.resolveSibling("hidden-" + segment.getFileName());
-    }
-
-    /** Notes whether a warning is logged. */
-    private static final class Line extends AppenderBase<ILoggingEvent> implements AutoCloseable {
-        private final Logger logger;
-        private final String pattern;
-        volatile boolean logged;
-
-        Line(String name, String pattern) {
-            this.logger = (Logger) LoggerFactory.getLogger(name);
-            this.pattern = pattern;
-            start();
-            logger.setLevel(Level.WARN);
-            logger.addAppender(this);
-        }
-
-        @Override
-        protected void append(ILoggingEvent event) {
-            if (event.getFormattedMessage().matches(pattern)) {
-                logged = true;
-            }
-        }
-
-        @Override
-        public void close() {
-            logger.detachAppender(this);
-            logger.setLevel(null);
-        }
     }
 }

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.Stream;
+import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -97,20 +97,14 @@ class SnapshotInstallTest {
             }
             // Either may lead by now.
             group.nodes().forEach(RaftNode::snapshot);
-            await().atMost(TestGroup.TIMEOUT).until(() -> aSnapshotIsBeingSent(group));
+            try (Warning failed = new Warning(
+                    GrpcLogAppender.class.getName(),
+                    ".*" + RaftGroupId.valueOf(group.groupId) + ".* failed to installSnapshot .*")) {
+                await().atMost(TestGroup.TIMEOUT).until(() -> failed.logged);
+            }
             group.start(follower);
             group.awaitSameRows();
         }
-    }
-
-    private static boolean aSnapshotIsBeingSent(TestGroup group) {
-        return Thread.getAllStackTraces().entrySet().stream()
-                .filter(thread -> thread.getKey()
-                        .getName()
-                        .contains(RaftGroupId.valueOf(group.groupId).toString()))
-                .flatMap(thread -> Stream.of(thread.getValue()))
-                .anyMatch(frame -> frame.getClassName().endsWith(".GrpcLogAppender")
-                        && frame.getMethodName().equals("installSnapshot"));
     }
 
     private static void fill(TestGroup group) {
