@@ -45,9 +45,9 @@ class PausingAppenderTest {
             }
 
             String sender = ".*" + RaftGroupId.valueOf(group.groupId) + "->p3";
-            try (Warning replaced =
-                            new Warning("org.apache.ratis.server.leader.LogAppenderDaemon", sender + ".* failed");
-                    Warning paused = new Warning(PausingAppender.class.getName(), "Entries for " + sender + " .*")) {
+            try (LogLine replaced =
+                            new LogLine("org.apache.ratis.server.leader.LogAppenderDaemon", sender + ".* failed");
+                    LogLine paused = new LogLine(PausingAppender.class.getName(), "Entries for " + sender + " .*")) {
                 group.start("p3");
                 await().atMost(TestGroup.TIMEOUT).until(() -> paused.logged || replaced.logged);
                 for (Path segment : segments) {

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.junit.jupiter.api.Tag;
@@ -97,10 +98,15 @@ class SnapshotInstallTest {
             }
             // Either may lead by now.
             group.nodes().forEach(RaftNode::snapshot);
-            try (Warning failed = new Warning(
-                    GrpcLogAppender.class.getName(),
-                    ".*" + RaftGroupId.valueOf(group.groupId) + ".* failed to installSnapshot .*")) {
-                await().atMost(TestGroup.TIMEOUT).until(() -> failed.logged);
+            // The leader learns only from the follower that it needs a snapshot.
+            String begins = ".*" + RaftGroupId.valueOf(group.groupId) + "->" + follower + ".* send snapshot .*";
+            CompletableFuture<Void> killed = new CompletableFuture<>();
+            try (LogLine sending = new LogLine(GrpcLogAppender.class.getName(), begins, killed::join)) {
+                group.start(follower);
+                await().atMost(TestGroup.TIMEOUT).until(() -> sending.logged);
+                group.kill(follower);
+            } finally {
+                killed.complete(null);
             }
             group.start(follower);
             group.awaitSameRows();

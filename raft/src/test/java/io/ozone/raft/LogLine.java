@@ -1,32 +1,39 @@
 package io.ozone.raft;
 
-
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.AppenderBase;
+import ch.qos.logback.core.UnsynchronizedAppenderBase;
 import org.slf4j.LoggerFactory;
 
-/** Notes whether a warning is logged. */
-final class Warning extends AppenderBase<ILoggingEvent> implements AutoCloseable {
+/** Notes whether a line is logged. */
+final class LogLine extends UnsynchronizedAppenderBase<ILoggingEvent> implements AutoCloseable {
     private final Logger logger;
     private final String pattern;
     private final Level before;
+    private final Runnable onFirst;
     volatile boolean logged;
 
-    Warning(String name, String pattern) {
+    LogLine(String name, String pattern) {
+        this(name, pattern, () -> {});
+    }
+
+    /** @param onFirst holds up the thread that logs the line */
+    LogLine(String name, String pattern, Runnable onFirst) {
+        this.onFirst = onFirst;
         this.logger = (Logger) LoggerFactory.getLogger(name);
         this.pattern = pattern;
         this.before = logger.getLevel();
         start();
-        logger.setLevel(Level.WARN);
+        logger.setLevel(Level.INFO);
         logger.addAppender(this);
     }
 
     @Override
     protected void append(ILoggingEvent event) {
-        if (event.getFormattedMessage().matches(pattern)) {
+        if (!logged && event.getFormattedMessage().matches(pattern)) {
             logged = true;
+            onFirst.run();
         }
     }
 
