@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Hadoop's benchmark jobs in one process: they write rows, sort them, and check the order. */
+@Tag("soak")
 class MapReduceIT {
     private static final String JOBS = "org.apache.hadoop.examples.terasort.";
     private static final String TOP = "ofs://cluster1/volume/bucket/tera/";

@@ -23,10 +23,9 @@ class ShellIT {
         dfs(hadoop, "-mkdir", "-p", "ofs://cluster1/volume/bucket/prefix/");
         dfs(hadoop, "-put", local.toString(), "ofs://cluster1/volume/bucket/prefix/");
 
-        assertThat(dfs(hadoop, "-ls", "ofs://cluster1/volume/bucket/prefix/"))
-                .contains(" " + text.length() + " ", " ofs://cluster1/volume/bucket/prefix/" + hadoop);
-        assertThat(dfs(hadoop, "-ls", "o3fs://bucket.volume.cluster1/prefix/"))
-                .contains(" " + text.length() + " ", " o3fs://bucket.volume.cluster1/prefix/" + hadoop);
+        assertThat(dfs(hadoop, "-ls", "ofs://cluster1/volume/bucket/prefix/", "o3fs://bucket.volume.cluster1/prefix/"))
+                .containsPattern(" " + text.length() + " .* ofs://cluster1/volume/bucket/prefix/" + hadoop)
+                .containsPattern(" " + text.length() + " .* o3fs://bucket.volume.cluster1/prefix/" + hadoop);
         assertThat(dfs(hadoop, "-cat", "ofs://cluster1/volume/bucket/prefix/" + hadoop))
                 .contains(text);
     }

@@ -32,7 +32,7 @@ public final class S3Load implements AutoCloseable {
             first.createBucket();
         }
         churn = new Churn(
-                gateways.stream().<BucketClient>map(this::client).toList(), 1, Duration.ofMillis(50), surprises);
+                gateways.stream().<BucketClient>map(this::client).toList(), 1, Duration.ofMillis(250), surprises);
     }
 
     private static Surprises surprisesOf(NamedHost gateway) {

@@ -57,6 +57,12 @@ final class RestoreDrillsIT {
     private String manual;
 
     @Test
+    void aSecureClusterWithOneOmAndScmOvercomesAllThree() throws IOException {
+        drill(new Shape(1, 1, 1, 0), true);
+    }
+
+    @Tag("soak")
+    @Test
     void aSecureClusterWithThreeOmsAndScmsOvercomesAllThree() throws IOException {
         drill(new Shape(3, 3, 1, 0), true);
     }

@@ -119,6 +119,7 @@ final class DocumentedDeploymentIT {
 
     /** As the guides do: daemons and users prove by Kerberos who they are. */
     @Test
+    @Tag("soak")
     void whoHasKerberosNeedsNoOtherSecret() throws Exception {
         configure("""
                 <property><name>ozone.security.enable</name><value>true</value></property>

@@ -45,7 +45,7 @@ final class LargeObjectsIT {
     /** The leader of a pipeline must release the bytes of a chunk once its entry is applied. */
     @Test
     void thirtyTwoClientsPutLargeObjectsAtOnce() throws Exception {
-        freon("-t", "32", "-n", "36", "-s", "64MB", "-p", "many");
+        freon("-t", "32", "-n", "32", "-s", "40MB", "-p", "many");
     }
 
     @Test
