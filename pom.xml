@@ -98,7 +98,8 @@
     <!-- The counterpart of -DskipITs. -->
     <skipTests>false</skipTests>
     <skipUnitTests>${skipTests}</skipUnitTests>
-    <!-- Error Prone triples the time of compiling, so only -Pfull replaces this argument, which changes nothing. -->
+    <!-- The formatter and Error Prone take longer than compiling, so only -Pfull runs them. "-g" changes nothing. -->
+    <skipFormatCheck>true</skipFormatCheck>
     <errorprone>-g</errorprone>
     <!-- Most tests end before the optimizing compiler pays for its time. The soak uses it. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
@@ -260,7 +261,7 @@
             </java>
           </configuration>
           <executions>
-            <execution><phase>process-sources</phase><goals><goal>check</goal></goals></execution>
+            <execution><phase>process-sources</phase><goals><goal>check</goal></goals><configuration><skip>${skipFormatCheck}</skip></configuration></execution>
           </executions>
         </plugin>
       </plugins>
@@ -272,7 +273,7 @@
 
   <profiles>
     <profile>
-      <!-- The default build formats and lints. `-Dfast` leaves both out for a quick inner loop. -->
+      <!-- `-Dfast` leaves these checks out, also with -Pfull, for a quick inner loop. -->
       <id>checks</id>
       <activation><property><name>!fast</name></property></activation>
       <build>
@@ -328,6 +329,7 @@
       <properties>
         <errorprone>-Xplugin:ErrorProne ${errorprone.warnings} -Xep:StringConcatToTextBlock:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.*</errorprone>
         <errorprone.warnings/>
+        <skipFormatCheck>false</skipFormatCheck>
         <it.groups/>
         <test.excluded.groups>soak</test.excluded.groups>
       </properties>

@@ -19,9 +19,11 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Writers that wait for a frozen datanode do not stall the client's erasure-coded writes to other pipelines. */
+@Tag("slow")
 class FrozenDatanodeTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int OTHER_WRITERS = 3;

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 class OverlappingFlushTest {
     private static final String UNFLUSHED = "rocksdb.num-immutable-mem-table";
     private static final List<Table<byte[], byte[]>> TABLES = List.of(Store.raw("a"), Store.raw("b"));

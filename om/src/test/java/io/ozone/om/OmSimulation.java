@@ -49,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>{@code -Dom.simulation.seeds} and {@code -Dom.simulation.first} choose the seeds.
  */
+@Tag("slow")
 class OmSimulation {
     private static final int COMMANDS = 250;
     /** Checks all versions of all keys only after every third command, because it takes long. */

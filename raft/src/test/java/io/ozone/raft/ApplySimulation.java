@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * log at its own pace, crashes and replays from its disk, restarts cleanly, and installs another replica's snapshot.
  * Replicas that have applied the same entry must have the same rows, and all must give the same reply to each entry.
  */
+@Tag("slow")
 class ApplySimulation {
     private static final int STEPS = 300;
 

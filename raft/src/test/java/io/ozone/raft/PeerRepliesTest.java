@@ -34,10 +34,12 @@ import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One real follower. The test acts as its leader and as its disk, which decides when the log is synced. */
+@Tag("slow")
 class PeerRepliesTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 

@@ -24,12 +24,14 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ten datanodes in virtual time, two of them new. The others have containers in copies and in stripes. */
+@Tag("slow")
 class BalancerTest {
     private static final int CONTAINER_BYTES = 1000;
     private static final long CAPACITY = 100_000;

@@ -9,9 +9,11 @@ import io.ozone.wire.scm.ContainerHealth;
 import io.ozone.wire.scm.OperationalState;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Containers whose pipeline has ended while members were dead, wiped or stuck. */
+@Tag("slow")
 class EndedPipelineTest extends StripedCluster {
     /** SCM looks at a moment when the members have registered, and have not yet reported their logs. */
     @Test

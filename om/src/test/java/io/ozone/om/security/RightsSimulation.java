@@ -67,6 +67,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -74,6 +75,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Bob gets random rights on Alice's volume and sends random calls to OM's service, while Alice writes. {@link
  * RightsModel} judges every changed row and every answer.
  */
+@Tag("slow")
 class RightsSimulation {
     private static final long FIRST = Long.getLong("rights.simulation.first", 1);
     private static final int SEEDS = Integer.getInteger("rights.simulation.seeds", 12);

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.Test;
  * arrive in batches, and is killed now and then. In the end it has OM's rows, the sums of a count from nothing, and
  * the sizes that OM's own view of the keys gives.
  */
+@Tag("slow")
 class SumsSimulation {
     private static final int COMMANDS = 600;
     private static final OmStateMachine STATE = new OmStateMachine();

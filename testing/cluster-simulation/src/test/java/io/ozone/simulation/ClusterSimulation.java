@@ -21,6 +21,7 @@ import org.junit.jupiter.api.condition.JRE;
 
 /** Runs seeds of the whole cluster. This class must not mention a class of the daemons: see {@link Weaver}. */
 @EnabledOnJre(value = JRE.JAVA_17, disabledReason = "the scheduler does not control the common pool of later JDKs")
+@Tag("slow")
 class ClusterSimulation {
     private static final long FIRST = Long.getLong("cluster.simulation.first", 1);
     private static final int SEEDS = Integer.getInteger("cluster.simulation.seeds", 2);
@@ -46,7 +47,6 @@ class ClusterSimulation {
         return seeds(FIRST + SEEDS, System.getProperty("cluster.simulation.seeds") == null ? SOAK_SEEDS : 0);
     }
 
-    @Tag("slow")
     @Test
     void aSeedGivesTheSameTurnsEachTime() throws InterruptedException, IOException {
         assertThat(Run.of(FIRST)).isEqualTo(Run.of(FIRST));

@@ -13,10 +13,12 @@ import io.ozone.harness.check.Operation.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
+@Tag("slow")
 final class RegisterCheckTest {
     @Test
     void whatOneClientDoesInTurnIsLinearizable() {
