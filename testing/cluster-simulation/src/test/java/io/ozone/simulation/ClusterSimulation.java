@@ -60,7 +60,10 @@ class ClusterSimulation {
                 .filter(seed -> wanted.isEmpty() || matches(Run.describe(seed), patterns))
                 .limit(count)
                 .toArray();
-        assertThat(seeds.length).as("seeds whose plans match '%s'", wanted).isEqualTo(count);
+        // A search for a failure makes do with the seeds that a rare plan has.
+        assertThat(seeds.length)
+                .as("seeds whose plans match '%s'", wanted)
+                .isGreaterThanOrEqualTo(STOPS ? Math.min(1, count) : count);
         // JUnit runs each test before it takes the next one.
         return LongStream.of(seeds)
                 .takeWhile(seed -> !(STOPS && failed))
