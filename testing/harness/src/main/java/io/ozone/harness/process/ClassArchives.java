@@ -6,68 +6,100 @@ import io.ozone.cli.OzoneCommand;
 import io.ozone.harness.cluster.Daemon;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.NullMarked;
 
-/** Archives of loaded classes. Tests start hundreds of JVMs, and each saves over a third of its start with one. */
+/**
+ * Archives of loaded classes. Tests start hundreds of JVMs, and each saves over a third of its start with one. Making
+ * one costs as much as several starts, so it is kept beside its distribution for the tests of all modules.
+ */
 @NullMarked
 final class ClassArchives {
     private static final Duration LONGEST_START = Duration.ofMinutes(4);
-    private static final Map<Path, Path> OF_DAEMONS = new HashMap<>();
 
     private ClassArchives() {}
 
+    private interface Training {
+        /** Returns a JVM that is about to exit. */
+        Process run(List<String> flags, Path work);
+    }
+
     /** The first call for a distribution starts and stops a small cluster. */
-    static synchronized Path ofDaemons(Path distribution) {
-        return OF_DAEMONS.computeIfAbsent(distribution, ClassArchives::archiveDaemons);
+    static Path ofDaemons(Path distribution) {
+        return archive(distribution, "daemons", (flags, work) -> {
+            Path console = work.resolve("console.txt");
+            List<String> local = List.of("local", "--secure", "--recon", "--ephemeral", "--data-dir", work + "/data");
+            Process cluster = Spawner.start(JavaCommand.of(distribution, flags, local), Map.of(), console);
+            Awaitility.await("a cluster whose classes are archived")
+                    .atMost(LONGEST_START)
+                    .until(() -> !cluster.isAlive() || Files.readString(console).contains("Ozone is up"));
+            assertThat(console).content().contains("Ozone is up");
+            cluster.destroy();
+            return cluster;
+        });
     }
 
-    private static Path archiveDaemons(Path distribution) {
-        Path work = temporaryDirectory();
-        Path archive = work.resolve("daemons.jsa");
-        Path console = work.resolve("console.txt");
-        List<String> local = List.of("local", "--secure", "--recon", "--ephemeral", "--data-dir", work + "/data");
-        Process cluster = Spawner.start(JavaCommand.of(distribution, making(archive), local), Map.of(), console);
-        Awaitility.await("a cluster whose classes are archived")
-                .atMost(LONGEST_START)
-                .until(() -> !cluster.isAlive() || Files.readString(console).contains("Ozone is up"));
-        assertThat(console).content().contains("Ozone is up");
-        cluster.destroy();
-        return await(cluster, archive);
+    static Path ofCommands(Path distribution) {
+        return archive(distribution, "commands", (flags, work) -> {
+            List<String> command = JavaCommand.java(distribution, flags);
+            command.add("-Dslf4j.provider=org.slf4j.simple.SimpleServiceProvider");
+            command.addAll(List.of(OzoneCommand.class.getName(), "warm-up"));
+            return Spawner.start(command, Map.of(), work.resolve("console.txt"));
+        });
     }
 
-    static Path archiveCommands(Path work) {
-        Path archive = work.resolve("commands.jsa");
-        List<String> command = JavaCommand.java(Distribution.built(), making(archive));
-        command.add("-Dslf4j.provider=org.slf4j.simple.SimpleServiceProvider");
-        command.addAll(List.of(OzoneCommand.class.getName(), "warm-up"));
-        return await(Spawner.start(command, Map.of(), work.resolve("console.txt")), archive);
-    }
-
-    private static List<String> making(Path archive) {
-        return List.of("-Xmx1g", "-XX:TieredStopAtLevel=1", "-Xlog:disable", "-XX:ArchiveClassesAtExit=" + archive);
-    }
-
-    private static Path await(Process making, Path archive) {
-        Awaitility.await(archive.toString()).atMost(LONGEST_START).until(() -> !making.isAlive());
-        assertThat(archive).isNotEmptyFile();
-        return archive;
-    }
-
-    /** It is deleted when this JVM ends. */
-    static Path temporaryDirectory() {
-        try {
-            Path directory = Files.createTempDirectory("ozone-classes");
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> Daemon.delete(directory)));
-            return directory;
+    /** A file lock excludes only other processes, so this method is also synchronized. */
+    private static synchronized Path archive(Path distribution, String kind, Training training) {
+        Path directory = distribution
+                .resolveSibling(distribution.getFileName() + "-classes")
+                .resolve(kind);
+        try (FileChannel file = FileChannel.open(
+                        Files.createDirectories(directory).resolveSibling(kind + ".lock"),
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.WRITE);
+                FileLock lock = file.lock()) {
+            Path archive = directory.resolve(fingerprint(distribution) + ".jsa");
+            if (!Files.exists(archive)) {
+                Daemon.delete(directory);
+                Path work = Files.createDirectories(directory.resolve("work"));
+                Path unfinished = work.resolve("classes.jsa");
+                Process jvm = training.run(
+                        List.of(
+                                "-Xmx1g",
+                                "-XX:TieredStopAtLevel=1",
+                                "-Xlog:disable",
+                                "-XX:ArchiveClassesAtExit=" + unfinished),
+                        work);
+                Awaitility.await(archive.toString()).atMost(LONGEST_START).until(() -> !jvm.isAlive());
+                assertThat(unfinished).isNotEmptyFile();
+                Files.move(unfinished, archive);
+                Daemon.delete(work);
+            }
+            return archive;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** The JVM uses only its own archives, and only with jars of the same paths and times. */
+    private static String fingerprint(Path distribution) throws IOException {
+        List<String> parts = new ArrayList<>(
+                List.of(System.getProperty("java.home"), Runtime.version().toString()));
+        try (Stream<Path> files = Files.list(distribution.resolve("lib"))) {
+            for (Path file : files.sorted().toList()) {
+                parts.add(file + " " + Files.getLastModifiedTime(file));
+            }
+        }
+        return Integer.toHexString(parts.hashCode());
     }
 }

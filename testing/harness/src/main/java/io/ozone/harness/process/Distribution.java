@@ -3,6 +3,7 @@ package io.ozone.harness.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.harness.Repository;
+import io.ozone.harness.cluster.Daemon;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +48,8 @@ public final class Distribution {
     public static synchronized Path javaHome() throws IOException {
         if (javaHome == null) {
             Path real = Path.of(System.getProperty("java.home"));
-            Path home = ClassArchives.temporaryDirectory();
+            Path home = Files.createTempDirectory("ozone-java");
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> Daemon.delete(home)));
             Files.createDirectory(home.resolve("bin"));
             for (String name : List.of("release", "lib", "bin/jps")) {
                 Files.createSymbolicLink(home.resolve(name), real.resolve(name));
@@ -55,7 +57,7 @@ public final class Distribution {
             Path java = Files.writeString(
                     home.resolve("bin/java"),
                     JAVA.formatted(
-                            ClassArchives.archiveCommands(home),
+                            ClassArchives.ofCommands(built()),
                             ClassArchives.ofDaemons(built()),
                             real.resolve("bin/java")));
             Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwxr-xr-x"));
