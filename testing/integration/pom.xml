@@ -34,7 +34,8 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration><argLine>${cluster.jvm.args}</argLine></configuration>
+        <!-- In smaller regions, the arrays of large objects keep G1 marking. -->
+        <configuration><argLine>${cluster.jvm.args} -XX:G1HeapRegionSize=16m</argLine></configuration>
       </plugin>
     </plugins>
   </build>

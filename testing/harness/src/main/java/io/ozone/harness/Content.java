@@ -2,6 +2,8 @@ package io.ozone.harness;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -13,7 +15,15 @@ public final class Content {
 
     public static byte[] of(long seed, int length) {
         byte[] bytes = new byte[length];
-        new SplittableRandom(seed).nextBytes(bytes);
+        SplittableRandom random = new SplittableRandom(seed);
+        // Without the optimizing compiler, nextBytes is many times slower.
+        ByteBuffer buffer = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+        while (buffer.remaining() >= Long.BYTES) {
+            buffer.putLong(random.nextLong());
+        }
+        for (long rest = random.nextLong(); buffer.hasRemaining(); rest >>>= Byte.SIZE) {
+            buffer.put((byte) rest);
+        }
         return bytes;
     }
 

@@ -3,7 +3,7 @@ package io.ozone.harness.load;
 import io.ozone.harness.Content;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.Random;
+import java.util.SplittableRandom;
 
 /**
  * Content of a write: its number and length, then bytes that follow from the number. The number stands in the key's
@@ -13,17 +13,22 @@ public final class Payload {
     /** S3 clients see it as user metadata with the name "write". */
     static final String METADATA = "x-amz-meta-write";
 
-    /** Mostly small; the large ones take more than one chunk. */
-    private static final int[] LENGTHS = {
-        0, 1, 17, 300, 4096, 4096, 4096, 30_000, 70_000, 300_000, 1 << 20, 5 << 20,
-    };
+    private static final int[] SMALL = {0, 1, 17, 300, 4096, 4096, 4096, 30_000, 70_000, 300_000};
+
+    /** The larger one takes more than one chunk. */
+    private static final int[] LARGE = {1 << 20, 5 << 20};
+
+    /** More large writes would take most of a test's CPU time. */
+    private static final int WRITES_PER_LARGE = 30;
 
     private static final int HEAD = Long.BYTES + Integer.BYTES;
 
     private Payload() {}
 
     public static byte[] of(long write) {
-        byte[] bytes = Content.of(write, LENGTHS[new Random(write).nextInt(LENGTHS.length)]);
+        SplittableRandom random = new SplittableRandom(write);
+        int[] lengths = random.nextInt(WRITES_PER_LARGE) == 0 ? LARGE : SMALL;
+        byte[] bytes = Content.of(write, lengths[random.nextInt(lengths.length)]);
         if (bytes.length >= HEAD) {
             ByteBuffer.wrap(bytes).putLong(write).putInt(bytes.length);
         }
