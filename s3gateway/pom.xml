@@ -11,11 +11,6 @@
   <name>Ozone: s3gateway</name>
   <description>The S3 gateway.</description>
 
-  <properties>
-    <!-- Much of the time these tests wait for a gateway to stop. Processes, since their classes share static fields. -->
-    <forkCount>2</forkCount>
-  </properties>
-
   <dependencies>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-client</artifactId></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-server</artifactId></dependency>

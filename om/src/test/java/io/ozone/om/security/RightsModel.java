@@ -148,7 +148,7 @@ final class RightsModel {
                     tables.get(table).keySet(), after.tables.get(table).keySet())) {
                 Object old = tables.get(table).get(row);
                 Object now = after.tables.get(table).get(row);
-                if (Objects.equals(withoutCounts(old), withoutCounts(now))) {
+                if (Objects.equals(old, now) || Objects.equals(withoutCounts(old), withoutCounts(now))) {
                     continue;
                 }
                 String change = "%s %s: %s -> %s".formatted(table.name(), row, old, now);

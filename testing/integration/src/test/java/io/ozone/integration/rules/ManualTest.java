@@ -8,7 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -27,6 +29,8 @@ class ManualTest {
 
     private static final int MAX_LINES = 250;
     private static final Pattern NAMED_PAGE = Pattern.compile("(?<![\\w/-])docs/[\\w/.-]+\\.md(#[\\w-]+)?");
+
+    private final Map<Path, Set<String>> anchors = new HashMap<>();
 
     @Test
     void everyLinkAndAnchorResolves() throws IOException {
@@ -142,11 +146,14 @@ class ManualTest {
                 : TARBALL.resolve(inTarball.toString().replace("..", "outside"));
     }
 
-    private static boolean resolves(Path target, String link) throws IOException {
+    private boolean resolves(Path target, String link) throws IOException {
         int hash = link.indexOf('#');
-        return Files.exists(target)
-                && (hash < 0
-                        || !target.toString().endsWith(".md")
-                        || new MarkdownPage(target).anchors().contains(link.substring(hash + 1)));
+        if (hash < 0 || !target.toString().endsWith(".md") || !Files.exists(target)) {
+            return Files.exists(target);
+        }
+        if (!anchors.containsKey(target)) {
+            anchors.put(target, new MarkdownPage(target).anchors());
+        }
+        return anchors.get(target).contains(link.substring(hash + 1));
     }
 }

@@ -12,16 +12,20 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Habits of the source that no compiler checks. */
 class SourceRulesTest {
     private static final Path REPOSITORY = Repository.resolve("");
     private static final Pattern VAGUE_NAME = Pattern.compile(".*(Impl|Utils?|Helper)\\.java");
-    private static final Pattern LEFT_BEHIND = Pattern.compile("\\b(TODO|FIXME|XXX)\\b");
     private static final Pattern SWALLOWED = Pattern.compile("catch \\([^)]* (ignored|ignore|expected)\\)");
     private static final Pattern SLEEP = Pattern.compile("Thread\\.sleep|TimeUnit\\.[A-Z]+\\.sleep");
 
@@ -35,10 +39,16 @@ class SourceRulesTest {
             Pattern.compile("^\\s*(\\||([-*] )?(\\[[^]]*]\\([^)]*\\)|\\[[^]]*]: \\S+|<?https?://\\S+)\\.?$)");
 
     /** Each has a term of the field in its place; within a longer word, such as "bookkeeper", it is another word. */
+    private static final List<String> PRIVATE_WORDS =
+            List.of("door", "gatekeeper", "patience", "wish", "keeper", "rooms");
+
     private static final Pattern PRIVATE_WORD =
-            Pattern.compile("(?<![A-Za-z])(door|gatekeeper|patience|wish|keeper|room(?=s))(e?s)?(?![a-z])"
-                    + "|(Door|Gatekeeper|Patience|Wish|Keeper|Room(?=s))(e?s)?(?![a-z])"
-                    + "|(?<![A-Z])(DOOR|GATEKEEPER|PATIENCE|WISH|KEEPER|ROOM(?=S))(E?S)?(?![A-Z])");
+            Pattern.compile("(?<![A-Za-z])(%s)(e?s)?(?![a-z])|(%s)(e?s)?(?![a-z])|(?<![A-Z])(%s)(E?S)?(?![A-Z])"
+                    .formatted(
+                            privateWords(word -> word),
+                            privateWords(word -> word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1)),
+                            privateWords(word -> word.toUpperCase(Locale.ROOT))));
+
     /**
      * Names of the released Java API stay. So do messages that {@code apply} puts into replies: these are replicated
      * rows, which must be the same on members of two releases.
@@ -86,9 +96,12 @@ class SourceRulesTest {
                         VAGUE_NAME.matcher(file.getFileName().toString()).matches());
     }
 
-    @Test
-    void nothingIsLeftBehind() throws IOException {
-        assertThat(matching("src", LEFT_BEHIND)).isEmpty();
+    /** A pattern that begins with a word is many times faster than one that begins with a boundary. */
+    @ParameterizedTest
+    @ValueSource(strings = {"TODO", "FIXME", "XXX"})
+    void nothingIsLeftBehind(String word) throws IOException {
+        assertThat(matching("src", Pattern.compile(word + "(?<=\\b" + word + ")\\b")))
+                .isEmpty();
     }
 
     @Test
@@ -147,16 +160,21 @@ class SourceRulesTest {
         for (Path module : modules()) {
             for (String type : List.of(".java", ".proto")) {
                 for (Path file : files(module.resolve("src/main"), type)) {
-                    found.addAll(lines(
-                            file,
-                            Files.readAllLines(file),
-                            line -> PRIVATE_WORD
-                                    .matcher(RELEASED.matcher(line).replaceAll(""))
-                                    .find()));
+                    found.addAll(lines(file, Files.readAllLines(file), SourceRulesTest::hasPrivateWord));
                 }
             }
         }
         assertThat(found).isEmpty();
+    }
+
+    private static String privateWords(UnaryOperator<String> spelling) {
+        return PRIVATE_WORDS.stream().map(spelling).collect(Collectors.joining("|"));
+    }
+
+    /** The pattern is too slow for every line. */
+    private static boolean hasPrivateWord(String line) {
+        return PRIVATE_WORDS.stream().anyMatch(line.toLowerCase(Locale.ROOT)::contains)
+                && PRIVATE_WORD.matcher(RELEASED.matcher(line).replaceAll("")).find();
     }
 
     private static boolean isWide(String line) {
