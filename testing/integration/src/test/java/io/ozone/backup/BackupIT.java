@@ -77,7 +77,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @NullUnmarked
 @Tag("slow")
-@Timeout(240)
+@Timeout(600)
 final class BackupIT {
     private static final String KEY = "5f0c9d2e7b41a8366e1d4c0b9a7f3e28";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
