@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.common.settings.Settings;
 import io.ozone.harness.Invocation;
-import io.ozone.harness.cluster.BlockSpace;
-import io.ozone.harness.cluster.ProcessCluster;
-import io.ozone.wire.ContainerState;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -24,24 +21,17 @@ final class BlockCommands {
         this.json = json;
     }
 
-    static void runAll(ProcessCluster cluster, BlockSpace space) {
+    /** The datanode is taken out of service and back. */
+    static void runAll(Settings settings, long closedContainer, String datanodeUuid) {
         for (boolean json : List.of(false, true)) {
-            BlockCommands commands = new BlockCommands(cluster.settings(), json);
-            commands.containers(space);
+            BlockCommands commands = new BlockCommands(settings, json);
+            commands.containers(Long.toString(closedContainer));
             commands.pipelines();
-            commands.datanodes(cluster.daemon("dn5").host().address());
-            space.awaitHealthy();
+            commands.datanodes(datanodeUuid);
         }
     }
 
-    private void containers(BlockSpace space) {
-        String id = space.containers().stream()
-                .filter(one -> one.getRow().getState() == ContainerState.CONTAINER_CLOSED)
-                // One whose pipeline ended before its first write has none.
-                .filter(one -> one.getReplicasCount() > 0)
-                .map(one -> Long.toString(one.getRow().getId()))
-                .findFirst()
-                .orElseThrow();
+    private void containers(String id) {
         run("container report", "HEALTHY");
         run("container list", "RATIS/3");
         run("container info " + id, "CLOSED");
@@ -68,13 +58,13 @@ final class BlockCommands {
         run("pipeline close " + id, id);
     }
 
-    private void datanodes(String host) {
-        run("printTopology", Redundancy.SMALL_RACK);
-        run("datanode usageinfo", host);
+    private void datanodes(String uuid) {
+        run("printTopology", "/default-rack");
+        run("datanode usageinfo", uuid);
         for (String leave : List.of("maintenance", "decommission")) {
-            run("datanode " + leave + " " + host, host);
-            run("datanode status " + leave, host);
-            run("datanode recommission " + host, host);
+            run("datanode " + leave + " " + uuid, uuid);
+            run("datanode status " + leave, uuid);
+            run("datanode recommission " + uuid, uuid);
         }
         run("datanode list", "IN_SERVICE");
     }

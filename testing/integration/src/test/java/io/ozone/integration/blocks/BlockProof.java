@@ -111,10 +111,6 @@ final class BlockProof implements AutoCloseable {
             log.note("%d calls were answered", churn.answers());
             space.awaitHealthy();
             awaitFreed(readBack(churn));
-            if (redundancy == Redundancy.COPIES) {
-                BlockCommands.runAll(cluster, space);
-                log.note("each command has worked");
-            }
             // Nothing that is still needed was freed.
             readBack(churn);
         }

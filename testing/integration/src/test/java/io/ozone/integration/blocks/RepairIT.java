@@ -11,12 +11,14 @@ import io.ozone.cluster.EmbeddedCluster;
 import io.ozone.common.rpc.Channels;
 import io.ozone.harness.Content;
 import io.ozone.harness.LiveFiles;
+import io.ozone.wire.ContainerState;
 import io.ozone.wire.scm.ContainerHealth;
 import io.ozone.wire.scm.ContainerHealthCount;
 import io.ozone.wire.scm.ContainerReportReply;
 import io.ozone.wire.scm.ContainerReportRequest;
 import io.ozone.wire.scm.Departure;
 import io.ozone.wire.scm.DepartureRequest;
+import io.ozone.wire.scm.ListContainersRequest;
 import io.ozone.wire.scm.OperationalState;
 import io.ozone.wire.scm.ScmAdminGrpc;
 import io.ozone.wire.scm.SetOperationalStateRequest;
@@ -32,6 +34,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -93,6 +96,7 @@ final class RepairIT {
             awaitHealth(scm);
 
             String leaving = cluster.datanode(3).uuid();
+            BlockCommands.runAll(cluster.clientSettings(), closedContainer(scm), leaving);
             scm.setOperationalState(SetOperationalStateRequest.newBuilder()
                     .addDatanodes(leaving)
                     .setState(OperationalState.DECOMMISSIONING)
@@ -152,6 +156,22 @@ final class RepairIT {
             cluster.killDatanode(2);
             readAll(bucket);
         }
+    }
+
+    private static long closedContainer(ScmAdminGrpc.ScmAdminBlockingStub scm) {
+        ListContainersRequest closed = ListContainersRequest.newBuilder()
+                .setState(ContainerState.CONTAINER_CLOSED)
+                .setLimit(100)
+                .build();
+        return Awaitility.await("a closed container")
+                .until(
+                        () -> scm.listContainers(closed).getContainersList().stream()
+                                .filter(container -> container.getRow().getKeyCount() > 0)
+                                .findFirst(),
+                        Optional::isPresent)
+                .orElseThrow()
+                .getRow()
+                .getId();
     }
 
     private void readAll(OzoneBucket bucket) throws IOException {
