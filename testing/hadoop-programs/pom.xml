@@ -64,31 +64,6 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>programs</id>
-            <phase>pre-integration-test</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <skip>${skipITs}</skip>
-              <!-- A build of their own, since one build has one version of each library. -->
-              <executable>${maven.home}/bin/mvn</executable>
-              <workingDirectory>${project.basedir}/src/programs</workingDirectory>
-              <arguments>
-                <argument>--quiet</argument>
-                <argument>--batch-mode</argument>
-                <argument>--no-transfer-progress</argument>
-                <argument>-Dmaven.repo.local=${settings.localRepository}</argument>
-                <argument>-Dprograms=${programs}</argument>
-                <argument>process-classes</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>

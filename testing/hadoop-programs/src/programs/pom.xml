@@ -9,13 +9,18 @@
   <packaging>pom</packaging>
   <name>Programs that use Ozone as a Hadoop file system</name>
 
+  <!-- Program.build builds each one when a test first needs it. -->
   <modules>
     <module>hadoop-3.2</module>
     <module>hadoop-3.3</module>
     <module>hadoop-3.4</module>
     <module>hadoop-3.5</module>
+    <module>hbase</module>
+    <module>hdfs</module>
+    <module>iceberg</module>
     <module>mapreduce</module>
     <module>spark</module>
+    <module>yarn</module>
   </modules>
 
   <properties>
@@ -52,17 +57,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- These libraries are large, so each soak test builds its own program: see Program.build. -->
-      <id>soak</id>
-      <modules>
-        <module>hbase</module>
-        <module>hdfs</module>
-        <module>iceberg</module>
-        <module>yarn</module>
-      </modules>
-    </profile>
-  </profiles>
 </project>

@@ -12,10 +12,12 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Hadoop's tool that copies trees from one file system to another. */
+@Tag("soak")
 class DistCpIT {
     private static final String COPY = "ofs://cluster1/volume/bucket/copy";
     private static final String FIRST_FILE_IS_BEGUN = "RetriableFileCopyCommand: Copying";

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,11 +38,6 @@ class HBaseIT {
 
     @TempDir
     Path directory;
-
-    @BeforeAll
-    static void build() {
-        Program.build("hbase");
-    }
 
     @ParameterizedTest
     @CsvSource({"filesystem, FSHLogProvider", "asyncfs, AsyncFSWALProvider"})

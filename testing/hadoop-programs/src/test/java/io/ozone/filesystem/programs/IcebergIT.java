@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 class IcebergIT {
     @Test
     void aSecondJobReadsAChangedAndCompactedTableAndItsEarlierVersion() {
-        Program.build("iceberg");
         assertThat(sql(
                         "CREATE TABLE lake.shop.sales USING iceberg PARTITIONED BY (day)"
                                 + " AS SELECT id, id % 4 AS day, 1 AS cents FROM range(1000)",

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ class OlderJavaIT {
     @TempDir
     Path directory;
 
+    @Tag("soak")
     @ParameterizedTest
     @ValueSource(ints = {8, 11})
     void theShellStoresAFileAndAHadoopThatIsTooOldKeepsItsOwnFileSystems(int java) throws IOException {

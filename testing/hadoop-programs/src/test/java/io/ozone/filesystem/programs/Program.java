@@ -10,8 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -28,6 +30,8 @@ final class Program implements AutoCloseable {
     private static final Duration LONGEST_RUN = Duration.ofMinutes(5);
     private static final Duration LONGEST_BUILD = Duration.ofMinutes(30);
 
+    private static final Set<String> BUILDS = new HashSet<>();
+
     private final String name;
     private final Path output;
     private final Process process;
@@ -38,15 +42,17 @@ final class Program implements AutoCloseable {
         this.process = process;
     }
 
-    /** Fetches the libraries of a program that only soak tests use, and compiles the program. */
-    static void build(String build) {
+    /** Fetches the libraries of a program and compiles it, once. Most are large, and only the soak needs them. */
+    private static synchronized void build(String build) {
+        if (BUILDS.contains(build)) {
+            return;
+        }
         List<String> command = List.of(
                 System.getProperty("programs.maven", "mvn"),
                 "--quiet",
                 "--batch-mode",
                 "--file",
                 SITE.resolveSibling("pom.xml").toString(),
-                "-Psoak",
                 "--projects",
                 build,
                 "-Dmaven.repo.local="
@@ -57,6 +63,7 @@ final class Program implements AutoCloseable {
         Path output = SharedCluster.newDirectory("maven").resolve("output");
         new Program("the build of " + build, output, Spawner.start(command, Map.of(), output))
                 .awaitSuccess(LONGEST_BUILD);
+        BUILDS.add(build);
     }
 
     /** On the cluster that all tests share. */
@@ -115,6 +122,7 @@ final class Program implements AutoCloseable {
     }
 
     static String classPath(Path site, String build) {
+        build(build);
         try {
             return String.join(
                     File.pathSeparator,

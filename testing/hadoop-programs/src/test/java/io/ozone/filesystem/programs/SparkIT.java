@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Spark in one process, with a table of Parquet files. */
+@Tag("soak")
 class SparkIT {
     private static final long SALES = Long.getLong("programs.rows", 100_000);
     private static final int DAY = 3;

@@ -41,7 +41,6 @@ class SyncFiguresIT {
 
     @Test
     void syncsAreMeasuredBesideHdfs() throws IOException {
-        Program.build("hdfs");
         Path site = directory.resolve("site");
         try (ProcessCluster cluster = ProcessCluster.in(directory.resolve("hosts"))
                 .shape(new Shape(1, 1, 3, 0))

@@ -23,7 +23,6 @@ class YarnIT {
     @Test
     void twoUsersRunJobsWithPrivateFilesAndFindTheirHistoryAndLogs() throws IOException {
         assumeTrue(Yarn.isPossible(), "needs the permission to create a network namespace");
-        Program.build("yarn");
         Path words = Files.writeString(directory.resolve("words.txt"), "to be or not to be\n");
         Path secret = Files.writeString(directory.resolve("private.txt"), "for one user\n");
         try (Yarn yarn = new Yarn(directory)) {
