@@ -32,6 +32,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  */
 @Timeout(1200)
 @ResourceLock(Network.INTERFACES)
+@Tag("soak")
 final class DocumentedDeploymentIT {
     private static final List<String> MASTERS = List.of("ozom-1", "ozom-2", "ozom-3");
     private static final List<String> WORKERS = List.of("ozdn-1", "ozdn-2", "ozdn-3");
@@ -94,7 +95,6 @@ final class DocumentedDeploymentIT {
 
     /** As the guides do, and with their two settings for security, but without Kerberos. */
     @Test
-    @Tag("soak")
     void whoSwitchesSecurityOnGetsAProtectedCluster() throws Exception {
         configure("""
                 <property><name>ozone.security.enable</name><value>true</value></property>
@@ -119,7 +119,6 @@ final class DocumentedDeploymentIT {
 
     /** As the guides do: daemons and users prove by Kerberos who they are. */
     @Test
-    @Tag("soak")
     void whoHasKerberosNeedsNoOtherSecret() throws Exception {
         configure("""
                 <property><name>ozone.security.enable</name><value>true</value></property>

@@ -255,6 +255,7 @@ final class NodeIT {
         Files.createDirectories(node.home().resolve("disk2"));
     }
 
+    @Tag("soak")
     @Test
     void onePeerGrowsToThreeAndThenIntoSeparateDaemons() throws IOException {
         peers = "b";

@@ -19,6 +19,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * What {@code docs/operating/membership.md} tells an operator to do with groups, command by command: from one node to
  * three, hand over, replace a dead node, take a member away, look into a log.
  */
+@Tag("soak")
 @Timeout(1200)
 @ResourceLock(Network.INTERFACES)
 final class OperationsGuideIT {

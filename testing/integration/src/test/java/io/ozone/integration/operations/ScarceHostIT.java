@@ -26,6 +26,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -74,11 +75,19 @@ final class ScarceHostIT {
         acknowledged.readBack();
     }
 
+    /** One port of each kind of server: gRPC, Raft and HTTP. */
     @Test
-    void aPortInUseIsNamedWithItsAddressAndItsSetting() throws Exception {
-        Map<String, Map<Integer, String>> ports = Map.of(
-                "om1",
-                Map.of(9862, "ozone.om.address", 9872, "ozone.om.ratis.port", 9874, "ozone.om.http-address"),
+    void aPortInUseIsNamedWithItsAddressAndItsSetting() throws IOException {
+        refusesPorts("om1", Map.of(9862, "ozone.om.address"));
+        refusesPorts("scm1", Map.of(9894, "ozone.scm.ratis.port"));
+        refusesPorts("dn1", Map.of(9882, "hdds.datanode.http-address"));
+    }
+
+    @Tag("soak")
+    @Test
+    void eachOtherPortInUseIsNamedToo() throws IOException {
+        refusesPorts("om1", Map.of(9872, "ozone.om.ratis.port", 9874, "ozone.om.http-address"));
+        refusesPorts(
                 "scm1",
                 Map.of(
                         9860,
@@ -88,30 +97,23 @@ final class ScarceHostIT {
                         9863,
                         "ozone.scm.block.client.address",
                         9876,
-                        "ozone.scm.http-address",
-                        9894,
-                        "ozone.scm.ratis.port"),
-                "dn1",
-                Map.of(
-                        9858,
-                        "hdds.container.ratis.ipc.port",
-                        9859,
-                        "hdds.container.ipc.port",
-                        9882,
-                        "hdds.datanode.http-address"));
-        for (Daemon daemon : cluster.all()) {
-            daemon.stop();
-            String address = daemon.host().address();
-            for (var port : ports.get(daemon.host().name()).entrySet()) {
-                try (ServerSocket taken = new ServerSocket()) {
-                    taken.bind(new InetSocketAddress(address, port.getKey()));
-                    String said = daemon.refusal();
-                    assertThat(said)
-                            .startsWith("CONFIGURATION: ")
-                            .contains("(" + port.getValue() + ") can't listen on " + address + ":" + port.getKey())
-                            .doesNotContain("Exception");
-                    assertThat(said.lines()).hasSize(1);
-                }
+                        "ozone.scm.http-address"));
+        refusesPorts("dn1", Map.of(9858, "hdds.container.ratis.ipc.port", 9859, "hdds.container.ipc.port"));
+    }
+
+    private void refusesPorts(String host, Map<Integer, String> settingsByPort) throws IOException {
+        Daemon daemon = cluster.daemon(host);
+        daemon.stop();
+        String address = daemon.host().address();
+        for (var port : settingsByPort.entrySet()) {
+            try (ServerSocket taken = new ServerSocket()) {
+                taken.bind(new InetSocketAddress(address, port.getKey()));
+                String said = daemon.refusal();
+                assertThat(said)
+                        .startsWith("CONFIGURATION: ")
+                        .contains("(" + port.getValue() + ") can't listen on " + address + ":" + port.getKey())
+                        .doesNotContain("Exception");
+                assertThat(said.lines()).hasSize(1);
             }
         }
     }
