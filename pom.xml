@@ -343,6 +343,35 @@
         <it.groups>soak</it.groups>
         <test.excluded.groups/>
       </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-failsafe-plugin</artifactId>
+              <configuration>
+                <!-- At their own sizes, which testing/run uses, these tests would take most of a day. The soak shows
+                     that each benchmark still works, and its figures mean little. -D overrides a value. -->
+                <systemPropertyVariables>
+                  <proof.duration>10m</proof.duration>
+                  <figures.containers>50</figures.containers>
+                  <figures.idle>5</figures.idle>
+                  <figures.keys>1000000</figures.keys>
+                  <figures.kills>2</figures.kills>
+                  <figures.rounds>1</figures.rounds>
+                  <figures.rows>200000</figures.rows>
+                  <figures.seconds>4</figures.seconds>
+                  <figures.warmup>5</figures.warmup>
+                  <figures.warmup.seconds>10</figures.warmup.seconds>
+                  <syncs.long>10000</syncs.long>
+                  <syncs.round>2400</syncs.round>
+                  <syncs.warmup>6000</syncs.warmup>
+                </systemPropertyVariables>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
     <profile>
       <!-- Jars of sources and Javadoc, for dist/release. -->
