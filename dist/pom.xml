@@ -141,8 +141,6 @@
   <profiles>
     <profile>
       <id>tarball</id>
-      <!-- With -Dfast, -Ptarball makes it too. -->
-      <activation><property><name>!fast</name></property></activation>
       <dependencies>
         <!-- For the class paths of Hadoop's programs. -->
         <dependency>

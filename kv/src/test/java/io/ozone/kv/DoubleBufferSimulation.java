@@ -27,6 +27,7 @@ import org.rocksdb.RocksDBException;
  * and that position must not be before the one reported as durable. The log is then replayed from there, as Raft
  * does. A model has the expected state after each entry.
  */
+@Tag("slow")
 class DoubleBufferSimulation {
     private static final int LIVES = 6;
     private static final int KEYS = 40;

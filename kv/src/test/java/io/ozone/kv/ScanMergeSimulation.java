@@ -11,11 +11,13 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random rows in all layers (RocksDB, both buffers, a transaction): scans and point reads against a sorted map. */
+@Tag("slow")
 class ScanMergeSimulation {
     @TempDir
     Path folder;

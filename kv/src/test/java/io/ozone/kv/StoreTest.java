@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -196,6 +197,7 @@ class StoreTest {
     }
 
     /** Flushes and compactions delete files while a reader opens the store. */
+    @Tag("slow")
     @Test
     void readOnlyOpensAndScansWhileFilesAreReplaced() throws Exception {
         for (int row = 0; row < 100; row++) {

@@ -12,9 +12,11 @@ import io.ozone.wire.om.OpenedKey;
 import io.ozone.wire.om.RenamePathCommand;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** File systems don't show data in the row of a directory, and would delete it with the directory. */
+@Tag("slow")
 class DirectoryDataTest extends OneOmTest {
     private static final String TREE = "tree";
     private static final String NAME = "archive/";

@@ -18,9 +18,11 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sends every command and query for a key of Alice: as Mallory, who has no rights, and as a gateway. */
+@Tag("slow")
 class EveryRuleTest extends OneOmTest {
     private static final Set<QueryCase> FOR_ALL = EnumSet.of(
             QueryCase.GET_READ_ONLY,

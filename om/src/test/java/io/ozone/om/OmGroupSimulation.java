@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +39,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>{@code -Dom.simulation.seeds} and {@code -Dom.simulation.first} choose the seeds.
  */
+@Tag("slow")
 class OmGroupSimulation {
     private static final Logger LOG = LoggerFactory.getLogger(OmGroupSimulation.class);
     private static final long FIRST = Long.getLong("om.simulation.first", 1);

@@ -23,9 +23,11 @@ import io.ozone.wire.om.OpenedKey;
 import io.ozone.wire.om.RenamePathCommand;
 import java.time.Duration;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Commands whose basis has changed before they reach the leader. */
+@Tag("slow")
 class StaleWritesTest extends OneOmTest {
     private static final String TREE = "tree";
 

@@ -39,12 +39,14 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Compares lifecycles of versions with a simple model over each key's history. After random writes, deletions, tag
  * changes and suspensions of versioning, exactly the versions remain that the rules keep.
  */
+@Tag("slow")
 class VersionExpiryTest {
     private static final int HISTORIES = 200;
     private static final int STEPS = 120;

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +51,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>{@code -Dscm.simulation.seeds} and {@code -Dscm.simulation.first} choose the seeds.
  */
+@Tag("slow")
 class ScmGroupSimulation {
     private static final Logger LOG = LoggerFactory.getLogger(ScmGroupSimulation.class);
     private static final long FIRST = Long.getLong("scm.simulation.first", 1);

@@ -25,9 +25,11 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two SCMs, of which the second leads. */
+@Tag("slow")
 class SafeModeTest {
     private final Shell shell = new Shell();
     private final List<Server> servers = new ArrayList<>();

@@ -44,9 +44,11 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class ReplicaMoveTest {
     private static final String PIPELINE = "5c1a5a0e-93a7-4ac2-9c5e-111111111111";
     private static final ByteString DATA = ByteString.copyFromUtf8("data".repeat(200_000));

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.wire.datanode.DeleteBlocksEntry;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class LateChunkTest extends OneMemberPipeline {
     @ParameterizedTest
     @ValueSource(ints = {SMALL, LARGE})

@@ -16,9 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Small blocks that share an entry of the log. */
+@Tag("slow")
 class SharedEntriesTest extends OneMemberPipeline {
     private final List<CompletableFuture<Long>> writes = new ArrayList<>();
 

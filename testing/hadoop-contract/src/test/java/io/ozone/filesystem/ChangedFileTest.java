@@ -21,9 +21,11 @@ import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Appending, truncating and concatenating. */
+@Tag("slow")
 class ChangedFileTest {
     private static final Path BUCKET = new Path("/changed/bucket");
     private static final Path FILE = new Path(BUCKET, "directory/file");

@@ -19,11 +19,13 @@ import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What other clients can do to a file while it is written. */
+@Tag("slow")
 class OpenFileTest {
     private static final Path FIRST = new Path("/open/bucket/first");
     private static final Path SECOND = new Path("/open/bucket/second");

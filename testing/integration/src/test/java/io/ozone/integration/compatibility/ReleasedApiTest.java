@@ -15,10 +15,12 @@ import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The Java API: {@code io.ozone.client}, and the types that its signatures name. */
+@Tag("slow")
 class ReleasedApiTest {
     @TempDir
     Path classes;
