@@ -20,8 +20,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -47,6 +49,7 @@ public final class BlockNemesis {
     private final Random random;
     private final EventLog log;
     private final Deque<Harm> next = new ArrayDeque<>();
+    private final Set<Harm> done = EnumSet.noneOf(Harm.class);
 
     BlockNemesis(
             ProcessCluster cluster,
@@ -83,6 +86,9 @@ public final class BlockNemesis {
                     .findFirst()
                     .orElse(spared.get(0));
             spared.remove(victim);
+            if (harm != Harm.CORRUPT || !closed(victim).isEmpty()) {
+                done.add(harm);
+            }
             log.note("%s: %s", victim.host(), harm);
             // The end of a corruption waits for repair, which may need the other datanode.
             ends.add(harm == Harm.CORRUPT ? ends.size() : 0, begin(harm, victim));
@@ -99,6 +105,11 @@ public final class BlockNemesis {
 
         churn.whileIdle(space::awaitHealthy);
         log.note("every container is healthy");
+    }
+
+    /** A corruption counts only if it found a closed replica. */
+    boolean hasDoneEveryHarm() {
+        return done.size() == Harm.values().length;
     }
 
     /** Every harm once, in an order that follows from the seed, then all again. */

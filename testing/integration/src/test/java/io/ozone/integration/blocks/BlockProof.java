@@ -89,7 +89,7 @@ final class BlockProof implements AutoCloseable {
         log.note("the cluster is up");
     }
 
-    /** @param enough asked after each round of the nemesis */
+    /** @param enough asked after each round of the nemesis; the proof also continues until every harm was done */
     void run(BooleanSupplier enough) {
         try (OzoneClient client = cluster.client()) {
             client.createVolume("v1", VolumeOptions.DEFAULT);
@@ -106,7 +106,7 @@ final class BlockProof implements AutoCloseable {
                         churn.whileIdle(() -> readBack(churn));
                     }
                 });
-            } while (!enough.getAsBoolean());
+            } while (!enough.getAsBoolean() || !nemesis.hasDoneEveryHarm());
             churn.end();
             log.note("%d calls were answered", churn.answers());
             space.awaitHealthy();
