@@ -30,23 +30,18 @@ final class ClassArchives {
     private ClassArchives() {}
 
     private interface Training {
-        /** Returns a JVM that is about to exit. */
-        Process run(List<String> flags, Path work);
+        List<String> command(List<String> flags, Path work);
     }
 
     /** The first call for a distribution starts and stops a small cluster. */
     static Path ofDaemons(Path distribution) {
-        return archive(distribution, "daemons", (flags, work) -> {
-            Path console = work.resolve("console.txt");
-            List<String> local = List.of("local", "--secure", "--recon", "--ephemeral", "--data-dir", work + "/data");
-            Process cluster = Spawner.start(JavaCommand.of(distribution, flags, local), Map.of(), console);
-            Awaitility.await("a cluster whose classes are archived")
-                    .atMost(LONGEST_START)
-                    .until(() -> !cluster.isAlive() || Files.readString(console).contains("Ozone is up"));
-            assertThat(console).content().contains("Ozone is up");
-            cluster.destroy();
-            return cluster;
-        });
+        return archive(
+                distribution,
+                "daemons",
+                (flags, work) -> JavaCommand.of(
+                        distribution,
+                        flags,
+                        List.of("local", "--secure", "--recon", "--ephemeral", "--data-dir", work + "/data")));
     }
 
     static Path ofCommands(Path distribution) {
@@ -54,7 +49,7 @@ final class ClassArchives {
             List<String> command = JavaCommand.java(distribution, flags);
             command.add("-Dslf4j.provider=org.slf4j.simple.SimpleServiceProvider");
             command.addAll(List.of(OzoneCommand.class.getName(), "warm-up"));
-            return Spawner.start(command, Map.of(), work.resolve("console.txt"));
+            return command;
         });
     }
 
@@ -72,23 +67,36 @@ final class ClassArchives {
             if (!Files.exists(archive)) {
                 Daemon.delete(directory);
                 Path work = Files.createDirectories(directory.resolve("work"));
-                Path unfinished = work.resolve("classes.jsa");
-                Process jvm = training.run(
-                        List.of(
-                                "-Xmx1g",
-                                "-XX:TieredStopAtLevel=1",
-                                "-Xlog:disable",
-                                "-XX:ArchiveClassesAtExit=" + unfinished),
-                        work);
-                Awaitility.await(archive.toString()).atMost(LONGEST_START).until(() -> !jvm.isAlive());
-                assertThat(unfinished).isNotEmptyFile();
-                Files.move(unfinished, archive);
+                Files.move(train(training, work), archive);
                 Daemon.delete(work);
             }
             return archive;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Runs a command to its end, or a cluster until it is up. The JVM writes the archive when it exits. */
+    private static Path train(Training training, Path work) throws IOException {
+        Path archive = work.resolve("classes.jsa");
+        Path console = work.resolve("console.txt");
+        List<String> flags =
+                List.of("-Xmx1g", "-XX:TieredStopAtLevel=1", "-Xlog:disable", "-XX:ArchiveClassesAtExit=" + archive);
+        Process jvm = Spawner.start(training.command(flags, work), Map.of(), console);
+        try {
+            Awaitility.await(console.toString())
+                    .atMost(LONGEST_START)
+                    .until(() -> !jvm.isAlive() || Files.readString(console).contains("Ozone is up"));
+            if (!jvm.isAlive()) {
+                assertThat(jvm.exitValue()).as(Files.readString(console)).isZero();
+            }
+            jvm.destroy();
+            Awaitility.await(archive.toString()).atMost(LONGEST_START).until(() -> !jvm.isAlive());
+        } finally {
+            jvm.destroyForcibly().onExit().join();
+        }
+        assertThat(archive).isNotEmptyFile();
+        return archive;
     }
 
     /** The JVM uses only its own archives, and only with jars of the same paths and times. */
