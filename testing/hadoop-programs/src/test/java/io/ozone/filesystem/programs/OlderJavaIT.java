@@ -8,6 +8,7 @@ import io.ozone.client.OzoneClient;
 import io.ozone.client.VolumeOptions;
 import io.ozone.cluster.EmbeddedCluster;
 import io.ozone.common.erasure.Schemes;
+import io.ozone.harness.Repository;
 import io.ozone.wire.om.BucketLayout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -96,7 +97,11 @@ class OlderJavaIT {
 
     private static Path home(int java) {
         String variable = "JAVA_" + java + "_HOME";
-        assumeTrue(System.getenv(variable) != null, variable + " names no Java " + java);
-        return Path.of(System.getenv(variable));
+        Path installed = Repository.cache().resolve("java-" + java);
+        Path home = Path.of(System.getenv().getOrDefault(variable, installed.toString()));
+        assumeTrue(
+                Files.isExecutable(home.resolve("bin/java")),
+                "there is no " + home + "; name a Java " + java + " in " + variable);
+        return home;
     }
 }

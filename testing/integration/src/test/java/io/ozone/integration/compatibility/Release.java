@@ -29,9 +29,7 @@ record Release(String version, String commit, int clusterVersion) {
 
     /** Returns its unpacked distribution. All checkouts of a user share it, so don't write into it. */
     Path distribution() throws IOException, InterruptedException {
-        String given = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
-        Path cache = given.isEmpty() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(given);
-        return distribution(cache.resolve("ozone").toAbsolutePath());
+        return distribution(Repository.cache());
     }
 
     Path distribution(Path cache) throws IOException, InterruptedException {
