@@ -6,7 +6,6 @@ import io.ozone.common.erasure.Schemes;
 import io.ozone.common.erasure.StripeLayout;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
-import io.ozone.common.rpc.Departures;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.Checksum;
@@ -26,52 +25,32 @@ import java.util.function.UnaryOperator;
 /** Asks datanodes for the stored checksums of one block. It reads data only in place of a lost shard. */
 final class BlockChecksums {
     private final Datanodes datanodes;
-    private final Departures departures;
-    private final UnaryOperator<BlockLocation> relocate;
+    private final BlockLocation block;
+    private final ReadRetries retries;
 
     /** @param relocate asks OM for the current replicas of a block */
-    BlockChecksums(Datanodes datanodes, UnaryOperator<BlockLocation> relocate) {
+    BlockChecksums(Datanodes datanodes, BlockLocation block, UnaryOperator<BlockLocation> relocate) {
         this.datanodes = datanodes;
-        this.departures = new Departures(datanodes::liveness);
-        this.relocate = relocate;
+        this.block = block;
+        this.retries = new ReadRetries(datanodes, block, relocate);
     }
 
     /** In the order of the block's bytes. */
-    List<DataChecksum> of(BlockLocation block) {
-        try {
-            return at(block);
-        } catch (OzoneException e) {
-            if (Thread.currentThread().isInterrupted()) {
-                throw e;
-            }
-        }
-        BlockLocation latest = block;
-        try {
-            // Repair and the balancer move replicas, and OM learns of that only when a reader misses them.
-            latest = relocate.apply(block);
-            return at(latest);
-        } catch (OzoneException e) {
-            if (ReplicaReader.concernsAll(e) || !departures.stopLeaving()) {
-                throw e;
-            }
-            return at(latest);
-        }
-    }
-
-    private List<DataChecksum> at(BlockLocation block) {
-        return Schemes.isStriped(block.getPipeline().getReplication()) ? ofCells(block) : ofChunks(block);
+    List<DataChecksum> read() {
+        return Schemes.isStriped(block.getPipeline().getReplication()) ? ofCells() : ofChunks();
     }
 
     /** The stored block is longer after its file was truncated. */
-    private List<DataChecksum> ofChunks(BlockLocation block) {
+    private List<DataChecksum> ofChunks() {
         List<DataChecksum> chunks = new ArrayList<>();
-        for (ChunkRow chunk : row(block, 0, block.getBlock().getLength()).getChunksList()) {
+        BlockRow row = retries.run(location -> row(location, 0, block.getBlock().getLength()));
+        for (ChunkRow chunk : row.getChunksList()) {
             long rest = block.getBlock().getLength() - chunk.getOffset();
             if (rest > 0) {
                 chunks.add(
                         rest >= chunk.getExtent().getLength()
                                 ? stored(chunk)
-                                : computed(block, chunk.getOffset(), (int) rest, chunk.getChecksum()));
+                                : computed(chunk.getOffset(), (int) rest, chunk.getChecksum()));
             }
         }
         return chunks;
@@ -81,10 +60,10 @@ final class BlockChecksums {
         return new DataChecksum(chunk.getExtent().getLength(), chunk.getChecksum());
     }
 
-    private List<DataChecksum> ofCells(BlockLocation block) {
+    private List<DataChecksum> ofCells() {
         StripeLayout layout = new StripeLayout(
                 block.getPipeline().getReplication().getCode(), block.getBlock().getLength());
-        Map<Integer, BlockRow> shards = shards(block, layout);
+        Map<Integer, BlockRow> shards = retries.run(location -> shards(location, layout));
         Checksum kind = shards.values().iterator().next().getChunks(0).getChecksum();
         List<DataChecksum> cells = new ArrayList<>();
         for (int stripe = 0; stripe < layout.stripes(); stripe++) {
@@ -92,25 +71,21 @@ final class BlockChecksums {
                 cells.add(
                         shards.containsKey(index)
                                 ? stored(shards.get(index).getChunks(stripe))
-                                : computed(
-                                        block,
-                                        layout.cellStart(stripe, index),
-                                        layout.cellLength(stripe, index),
-                                        kind));
+                                : computed(layout.cellStart(stripe, index), layout.cellLength(stripe, index), kind));
             }
         }
         return cells;
     }
 
     /** By index, those with data that answer. When none does, one with parity, which tells the kind of checksum. */
-    private Map<Integer, BlockRow> shards(BlockLocation block, StripeLayout layout) {
+    private Map<Integer, BlockRow> shards(BlockLocation location, StripeLayout layout) {
         Map<Integer, BlockRow> shards = new HashMap<>();
         for (int index = 1;
                 index <= (shards.isEmpty() ? layout.indexes() : layout.code().getData());
                 index++) {
             try {
                 if (layout.shardLength(index) > 0) {
-                    shards.put(index, row(block, index, layout.shardLength(index)));
+                    shards.put(index, row(location, index, layout.shardLength(index)));
                 }
             } catch (OzoneException e) {
                 if (ReplicaReader.concernsAll(e) || index == layout.indexes()) {
@@ -121,9 +96,9 @@ final class BlockChecksums {
         return shards;
     }
 
-    private DataChecksum computed(BlockLocation block, long start, int length, Checksum kind) {
+    private DataChecksum computed(long start, int length, Checksum kind) {
         ByteBuffer cell = ByteBuffer.allocate(length);
-        BlockReader reader = new BlockReader(datanodes, block, start, start + length, relocate, departures);
+        BlockReader reader = new BlockReader(datanodes, retries, start, start + length);
         try {
             while (cell.hasRemaining()) {
                 cell.put(reader.next());
@@ -135,19 +110,18 @@ final class BlockChecksums {
     }
 
     /** From the first replica of this index that has the whole length. */
-    private BlockRow row(BlockLocation block, int index, long length) {
+    private BlockRow row(BlockLocation location, int index, long length) {
         long container = block.getBlock().getId().getContainerId();
         long local = block.getBlock().getId().getLocalId();
         OzoneException failure = ErrorCode.BLOCK_NOT_FOUND.failure("Block %d/%d has no replicas", container, local);
-        for (Datanode replica : datanodes.readOrder(block, index)) {
+        for (Datanode replica : datanodes.readOrder(location, index)) {
             String address = Datanodes.address(replica);
             try {
-                BlockRow row = DatanodeDataGrpc.newBlockingStub(
-                                datanodes.channel(address, departures.mayLeave(address)))
+                BlockRow row = DatanodeDataGrpc.newBlockingStub(datanodes.channel(address, retries.mayLeave(address)))
                         .withDeadlineAfter(datanodes.readOptions().timeout().toNanos(), TimeUnit.NANOSECONDS)
                         .getBlock(GetBlockRequest.newBuilder()
                                 .setBlock(block.getBlock())
-                                .setToken(block.getToken())
+                                .setToken(location.getToken())
                                 .setReplicaIndex(index)
                                 .build())
                         .getBlock();
@@ -158,9 +132,9 @@ final class BlockChecksums {
                         "Datanode %s has %d of the %d bytes of block %d/%d",
                         address, row.getLength(), length, container, local);
             } catch (StatusRuntimeException e) {
-                departures.recordIfSilent(address);
                 failure = new DatanodeException(address, Rpc.fromStatus(e));
             }
+            retries.failed(address, failure);
         }
         throw failure;
     }

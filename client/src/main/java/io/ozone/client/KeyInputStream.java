@@ -2,7 +2,6 @@ package io.ozone.client;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
-import io.ozone.common.rpc.Departures;
 import io.ozone.wire.Block;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.BlockLocation;
@@ -216,12 +215,7 @@ public final class KeyInputStream extends InputStream {
                     && location.getBlock().hasId()) {
                 long blockEnd = Math.min(blockLength, end - start);
                 block = new BlockReader(
-                        datanodes,
-                        location,
-                        position - start,
-                        blockEnd,
-                        this::relocate,
-                        new Departures(datanodes::liveness));
+                        datanodes, new ReadRetries(datanodes, location, this::relocate), position - start, blockEnd);
                 return;
             }
         }

@@ -243,7 +243,7 @@ public final class OzoneBucket {
         }
         try (KeyInputStream content = getStored(key, 0, key.length())) {
             return key.locations().stream()
-                    .flatMap(block -> new BlockChecksums(datanodes, content::relocate).of(block).stream())
+                    .flatMap(block -> new BlockChecksums(datanodes, block, content::relocate).read().stream())
                     .collect(Collectors.toCollection(ArrayList::new));
         }
     }

@@ -23,7 +23,7 @@ final class StripeReader implements RangeReader {
     private final BlockLocation location;
     private final StripeLayout layout;
     private final long end;
-    private final Runnable onDegraded;
+    private final ReadRetries retries;
     private final List<ShardReader> shards;
 
     /** The shards that have not failed: the doubtful ones last, else those with data first. The first ones are used. */
@@ -43,21 +43,14 @@ final class StripeReader implements RangeReader {
 
     private long position;
 
-    /** @param onDegraded runs before each stripe that is decoded */
-    StripeReader(
-            Datanodes datanodes,
-            BlockLocation location,
-            long start,
-            long end,
-            ReadRetries retries,
-            Runnable onDegraded) {
+    StripeReader(Datanodes datanodes, BlockLocation location, long start, long end, ReadRetries retries) {
         this.location = location;
         this.layout = new StripeLayout(
                 location.getPipeline().getReplication().getCode(),
                 location.getBlock().getLength());
         this.position = start;
         this.end = end;
-        this.onDegraded = onDegraded;
+        this.retries = retries;
         this.shards = IntStream.rangeClosed(1, layout.indexes())
                 .mapToObj(index -> new ShardReader(datanodes, location, index, retries))
                 .toList();
@@ -102,7 +95,7 @@ final class StripeReader implements RangeReader {
         List<ShardReader> needed = shards.subList(layout.indexAt(position) - 1, layout.indexAt(stop - 1));
         List<ShardReader> used = usable.subList(0, layout.code().getData());
         if (!used.containsAll(needed)) {
-            onDegraded.run();
+            retries.degraded();
             decode(stripe, stop, needed, used);
             return decoded.remove();
         }

@@ -229,6 +229,10 @@ final class FakeDatanode extends DatanodeDataGrpc.DatanodeDataImplBase implement
     @Override
     public void getBlock(GetBlockRequest request, StreamObserver<GetBlockReply> replies) {
         calls.add("GetBlock");
+        if (readsBeforeCaughtUp.getAndDecrement() > 0) {
+            Rpc.fail(replies, whileBehind.failure("this replica is behind"));
+            return;
+        }
         if (request.getReplicaIndex() > 0) {
             // Striped pipelines discard their data, so this is the row of any block of one cell.
             BlockRow.Builder shard =

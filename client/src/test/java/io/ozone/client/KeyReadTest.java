@@ -14,11 +14,13 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class KeyReadTest {
     private static final int MB = 1 << 20;
@@ -144,6 +146,23 @@ class KeyReadTest {
             cluster.first.members.forEach(member -> member.whileBehind = whileBehind);
             cluster.first.members.forEach(member -> member.readsBeforeCaughtUp.set(20));
             assertThat(cluster.read("k")).isEqualTo(data);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void checksumsWaitForReplicasThatCatchUp(boolean striped) throws IOException {
+        try (FakeCluster cluster =
+                new FakeCluster(Settings.defaults().with(ClientSettings.READ_RETRY_INTERVAL, "1ms"))) {
+            if (striped) {
+                cluster.om.allocateOnlyFrom(new FakeStripedPipeline("striped", cluster.datanodes.subList(0, 5)));
+            }
+            cluster.stream("k", FakeCluster.bytes(100, 6), 100);
+            KeyInfo key = cluster.bucket.lookup("k");
+            List<DataChecksum> before = cluster.bucket.checksums(key);
+            cluster.datanodes.forEach(datanode -> datanode.readsBeforeCaughtUp.set(20));
+
+            assertThat(cluster.bucket.checksums(key)).hasSize(1).isEqualTo(before);
         }
     }
 

@@ -264,11 +264,11 @@ class SilentPeerTest {
         silence(leader);
         leader.delay(Duration.ofSeconds(2));
 
-        new BlockChecksums(datanodes, block -> {
+        new BlockChecksums(datanodes, truncated, block -> {
                     leader.thaw();
                     return block;
                 })
-                .of(truncated);
+                .read();
 
         assertThat(leader.arrivals).containsOnlyOnce("Read");
     }

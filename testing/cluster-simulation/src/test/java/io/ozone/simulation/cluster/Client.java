@@ -143,13 +143,14 @@ final class Client {
                 byte[] bytes = key.value.bytes();
                 int from = onlyPart ? random.nextInt(bytes.length) : 0;
                 int to = onlyPart ? random.nextInt(from, bytes.length) + 1 : bytes.length;
+                // The checksums come first, because a read would wait for lagging replicas in their place.
+                if (onlyPart) {
+                    checkChecksums(key, found.get(), bytes);
+                }
                 try (KeyInputStream in = bucket.get(found.get(), from, to - from)) {
                     if (found.get().length() != bytes.length || !delivers(in, Arrays.copyOfRange(bytes, from, to))) {
                         journal.violation("%s returns wrong bytes from %s", key.name, key.value.blocks);
                     }
-                }
-                if (onlyPart) {
-                    checkChecksums(key, found.get(), bytes);
                 }
             }
             return Optional.empty();

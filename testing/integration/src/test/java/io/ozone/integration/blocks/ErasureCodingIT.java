@@ -281,12 +281,13 @@ final class ErasureCodingIT {
                         .allMatch(datanode -> datanode.getHealth() == NodeHealth.HEALTHY));
 
         readAll();
-        lengths.remove("xor");
     }
 
     @Test
     @Order(4)
     void twoLostDatanodesStopNoWriteOrReadAndTheirIndexesAreComputedAgain() throws IOException {
+        // That code survives only one loss.
+        lengths.remove("xor");
         int length = 7 << 20;
         byte[] content = Content.of(length, length);
         Pipeline pipeline = bucket.lookup("key" + STRIPE).locations().get(0).getPipeline();
