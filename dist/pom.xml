@@ -68,6 +68,11 @@
                 <jar destfile="${ozone.home}/lib/rocksdbjni.jar" compress="false">
                   <zipfileset src="${ozone.home}/lib/rocksdbjni-${rocksdb.version}.jar" excludes="librocksdbjni-*,META-INF/MANIFEST.MF"/>
                 </jar>
+                <!-- Each jar has the time of its source, so that the tests' archives of classes outlast a build. -->
+                <touch>
+                  <fileset dir="${ozone.home}/lib" includes="rocksdbjni-*.jar"/>
+                  <mergemapper to="${ozone.home}/lib/rocksdbjni.jar"/>
+                </touch>
                 <delete file="${ozone.home}/lib/rocksdbjni-${rocksdb.version}.jar"/>
                 <!-- The JVM archives no classes of signed jars, and would verify these at each start. Only a provider
                      of ciphers needs a signature, and Ozone uses the JDK's. -->
@@ -76,6 +81,10 @@
                   <patternset includes="org/**,META-INF/LICENSE*"/>
                 </unzip>
                 <jar destfile="${ozone.home}/lib/bouncycastle.jar" basedir="${project.build.directory}/bouncycastle"/>
+                <touch>
+                  <fileset dir="${ozone.home}/lib" includes="bcprov-*.jar"/>
+                  <mergemapper to="${ozone.home}/lib/bouncycastle.jar"/>
+                </touch>
                 <delete dir="${project.build.directory}/bouncycastle"/>
                 <delete><fileset dir="${ozone.home}/lib" includes="bc*-jdk18on-*.jar"/></delete>
                 <tstamp><format property="built" pattern="yyyy-MM-dd HH:mm:ss.SSS"/></tstamp>

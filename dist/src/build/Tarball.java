@@ -23,7 +23,7 @@ import org.apache.commons.compress.compressors.gzip.GzipParameters;
  * Packs the distribution so that no byte depends on the time, the user or the umask of the build.
  *
  * <p>{@code lib/.stamp} names the archives of loaded classes, which the JVM accepts only with jars of the same time and
- * size. Each build gives the jars in its directory new times, so the stamp there is a time. In the tarball their time
+ * size. A build may give the jars in its directory new times, so the stamp there is a time. In the tarball their time
  * is fixed, and the stamp is that time and a digest of the jars.
  */
 final class Tarball {

@@ -99,13 +99,15 @@ final class ClassArchives {
         return archive;
     }
 
-    /** The JVM uses only its own archives, and only with jars of the same paths and times. */
+    /** The JVM uses only its own archives, and only with jars of the same paths, times and sizes. */
     private static String fingerprint(Path distribution) throws IOException {
         List<String> parts = new ArrayList<>(
                 List.of(System.getProperty("java.home"), Runtime.version().toString()));
         try (Stream<Path> files = Files.list(distribution.resolve("lib"))) {
-            for (Path file : files.sorted().toList()) {
-                parts.add(file + " " + Files.getLastModifiedTime(file));
+            for (Path file : files.filter(path -> path.toString().endsWith(".jar"))
+                    .sorted()
+                    .toList()) {
+                parts.add(file + " " + Files.getLastModifiedTime(file) + " " + Files.size(file));
             }
         }
         return Integer.toHexString(parts.hashCode());
