@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
-/** Asks datanodes for the stored checksums of one block. It reads data only in place of a lost shard. */
+/** Asks datanodes for the stored checksums of one block. It reads data only in place of a shard that fails. */
 final class BlockChecksums {
     private final Datanodes datanodes;
     private final BlockLocation block;

@@ -229,8 +229,8 @@ public final class OzoneBucket {
     }
 
     /**
-     * The stored checksums of a key's data, in order; data is read only in place of a lost shard. Of an encrypted key
-     * they are those of the encrypted data.
+     * The stored checksums of a key's data, in order; data is read only in place of a shard that fails. Of an encrypted
+     * key they are those of the encrypted data.
      *
      * @param key from {@link #lookup}, with block locations
      */

@@ -33,9 +33,8 @@ final class ReadRetries {
     private final UnaryOperator<BlockLocation> relocate;
 
     private BlockLocation location;
-    private int timesLocated;
-    /** Whether one of the replicas tried since the last lookup has still to apply the block from its log. */
-    private boolean catchingUp;
+    /** The rounds that may follow this one. The last round waits for silent datanodes. */
+    private int roundsLeft;
 
     private long stuckSinceNanos;
 
@@ -47,43 +46,50 @@ final class ReadRetries {
         this.relocate = relocate;
     }
 
-    /** Returns the result of the first round that succeeds. A success renews the allowed rounds. */
+    /** Returns the result of the first round that succeeds. Each call has all rounds. */
     <T> T run(Function<BlockLocation, T> round) {
         stuckSinceNanos = System.nanoTime();
-        while (true) {
+        // The first lookup is not a retry.
+        roundsLeft = datanodes.readOptions().maxRetries() + 1;
+        for (Duration pause = Duration.ZERO; ; pause = datanodes.readOptions().retryInterval()) {
             try {
-                T result = round.apply(location);
-                timesLocated = 0;
-                return result;
+                return round.apply(location);
             } catch (OzoneException e) {
-                locateAgain(e);
+                locateAgain(e, pause);
             }
         }
     }
 
     /** Whether this round need not wait for the datanode when the datanode is silent. */
     boolean mayLeave(String address) {
-        return hasAnotherRound() && departures.mayLeave(address);
-    }
-
-    private boolean hasAnotherRound() {
-        return timesLocated <= datanodes.readOptions().maxRetries()
-                || (catchingUp && System.nanoTime() - stuckSinceNanos < CATCH_UP_NANOS);
+        return roundsLeft > 0 && departures.mayLeave(address);
     }
 
     /** Called for each failure of a replica. */
     void failed(String address, OzoneException failure) {
         departures.recordIfSilent(address);
+        boolean unanswered = failure.code() == ErrorCode.UNREACHABLE || failure.code() == ErrorCode.TIMEOUT;
+        if (unanswered && !Thread.currentThread().isInterrupted()) {
+            datanodes.markUnreachable(address);
+        }
         failed(failure);
     }
 
     private void failed(OzoneException failure) {
-        datanodes.notices().waiting(Duration.ofNanos(System.nanoTime() - stuckSinceNanos), failure);
+        long stuckNanos = System.nanoTime() - stuckSinceNanos;
+        datanodes.notices().waiting(Duration.ofNanos(stuckNanos), failure);
+        if (isCatchingUp(failure.code()) && stuckNanos < CATCH_UP_NANOS) {
+            // The next round must not be the last, or a silent datanode would keep it from asking this replica.
+            roundsLeft = Math.max(roundsLeft, 2);
+        }
+    }
+
+    private boolean isCatchingUp(ErrorCode code) {
         // A member of a pipeline has no replica until it applies the container's first entry, perhaps after an
         // election.
-        catchingUp |= failure.code() == ErrorCode.BLOCK_NOT_COMMITTED
-                || failure.code() == ErrorCode.NOT_READY
-                || (failure.code() == ErrorCode.CONTAINER_NOT_FOUND
+        return code == ErrorCode.BLOCK_NOT_COMMITTED
+                || code == ErrorCode.NOT_READY
+                || (code == ErrorCode.CONTAINER_NOT_FOUND
                         && !location.getPipeline().getId().isEmpty());
     }
 
@@ -98,18 +104,15 @@ final class ReadRetries {
         }
     }
 
-    private void locateAgain(OzoneException failure) {
+    private void locateAgain(OzoneException failure, Duration pause) {
         failed(failure);
         if (Thread.currentThread().isInterrupted()
                 || failure.code() == ErrorCode.PERMISSION_DENIED
-                || !hasAnotherRound()) {
+                || roundsLeft == 0) {
             throw failure;
         }
-        catchingUp = false;
-        if (timesLocated > 0) {
-            LockSupport.parkNanos(datanodes.readOptions().retryInterval().toNanos());
-        }
-        timesLocated++;
+        roundsLeft--;
+        LockSupport.parkNanos(pause.toNanos());
         try {
             location = relocate.apply(location);
         } catch (OzoneException e) {

@@ -142,7 +142,6 @@ final class ReplicaReader implements RangeReader {
         Datanode replica = untried.remove();
         long container = location.getBlock().getId().getContainerId();
         switch (cause.code()) {
-            case UNREACHABLE, TIMEOUT -> datanodes.markUnreachable(Datanodes.address(replica));
             case CHECKSUM_MISMATCH, CORRUPT -> {
                 datanodes.markBadReplica(replica, container);
                 datanodes.reportDamage(replica, location);

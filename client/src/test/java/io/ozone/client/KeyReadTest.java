@@ -167,6 +167,22 @@ class KeyReadTest {
     }
 
     @Test
+    void laterChecksumsAvoidAReplicaThatHasTimedOut() throws IOException {
+        try (FakeCluster cluster = new FakeCluster()) {
+            cluster.stream("k", FakeCluster.bytes(100, 6), 100);
+            KeyInfo key = cluster.bucket.lookup("k");
+            FakeDatanode hanging = cluster.first.leader();
+            hanging.whileBehind = ErrorCode.TIMEOUT;
+            hanging.readsBeforeCaughtUp.set(2);
+
+            cluster.bucket.checksums(key);
+            cluster.bucket.checksums(key);
+
+            assertThat(hanging.calls).containsOnlyOnce("GetBlock");
+        }
+    }
+
+    @Test
     void aReplicaThatDiesMidwayIsContinuedByAnother() throws IOException {
         try (FakeCluster cluster = new FakeCluster()) {
             byte[] data = FakeCluster.bytes(24 * MB, 7);

@@ -221,6 +221,24 @@ class SilentPeerTest {
     }
 
     @Test
+    void checksumsLeaveASilentShardWhileTheOthersCatchUp() throws IOException {
+        cluster.om.allocateOnlyFrom(new FakeStripedPipeline("striped", cluster.datanodes.subList(0, 5)));
+        put("key", small);
+        KeyInfo key = cluster.bucket.lookup("key");
+        int rounds = ENDLESS.get(ClientSettings.READ_MAX_RETRIES) + 2;
+        cluster.datanodes.subList(1, 5).forEach(other -> other.readsBeforeCaughtUp.set(Integer.MAX_VALUE));
+        leader.freeze();
+        CompletableFuture<Void> thaw = CompletableFuture.runAsync(() -> {
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> Collections.frequency(cluster.datanodes.get(4).arrivals, "GetBlock") >= rounds);
+            leader.thaw();
+        });
+
+        assertThat(cluster.bucket.checksums(key)).hasSize(1);
+        thaw.join();
+    }
+
+    @Test
     void aRouteReturnsToALeaderThatIsBackAndEndsWhenThatLeaderFailsToo() {
         PipelineRoute route = route();
         OzoneException unreachable = ErrorCode.UNREACHABLE.failure("no answer");
