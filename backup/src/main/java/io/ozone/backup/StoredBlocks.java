@@ -25,6 +25,7 @@ import io.ozone.wire.scm.ContainerRow;
 import io.ozone.wire.scm.ListContainersReply;
 import io.ozone.wire.scm.ListContainersRequest;
 import io.ozone.wire.scm.ReplicaInfo;
+import io.ozone.wire.scm.SafeModeRequest;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -57,6 +58,12 @@ final class StoredBlocks implements AutoCloseable {
     }
 
     void fetch() {
+        // The check does not refuse: a real loss keeps SCM in safe mode, and the operator then needs the list.
+        if (cluster.scm(stub -> stub.getSafeMode(SafeModeRequest.getDefaultInstance()))
+                .getOn()) {
+            steps.warn("SCM is in safe mode, and the blocks of datanodes that have not reported count as absent."
+                    + " If datanodes are still starting, run 'ozone admin safemode wait' and check again");
+        }
         long total = cluster.scm(stub -> stub.getContainerReport(ContainerReportRequest.getDefaultInstance()))
                 .getContainers();
         forEachContainer(container -> {

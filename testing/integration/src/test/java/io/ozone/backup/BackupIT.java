@@ -339,6 +339,21 @@ final class BackupIT {
                         () -> assertThat(check(false)).containsExactly("/s3v/bucket/dir/old", "/s3v/bucket/key"));
     }
 
+    @Test
+    void aCheckWarnsThatDatanodesHaveNotReportedYet() throws IOException {
+        start();
+        put("key", "value");
+        closeContainers();
+        assertThat(check(false)).isEmpty();
+        assertThat(warnings).noneMatch(warning -> warning.contains("safe mode"));
+        cluster.killDatanode(0);
+        cluster.killScm();
+        cluster.startScm();
+
+        assertThat(check(false)).containsExactly("/s3v/bucket/key");
+        assertThat(warnings).anyMatch(warning -> warning.contains("safe mode"));
+    }
+
     private List<String> pieces(CheckpointName checkpoint) {
         return archive.read(checkpoint).getFilesList().stream()
                 .flatMap(file -> file.getPiecesList().stream())
