@@ -49,7 +49,7 @@ public final class BlockNemesis {
     private final Random random;
     private final EventLog log;
     private final Deque<Harm> next = new ArrayDeque<>();
-    private final Set<Harm> done = EnumSet.noneOf(Harm.class);
+    private final Set<Harm> missing = EnumSet.allOf(Harm.class);
 
     BlockNemesis(
             ProcessCluster cluster,
@@ -74,7 +74,11 @@ public final class BlockNemesis {
         // The rack has as many datanodes as may be lost.
         while (harms.size() < redundancy.victims && harms.get(0) != Harm.KILL_RACK) {
             Harm other = draw();
-            harms.add(other == Harm.KILL_RACK ? Harm.REPLACE_DISK : other);
+            if (other == Harm.KILL_RACK) {
+                next.addFirst(other);
+                other = Harm.REPLACE_DISK;
+            }
+            harms.add(other);
         }
         List<Daemon> spared = new ArrayList<>(cluster.all(Role.DATANODE));
         Collections.shuffle(spared, random);
@@ -87,7 +91,7 @@ public final class BlockNemesis {
                     .orElse(spared.get(0));
             spared.remove(victim);
             if (harm != Harm.CORRUPT || !closed(victim).isEmpty()) {
-                done.add(harm);
+                missing.remove(harm);
             }
             log.note("%s: %s", victim.host(), harm);
             // The end of a corruption waits for repair, which may need the other datanode.
@@ -107,9 +111,14 @@ public final class BlockNemesis {
         log.note("every container is healthy");
     }
 
-    /** A corruption counts only if it found a closed replica. */
-    boolean hasDoneEveryHarm() {
-        return done.size() == Harm.values().length;
+    /** Runs rounds until every harm was done. A corruption counts only if it found a closed replica. */
+    void doMissingHarms(Runnable whileHarmed) {
+        for (int i = 0; i < 3 * Harm.values().length && !missing.isEmpty(); i++) {
+            round(whileHarmed);
+        }
+        if (!missing.isEmpty()) {
+            throw new AssertionError("These harms found no victim: " + missing);
+        }
     }
 
     /** Every harm once, in an order that follows from the seed, then all again. */

@@ -89,7 +89,7 @@ final class BlockProof implements AutoCloseable {
         log.note("the cluster is up");
     }
 
-    /** @param enough asked after each round of the nemesis; the proof also continues until every harm was done */
+    /** @param enough asked before each round of the nemesis; the proof also continues until every harm was done */
     void run(BooleanSupplier enough) {
         try (OzoneClient client = cluster.client()) {
             client.createVolume("v1", VolumeOptions.DEFAULT);
@@ -99,14 +99,16 @@ final class BlockProof implements AutoCloseable {
                 Stream.generate(this::client).limit(CLIENTS).toList();
         try (Churn churn = new Churn(clients, seed)) {
             BlockNemesis nemesis = new BlockNemesis(cluster, redundancy, groups, space, churn, new Random(seed), log);
-            do {
-                nemesis.round(() -> {
-                    if (redundancy == Redundancy.STRIPES) {
-                        // These reads are degraded.
-                        churn.whileIdle(() -> readBack(churn));
-                    }
-                });
-            } while (!enough.getAsBoolean() || !nemesis.hasDoneEveryHarm());
+            Runnable whileHarmed = () -> {
+                if (redundancy == Redundancy.STRIPES) {
+                    // These reads are degraded.
+                    churn.whileIdle(() -> readBack(churn));
+                }
+            };
+            while (!enough.getAsBoolean()) {
+                nemesis.round(whileHarmed);
+            }
+            nemesis.doMissingHarms(whileHarmed);
             churn.end();
             log.note("%d calls were answered", churn.answers());
             space.awaitHealthy();
