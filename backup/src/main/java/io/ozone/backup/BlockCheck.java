@@ -65,6 +65,9 @@ public final class BlockCheck {
     private final Findings findings;
     private long keys;
     private long unreadable;
+    /** The unreadable keys whose replicas may only be reported late. */
+    private long unreported;
+
     private long orphans;
 
     public BlockCheck(Settings settings, ClusterCalls cluster, Steps steps, Findings findings) {
@@ -99,6 +102,11 @@ public final class BlockCheck {
                     throw ErrorCode.INVALID_STATE.failure("No block is freed: %s", doubt.get());
                 }
                 compare(om.store(), blocks);
+                if (unreported > 0) {
+                    steps.warn("For %d of the unreadable keys, too few datanodes have reported a replica to SCM."
+                                    .formatted(unreported)
+                            + " Check again when 'ozone admin datanode list' shows all datanodes as healthy");
+                }
                 FreeOrphansRequest.Builder request = FreeOrphansRequest.newBuilder()
                         .setGroupId(checkpoint.getGroupId())
                         .setIncarnation(om.epoch().getIncarnation());
@@ -201,6 +209,9 @@ public final class BlockCheck {
     private void report(String name, StoredBlocks stored, List<Block> blocks) {
         use(stored, blocks).ifPresent(block -> {
             unreadable++;
+            if (stored.isUnreported(block)) {
+                unreported++;
+            }
             findings.unreadable(name, block);
         });
     }

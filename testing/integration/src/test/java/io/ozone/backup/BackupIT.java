@@ -345,13 +345,15 @@ final class BackupIT {
         put("key", "value");
         closeContainers();
         assertThat(check(false)).isEmpty();
-        assertThat(warnings).noneMatch(warning -> warning.contains("safe mode"));
+        assertThat(warnings).noneMatch(warning -> warning.contains("have reported"));
         cluster.killDatanode(0);
         cluster.killScm();
         cluster.startScm();
+        // SCM leaves safe mode before the last containers are reported.
+        Invocation.output(settings, "admin safemode exit");
 
         assertThat(check(false)).containsExactly("/s3v/bucket/key");
-        assertThat(warnings).anyMatch(warning -> warning.contains("safe mode"));
+        assertThat(warnings).anyMatch(warning -> warning.startsWith("For 1 of the unreadable keys, too few"));
     }
 
     private List<String> pieces(CheckpointName checkpoint) {
