@@ -25,6 +25,8 @@ import io.ozone.wire.raft.CheckpointFile;
 import io.ozone.wire.raft.CheckpointFiles;
 import io.ozone.wire.raft.Epoch;
 import io.ozone.wire.raft.NewCheckpoint;
+import io.ozone.wire.scm.ListDatanodesRequest;
+import io.ozone.wire.scm.NodeHealth;
 import io.ozone.wire.scm.OmServiceRow;
 import io.ozone.wire.scm.RestoreStatusRequest;
 import io.ozone.wire.scm.ScmInfoRequest;
@@ -65,9 +67,6 @@ public final class BlockCheck {
     private final Findings findings;
     private long keys;
     private long unreadable;
-    /** The unreadable keys whose replicas may only be reported late. */
-    private long unreported;
-
     private long orphans;
 
     public BlockCheck(Settings settings, ClusterCalls cluster, Steps steps, Findings findings) {
@@ -92,6 +91,7 @@ public final class BlockCheck {
             throw ErrorCode.WRONG_CLUSTER.failure("The OM and the SCM of the settings belong to different clusters");
         }
         try (StoredBlocks blocks = new StoredBlocks(cluster, directory.resolve("blocks"), steps)) {
+            long unhealthy = countUnhealthyDatanodes();
             blocks.fetch();
             NewCheckpoint checkpoint = cluster.takeCheckpoint(Group.OM);
             blocks.noteNewContainers();
@@ -102,10 +102,9 @@ public final class BlockCheck {
                     throw ErrorCode.INVALID_STATE.failure("No block is freed: %s", doubt.get());
                 }
                 compare(om.store(), blocks);
-                if (unreported > 0) {
-                    steps.warn("For %d of the unreadable keys, too few datanodes have reported a replica to SCM."
-                                    .formatted(unreported)
-                            + " Check again when 'ozone admin datanode list' shows all datanodes as healthy");
+                if (unreadable > 0 && unhealthy > 0) {
+                    steps.warn("Unreadable keys may be on the datanodes that were not healthy (" + unhealthy
+                            + "). Check again when 'ozone admin datanode list' shows that they are back");
                 }
                 FreeOrphansRequest.Builder request = FreeOrphansRequest.newBuilder()
                         .setGroupId(checkpoint.getGroupId())
@@ -115,6 +114,16 @@ public final class BlockCheck {
             }
             return new Result(keys, unreadable, orphans, blocks.uncheckedContainers());
         }
+    }
+
+    /** Includes the datanodes that have not registered since SCM started. */
+    private long countUnhealthyDatanodes() {
+        return cluster
+                .scm(stub -> stub.listDatanodes(ListDatanodesRequest.getDefaultInstance()))
+                .getDatanodesList()
+                .stream()
+                .filter(datanode -> datanode.getHealth() != NodeHealth.HEALTHY)
+                .count();
     }
 
     private Path download(CheckpointFiles checkpoint, Path directory) throws IOException {
@@ -209,9 +218,6 @@ public final class BlockCheck {
     private void report(String name, StoredBlocks stored, List<Block> blocks) {
         use(stored, blocks).ifPresent(block -> {
             unreadable++;
-            if (stored.isUnreported(block)) {
-                unreported++;
-            }
             findings.unreadable(name, block);
         });
     }

@@ -49,8 +49,6 @@ final class StoredBlocks implements AutoCloseable {
     private final Set<Long> known = new HashSet<>();
     private final Set<Long> unchecked = new HashSet<>();
     private final Set<String> silent = new HashSet<>();
-    /** Containers of which SCM knows too few replicas for a read. */
-    private final Set<Long> unreported = new HashSet<>();
 
     StoredBlocks(ClusterCalls cluster, Path directory, Steps steps) {
         this.cluster = cluster;
@@ -114,13 +112,6 @@ final class StoredBlocks implements AutoCloseable {
         int needed = Schemes.isStriped(row.getReplication())
                 ? row.getReplication().getCode().getData()
                 : 1;
-        long reported = container.getReplicasList().stream()
-                .map(replica -> replica.getReport().getReplicaIndex())
-                .distinct()
-                .count();
-        if (reported < needed) {
-            unreported.add(row.getId());
-        }
         // Only whole blocks are orphans. Their deletion takes all segments, also when the first one is missing.
         List.copyOf(indexes.keySet()).forEach(localId -> indexes.putIfAbsent(Segments.blockOf(localId), 0L));
         Batch batch = store.batch();
@@ -182,11 +173,6 @@ final class StoredBlocks implements AutoCloseable {
     boolean isUnreadable(BlockId id) {
         return !unchecked.contains(id.getContainerId())
                 && (store.get(BLOCKS, key(id.getContainerId(), id.getLocalId())).orElse(0L) & READABLE) == 0;
-    }
-
-    /** Whether a block's container lacks reports of replicas, which may be lost or only late. */
-    boolean isUnreported(BlockId id) {
-        return unreported.contains(id.getContainerId());
     }
 
     /** The number of containers that still take writes. */

@@ -345,7 +345,7 @@ final class BackupIT {
         put("key", "value");
         closeContainers();
         assertThat(check(false)).isEmpty();
-        assertThat(warnings).noneMatch(warning -> warning.contains("have reported"));
+        assertThat(warnings).noneMatch(warning -> warning.contains("not healthy"));
         cluster.killDatanode(0);
         cluster.killScm();
         cluster.startScm();
@@ -353,7 +353,7 @@ final class BackupIT {
         Invocation.output(settings, "admin safemode exit");
 
         assertThat(check(false)).containsExactly("/s3v/bucket/key");
-        assertThat(warnings).anyMatch(warning -> warning.startsWith("For 1 of the unreadable keys, too few"));
+        assertThat(warnings).anyMatch(warning -> warning.contains("not healthy (1)"));
     }
 
     private List<String> pieces(CheckpointName checkpoint) {
