@@ -57,6 +57,14 @@ final class ReleaseCommandIT {
     }
 
     @Test
+    void aDamagedPackageIsDeletedEvenIfItsStepIsSkipped() throws IOException {
+        Files.writeString(packages.resolve("linux"), "");
+
+        assertThat(release("--skip", "package/linux")).isEmpty();
+        assertThat(packages.resolve("linux")).doesNotExist();
+    }
+
+    @Test
     void anotherJdkGetsIntoThePackage() throws IOException {
         installJdk("25.0.2");
 
@@ -75,13 +83,14 @@ final class ReleaseCommandIT {
     }
 
     /** Returns the steps that ran. */
-    private Stream<String> release() {
-        return Shell.run(
-                        checkout.resolve("dist/release").toString(),
-                        "--jdk",
-                        directory.toString(),
-                        "--output",
-                        packages.getParent().toString())
+    private Stream<String> release(String... options) {
+        Stream<String> command = Stream.of(
+                checkout.resolve("dist/release").toString(),
+                "--jdk",
+                directory.toString(),
+                "--output",
+                packages.getParent().toString());
+        return Shell.run(Stream.concat(command, Stream.of(options)).toArray(String[]::new))
                 .lines()
                 .filter(line -> line.endsWith(" ... passed"))
                 .map(line -> line.split(" ", -1)[1]);
