@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -63,6 +64,35 @@ class RestartTest {
                 writeSome(nodes, pipeline);
             }
             checkAll(nodes);
+        }
+    }
+
+    /** Raft stores a group's members with its first entry. Without them, the member neither votes nor follows. */
+    @Test
+    void aMemberThatWasKilledBeforeTheFirstElectionReportsItsPipelineAsFailed() {
+        try (Datanodes nodes = new Datanodes(directory, 2, Map.of())) {
+            String uuid = nodes.server(0).uuid();
+            String id = UUID.randomUUID().toString();
+            Pipeline.Builder pipeline = Pipeline.newBuilder()
+                    .setId(id)
+                    .addMembers(nodes.server(0).self())
+                    .addMembers(nodes.server(1).self());
+            nodes.scm.send(
+                    uuid,
+                    DatanodeCommand.newBuilder().setCreatePipeline(pipeline).build());
+            Datanodes.await().until(() -> nodes.scm.pipeline(uuid, id).isPresent());
+            Datanodes.await().ignoreExceptions().until(() -> {
+                try (Stream<Path> files = Files.walk(directory)) {
+                    return files.anyMatch(file -> file.endsWith(Path.of(id, "current", "raft-meta")));
+                }
+            });
+
+            nodes.server(0).kill();
+            nodes.restart(0);
+
+            Datanodes.await()
+                    .until(() -> nodes.scm.failures(uuid).getOrDefault(id, "").contains("Raft has stopped"));
+            assertThat(nodes.scm.pipeline(uuid, id)).isEmpty();
         }
     }
 

@@ -179,13 +179,8 @@ public final class Pipelines implements AutoCloseable {
     public void create(Pipeline pipeline) {
         RaftGroupId groupId = groupId(pipeline.getId());
         List<RaftPeer> peers = Members.peers(pipeline, selfId);
-        Optional<RaftServer.Division> known = division(pipeline.getId());
-        if (known.isPresent()) {
-            if (!known.get().getGroup().getPeers().isEmpty()) {
-                return;
-            }
-            // The process was killed before Raft had stored the group's members.
-            remove(pipeline.getId());
+        if (division(pipeline.getId()).isPresent()) {
+            return;
         }
         if (logs.wasMember(pipeline.getId())
                 || !containers.ofPipeline(pipeline.getId()).isEmpty()) {
@@ -255,7 +250,7 @@ public final class Pipelines implements AutoCloseable {
         List<PipelineReport> reports = new ArrayList<>();
         for (RaftGroupId id : server.getGroupIds()) {
             division(id.getUuid().toString())
-                    .filter(division -> division.getInfo().isAlive())
+                    .filter(Pipelines::runs)
                     .ifPresent(division -> reports.add(PipelineReport.newBuilder()
                             .setPipelineId(id.getUuid().toString())
                             .setLeader(isReadyLeader(division))
@@ -267,15 +262,22 @@ public final class Pipelines implements AutoCloseable {
 
     /**
      * Pipelines for which Raft has stopped, and whose logs are not finished. That is so during a removal, after a
-     * removal has failed, and when Ratis has closed the group after an error.
+     * removal has failed, when Ratis has closed the group after an error, and when the group has no members.
      */
     public List<String> unfinished() {
         return stateMachines.values().stream()
                 .filter(PipelineStateMachine::hasLog)
                 .map(PipelineStateMachine::pipelineId)
-                .filter(id ->
-                        division(id).filter(found -> found.getInfo().isAlive()).isEmpty() && contains(id))
+                .filter(id -> division(id).filter(Pipelines::runs).isEmpty() && contains(id))
                 .toList();
+    }
+
+    /**
+     * A group has no members if the process was killed before the log had its first entry. This member then neither
+     * votes nor follows. It must not join again with a new log, because it may have voted.
+     */
+    private static boolean runs(RaftServer.Division division) {
+        return division.getInfo().isAlive() && !division.getGroup().getPeers().isEmpty();
     }
 
     /** See {@link PipelineLogs#kept}. */
