@@ -36,11 +36,9 @@ import org.apache.ratis.server.raftlog.RaftLog;
  * Delays a Raft server's replies to its peers until what they confirm is on stable storage. Ratis computes the
  * replies, and two of them confirm more than is written.
  *
- * <p><b>Appended entries.</b> While entries are being written, Ratis takes any other request that begins at the same
- * index for the same entries, and confirms it when the first ones are written ({@code
- * ServerImplUtils.NavigableIndices.alreadyExists}). But a leader that sends again after a lost connection adds newer
- * entries, and another leader may send different ones. This member would then acknowledge entries that it never
- * wrote. So this class checks the log, and appends missing entries once more.
+ * <p><b>Appended entries.</b> Ratis confirms entries that its log has already, even while they are still being written.
+ * A leader sends such entries again after a lost connection. So this class checks the log, and repeats the request until
+ * the entries are on disk.
  *
  * <p><b>Votes.</b> See {@link DurableVotes}.
  */
@@ -164,7 +162,11 @@ public class DurableReplies implements InvocationHandler {
         });
     }
 
-    /** Gives a request with entries to Ratis. */
+    /**
+     * Gives a request with entries to Ratis, whose log takes one append at a time. A subclass holds a lock for that.
+     * Ratis' own queue for appends must be switched off: it can run an append twice when two arrive at once, and after
+     * one failure it fails all later appends.
+     */
     protected CompletableFuture<AppendEntriesReplyProto> appendEntries(
             AppendEntriesRequestProto request, RaftServer.Division division) throws IOException {
         return server.appendEntriesAsync(request);

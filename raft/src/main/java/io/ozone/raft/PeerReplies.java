@@ -40,6 +40,7 @@ final class PeerReplies extends DurableReplies {
     private final Senders senders;
     private final LogPins pins;
     private final SnapshotTransfers snapshots = new SnapshotTransfers();
+    private final Object appending = new Object();
     private volatile RaftServer.Division division;
     private volatile Supplier<CompletableFuture<Void>> confirmLeadership;
     private final AtomicReference<LeaderContact> lastContact = new AtomicReference<>();
@@ -125,6 +126,14 @@ final class PeerReplies extends DurableReplies {
                 (last, next) -> last != null && last.term() > next.term() ? last : next);
         snapshots.dropIfOvertaken(division);
         return super.append(request).thenCompose(this::delayRefusal);
+    }
+
+    @Override
+    protected CompletableFuture<AppendEntriesReplyProto> appendEntries(
+            AppendEntriesRequestProto request, RaftServer.Division member) throws IOException {
+        synchronized (appending) {
+            return super.appendEntries(request, member);
+        }
     }
 
     private CompletableFuture<AppendEntriesReplyProto> delayRefusal(AppendEntriesReplyProto reply) {

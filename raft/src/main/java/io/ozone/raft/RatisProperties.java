@@ -84,6 +84,8 @@ final class RatisProperties {
     private static void replication(RaftProperties properties) {
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, SizeInBytes.valueOf(MAX_ENTRY_BYTES));
         RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, SizeInBytes.valueOf(MAX_ENTRY_BYTES));
+        // See DurableReplies.appendEntries.
+        RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         // By default a leader soon retries a lost follower only once a second, later once in five seconds. That is
         // longer than the follower's election timeout.
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "1ms,10, 50ms,100, 500ms," + Integer.MAX_VALUE);

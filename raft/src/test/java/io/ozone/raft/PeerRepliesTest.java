@@ -1,6 +1,7 @@
 package io.ozone.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.ozone.common.raftlog.SyncedMark;
@@ -9,10 +10,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -91,13 +97,14 @@ class PeerRepliesTest {
     void entriesThatAreSentAgainWithMoreAreAcknowledgedWhenAllAreWritten() throws Exception {
         disk = new CompletableFuture<>();
         var first = follower.appendEntriesAsync(append(1, 0, 2));
-        var byRatis = ratis.appendEntriesAsync(append(1, 0, 4));
+        var again = follower.appendEntriesAsync(append(1, 0, 2));
+        assertThat(matched(ratis.appendEntriesAsync(append(1, 0, 2))))
+                .as("if Ratis waits for the disk now, DurableReplies has less to do")
+                .isEqualTo(2);
+        assertThat(again).isNotDone();
         disk.complete(null);
+        assertThat(matched(again)).isEqualTo(2);
         assertThat(matched(first)).isEqualTo(2);
-        assertThat(matched(byRatis))
-                .as("if Ratis is right about this now, PeerReplies has less to do")
-                .isEqualTo(4);
-        assertThat(log().getFlushIndex()).isEqualTo(2);
 
         disk = new CompletableFuture<>();
         first = follower.appendEntriesAsync(append(1, 3, 4));
@@ -106,6 +113,37 @@ class PeerRepliesTest {
         assertThat(matched(first)).isEqualTo(4);
         assertThat(matched(more)).isEqualTo(8);
         assertThat(log().getFlushIndex()).isEqualTo(8);
+    }
+
+    @Test
+    void aRefusedAppendDoesNotFailTheLaterOnes() throws Exception {
+        assertThat(matched(follower.appendEntriesAsync(append(1, 0, 0)))).isZero();
+        AppendEntriesRequestProto.Builder fallingTerm = append(1, 1, 1).toBuilder();
+        fallingTerm.getEntriesBuilder(0).setTerm(0);
+        assertThatThrownBy(() -> matched(follower.appendEntriesAsync(fallingTerm.build())))
+                .hasStackTraceContaining("validateLogEntry");
+
+        assertThat(matched(follower.appendEntriesAsync(append(1, 1, 2)))).isEqualTo(2);
+    }
+
+    /** A leader's new connection delivers entries while the old one still does. */
+    @Test
+    void appendsFromSeveralThreadsAllSucceed() throws Exception {
+        assertThat(matched(follower.appendEntriesAsync(append(1, 0, 0)))).isZero();
+        ExecutorService threads = Executors.newFixedThreadPool(4);
+        try {
+            List<Callable<Long>> appends = new ArrayList<>();
+            for (int i = 1; i <= 100; i++) {
+                AppendEntriesRequestProto request = append(1, 1, 20L * i);
+                appends.add(() -> matched(follower.appendEntriesAsync(request)));
+            }
+            for (Future<Long> match : threads.invokeAll(appends)) {
+                assertThat(match.get()).isLessThanOrEqualTo(log().getFlushIndex());
+            }
+        } finally {
+            threads.shutdown();
+        }
+        assertThat(log().getFlushIndex()).isEqualTo(2_000);
     }
 
     @Test

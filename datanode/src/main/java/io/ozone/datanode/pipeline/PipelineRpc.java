@@ -28,10 +28,6 @@ final class PipelineRpc extends DurableReplies {
         return new LaneAppender(division, leader, follower, lanes);
     }
 
-    /**
-     * Ratis' log takes one append at a time. Its own queue for them ({@link RaftTuning} switches it off) passes each
-     * through two more threads, and only after the one before is on the disk.
-     */
     @Override
     protected CompletableFuture<AppendEntriesReplyProto> appendEntries(
             AppendEntriesRequestProto request, RaftServer.Division division) throws IOException {
