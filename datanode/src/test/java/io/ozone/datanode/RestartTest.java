@@ -67,7 +67,7 @@ class RestartTest {
         }
     }
 
-    /** Raft stores a group's members with its first entry. Without them, the member neither votes nor follows. */
+    /** Raft stores a group's members with its first entry. Without them, the member does not vote. */
     @Test
     void aMemberThatWasKilledBeforeTheFirstElectionReportsItsPipelineAsFailed() {
         try (Datanodes nodes = new Datanodes(directory, 2, Map.of())) {

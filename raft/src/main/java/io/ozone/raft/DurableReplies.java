@@ -12,8 +12,6 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
@@ -36,9 +34,7 @@ import org.apache.ratis.server.raftlog.RaftLog;
  * Delays a Raft server's replies to its peers until what they confirm is on stable storage. Ratis computes the
  * replies, and two of them confirm more than is written.
  *
- * <p><b>Appended entries.</b> Ratis confirms entries that its log has already, even while they are still being written.
- * A leader sends such entries again after a lost connection. So this class checks the log, and repeats the request until
- * the entries are on disk.
+ * <p><b>Appended entries.</b> See {@link FollowerAppends}.
  *
  * <p><b>Votes.</b> See {@link DurableVotes}.
  */
@@ -47,12 +43,9 @@ public class DurableReplies implements InvocationHandler {
     public static final RpcType RPC = new PeerRpc();
 
     private static final String NAME = DurableReplies.class.getName();
-    /** The leader's request times out after this time, and the leader sends it again. */
-    private static final long TIMEOUT_NANOS = Duration.ofSeconds(3).toNanos();
-
-    private static final Executor RETRY_DELAY = CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS);
 
     private final ElectionTimers elections = new ElectionTimers();
+    private final FollowerAppends appends = new FollowerAppends();
     private RaftServer server;
 
     /** {@link #parameters(Credentials, Role)} of a cluster without security. */
@@ -125,9 +118,7 @@ public class DurableReplies implements InvocationHandler {
     public CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
         RaftServer.Division division = division(request.getServerRequest());
         elections.heardLeader(division);
-        return request.getEntriesCount() == 0
-                ? server.appendEntriesAsync(request)
-                : append(request, division, System.nanoTime() + TIMEOUT_NANOS);
+        return request.getEntriesCount() == 0 ? server.appendEntriesAsync(request) : append(request, division);
     }
 
     private RaftServer.Division division(RaftRpcRequestProto request) throws IOException {
@@ -135,46 +126,33 @@ public class DurableReplies implements InvocationHandler {
     }
 
     private CompletableFuture<AppendEntriesReplyProto> append(
-            AppendEntriesRequestProto request, RaftServer.Division division, long deadline) throws IOException {
+            AppendEntriesRequestProto request, RaftServer.Division division) throws IOException {
         TermIndex last = TermIndex.valueOf(request.getEntries(request.getEntriesCount() - 1));
         return appendEntries(request, division).thenCompose(reply -> {
             if (reply.getResult() != AppendResult.SUCCESS) {
                 return CompletableFuture.completedFuture(reply);
             }
-            if (isDurable(division.getRaftLog(), last)) {
-                try {
-                    DurableVotes.of(division).requireTerm(request.getLeaderTerm());
-                    return CompletableFuture.completedFuture(reply);
-                } catch (IOException e) {
-                    return CompletableFuture.failedFuture(e);
-                }
-            }
-            if (hasFailed() || !division.getInfo().isAlive() || System.nanoTime() - deadline > 0) {
+            if (!isDurable(division.getRaftLog(), last)) {
                 return CompletableFuture.failedFuture(new IOException("entry " + last + " was not written"));
             }
-            return CompletableFuture.supplyAsync(() -> request, RETRY_DELAY).thenCompose(again -> {
-                try {
-                    return append(again, division, deadline);
-                } catch (IOException e) {
-                    return CompletableFuture.failedFuture(e);
-                }
-            });
+            try {
+                DurableVotes.of(division).requireTerm(request.getLeaderTerm());
+                return CompletableFuture.completedFuture(reply);
+            } catch (IOException e) {
+                return CompletableFuture.failedFuture(e);
+            }
         });
     }
 
-    /**
-     * Gives a request with entries to Ratis, whose log takes one append at a time. A subclass holds a lock for that.
-     * Ratis' own queue for appends must be switched off: it can run an append twice when two arrive at once, and after
-     * one failure it fails all later appends.
-     */
+    /** Gives a request with entries to Ratis. */
     protected CompletableFuture<AppendEntriesReplyProto> appendEntries(
             AppendEntriesRequestProto request, RaftServer.Division division) throws IOException {
-        return server.appendEntriesAsync(request);
+        return appendsOf(division).add(server, division.getRaftLog(), request);
     }
 
-    /** Whether this server has stopped, so that appends are not retried. */
-    boolean hasFailed() {
-        return false;
+    /** A server with several groups must return another object for each. */
+    protected FollowerAppends appendsOf(RaftServer.Division division) {
+        return appends;
     }
 
     private static boolean isDurable(RaftLog log, TermIndex entry) {

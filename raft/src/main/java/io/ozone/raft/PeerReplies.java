@@ -36,11 +36,9 @@ import org.apache.ratis.server.leader.LogAppender;
  */
 final class PeerReplies extends DurableReplies {
     private final RaftOptions options;
-    private final ShutdownState shutdown;
     private final Senders senders;
     private final LogPins pins;
     private final SnapshotTransfers snapshots = new SnapshotTransfers();
-    private final Object appending = new Object();
     private volatile RaftServer.Division division;
     private volatile Supplier<CompletableFuture<Void>> confirmLeadership;
     private final AtomicReference<LeaderContact> lastContact = new AtomicReference<>();
@@ -48,9 +46,8 @@ final class PeerReplies extends DurableReplies {
     /** The last request of the latest leader, which that leader may count for its lease. */
     private record LeaderContact(Object leader, long term, long nanos) {}
 
-    PeerReplies(RaftOptions options, ShutdownState shutdown) {
+    PeerReplies(RaftOptions options) {
         this.options = options;
-        this.shutdown = shutdown;
         this.senders = new Senders(options.self());
         this.pins = new LogPins(() -> LogPins.leavesSpace(options.logDirectory()));
     }
@@ -128,24 +125,11 @@ final class PeerReplies extends DurableReplies {
         return super.append(request).thenCompose(this::delayRefusal);
     }
 
-    @Override
-    protected CompletableFuture<AppendEntriesReplyProto> appendEntries(
-            AppendEntriesRequestProto request, RaftServer.Division member) throws IOException {
-        synchronized (appending) {
-            return super.appendEntries(request, member);
-        }
-    }
-
     private CompletableFuture<AppendEntriesReplyProto> delayRefusal(AppendEntriesReplyProto reply) {
         return reply.getResult() == AppendEntriesReplyProto.AppendResult.NOT_LEADER
                 ? new CompletableFuture<AppendEntriesReplyProto>()
                         .completeOnTimeout(reply, RatisProperties.lease(options).toNanos(), TimeUnit.NANOSECONDS)
                 : CompletableFuture.completedFuture(reply);
-    }
-
-    @Override
-    boolean hasFailed() {
-        return shutdown.halted();
     }
 
     private CompletableFuture<ReadIndexReplyProto> readIndex(ReadIndexRequestProto request) {

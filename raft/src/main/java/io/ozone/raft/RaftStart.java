@@ -127,7 +127,7 @@ final class RaftStart {
             long lastLogged)
             throws IOException {
         ExitUtils.disableSystemExit(); // else Ratis ends the process when the port is taken
-        PeerReplies replies = new PeerReplies(options, shutdown);
+        PeerReplies replies = new PeerReplies(options);
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(Membership.toRatis(options.self()).getId())
                 .setGroup(RaftGroup.valueOf(

@@ -84,7 +84,7 @@ final class RatisProperties {
     private static void replication(RaftProperties properties) {
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, SizeInBytes.valueOf(MAX_ENTRY_BYTES));
         RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, SizeInBytes.valueOf(MAX_ENTRY_BYTES));
-        // See DurableReplies.appendEntries.
+        // See FollowerAppends.
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         // By default a leader soon retries a lost follower only once a second, later once in five seconds. That is
         // longer than the follower's election timeout.

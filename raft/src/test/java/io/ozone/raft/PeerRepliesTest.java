@@ -20,6 +20,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.LongStream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
@@ -56,6 +57,7 @@ class PeerRepliesTest {
     private final List<Peer> members = List.of(self, new Peer("p2", "127.0.0.1:1"), new Peer("p3", "127.0.0.1:2"));
     private final UUID group = UUID.randomUUID();
     private volatile CompletableFuture<Void> disk = CompletableFuture.completedFuture(null);
+    private volatile CompletableFuture<Void> syncBegun = new CompletableFuture<>();
     private ShutdownState stops;
     private LogMarker marker;
     private RaftServer ratis;
@@ -67,7 +69,7 @@ class PeerRepliesTest {
         RaftOptions options = RaftOptions.of(group, self, members, directory.resolve("raft"), directory.resolve("db"))
                 .withElectionTimeout(TIMEOUT);
         stops = new ShutdownState("p1", failure -> {});
-        PeerReplies replies = new PeerReplies(options, stops);
+        PeerReplies replies = new PeerReplies(options);
         ratis = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf("p1"))
                 .setGroup(RaftGroup.valueOf(
@@ -115,6 +117,24 @@ class PeerRepliesTest {
         assertThat(log().getFlushIndex()).isEqualTo(8);
     }
 
+    /** The flush index is still that of the old leader's entries. */
+    @Test
+    void entriesThatAreSentAgainWaitForTheTruncationOfThoseThatTheyReplace() throws Exception {
+        assertThat(matched(follower.appendEntriesAsync(append(1, 0, 3)))).isEqualTo(3);
+        disk = new CompletableFuture<>();
+        syncBegun = new CompletableFuture<>();
+        var unused = follower.appendEntriesAsync(append(1, 4, 4));
+        syncBegun.get(1, TimeUnit.MINUTES);
+
+        var first = follower.appendEntriesAsync(append(2, 1, 3));
+        var again = follower.appendEntriesAsync(append(2, 1, 3));
+
+        assertThat(again).failsWithin(Duration.ofMillis(500)).withThrowableOfType(TimeoutException.class);
+        disk.complete(null);
+        assertThat(matched(first)).isEqualTo(3);
+        assertThat(matched(again)).isEqualTo(3);
+    }
+
     @Test
     void aRefusedAppendDoesNotFailTheLaterOnes() throws Exception {
         assertThat(matched(follower.appendEntriesAsync(append(1, 0, 0)))).isZero();
@@ -153,7 +173,7 @@ class PeerRepliesTest {
         var old = follower.appendEntriesAsync(append(1, 1, 3));
         var other = follower.appendEntriesAsync(append(2, 1, 3));
         disk.complete(null);
-        old.get(1, TimeUnit.MINUTES);
+        assertThatThrownBy(() -> matched(old)).hasMessageContaining("was not written");
         assertThat(matched(other)).isEqualTo(3);
         assertThat(log().getTermIndex(3).getTerm()).isEqualTo(2);
     }
@@ -284,6 +304,7 @@ class PeerRepliesTest {
         public CompletableFuture<Void> flush(long index) {
             try {
                 marker.beforeSync(index);
+                syncBegun.complete(null);
                 return disk;
             } catch (IOException e) {
                 return CompletableFuture.failedFuture(e);

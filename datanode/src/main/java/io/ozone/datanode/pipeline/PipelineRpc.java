@@ -2,6 +2,7 @@ package io.ozone.datanode.pipeline;
 
 import io.ozone.common.lane.Lanes;
 import io.ozone.raft.DurableReplies;
+import io.ozone.raft.FollowerAppends;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -26,6 +27,11 @@ final class PipelineRpc extends DurableReplies {
     @Override
     protected LogAppender appender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
         return new LaneAppender(division, leader, follower, lanes);
+    }
+
+    @Override
+    protected FollowerAppends appendsOf(RaftServer.Division division) {
+        return ((PipelineStateMachine) division.getStateMachine()).appending;
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.volume.Volumes;
 import io.ozone.raft.CacheEviction;
 import io.ozone.raft.DurableVotes;
+import io.ozone.raft.FollowerAppends;
 import io.ozone.server.DaemonThreads;
 import io.ozone.wire.datanode.AppliedIndex;
 import io.ozone.wire.datanode.Leadership;
@@ -80,7 +81,7 @@ final class PipelineStateMachine extends BaseStateMachine {
     private static final long NO_TERM = -1;
 
     /** Held while entries of a leader are appended. */
-    final Object appending = new Object();
+    final FollowerAppends appending = new FollowerAppends();
 
     final Lineage lineage = new Lineage();
 

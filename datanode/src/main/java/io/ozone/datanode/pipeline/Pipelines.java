@@ -273,8 +273,8 @@ public final class Pipelines implements AutoCloseable {
     }
 
     /**
-     * A group has no members if the process was killed before the log had its first entry. This member then neither
-     * votes nor follows. It must not join again with a new log, because it may have voted.
+     * A group has no members if the process was killed before the log had its first entry. This member then does not
+     * vote, so the group may never get a leader. It must not join again with a new log, because it may have voted.
      */
     private static boolean runs(RaftServer.Division division) {
         return division.getInfo().isAlive() && !division.getGroup().getPeers().isEmpty();

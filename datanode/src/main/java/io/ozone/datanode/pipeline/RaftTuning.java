@@ -115,7 +115,7 @@ final class RaftTuning {
     }
 
     private static void threads(RaftProperties properties) {
-        // See DurableReplies.appendEntries.
+        // See FollowerAppends.
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         GrpcConfigKeys.Server.setBossGroupSize(properties, 1);
         GrpcConfigKeys.Server.setWorkerGroupSize(properties, 2);
