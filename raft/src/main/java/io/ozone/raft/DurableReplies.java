@@ -118,7 +118,12 @@ public class DurableReplies implements InvocationHandler {
     public CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
         RaftServer.Division division = division(request.getServerRequest());
         elections.heardLeader(division);
-        return request.getEntriesCount() == 0 ? server.appendEntriesAsync(request) : append(request, division);
+        if (request.getEntriesCount() > 0) {
+            return append(request, division);
+        }
+        return request.getLeaderTerm() > division.getInfo().getCurrentTerm()
+                ? appendsOf(division).changeTerm(() -> server.appendEntriesAsync(request))
+                : server.appendEntriesAsync(request);
     }
 
     private RaftServer.Division division(RaftRpcRequestProto request) throws IOException {
@@ -132,6 +137,7 @@ public class DurableReplies implements InvocationHandler {
             if (reply.getResult() != AppendResult.SUCCESS) {
                 return CompletableFuture.completedFuture(reply);
             }
+            // Right after a truncation, Ratis confirms entries before their sync. The leader sends them again.
             if (!isDurable(division.getRaftLog(), last)) {
                 return CompletableFuture.failedFuture(new IOException("entry " + last + " was not written"));
             }
@@ -161,6 +167,8 @@ public class DurableReplies implements InvocationHandler {
     }
 
     RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
-        return server.requestVote(request);
+        return request.getPreVote()
+                ? server.requestVote(request)
+                : appendsOf(division(request.getServerRequest())).changeTerm(() -> server.requestVote(request));
     }
 }

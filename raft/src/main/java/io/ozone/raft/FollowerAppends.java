@@ -9,6 +9,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.function.CheckedSupplier;
 
 /**
  * Gives the entries of one group's leaders to Ratis, whose log takes one append at a time.
@@ -34,5 +35,13 @@ public final class FollowerAppends {
         CompletableFuture<?> earlier = lastWrite;
         return reply.thenCompose(
                 result -> result.getResult() == AppendResult.SUCCESS ? earlier.thenApply(written -> result) : reply);
+    }
+
+    /**
+     * Runs a request that may begin a later term, between two appends. Ratis checks an append's term under its lock,
+     * but changes the log afterwards. A vote in between could elect a leader that lacks an acknowledged entry.
+     */
+    synchronized <T> T changeTerm(CheckedSupplier<T, IOException> request) throws IOException {
+        return request.get();
     }
 }

@@ -19,6 +19,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.LongStream;
@@ -36,9 +37,11 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -133,6 +136,62 @@ class PeerRepliesTest {
         disk.complete(null);
         assertThat(matched(first)).isEqualTo(3);
         assertThat(matched(again)).isEqualTo(3);
+    }
+
+    /** Ratis reports such entries as written before their sync. */
+    @Test
+    void entriesBelowTheOldFlushIndexAreNotAcknowledgedBeforeTheirSync() throws Exception {
+        assertThat(matched(follower.appendEntriesAsync(append(1, 0, 3)))).isEqualTo(3);
+        CompletableFuture<Void> oldSync = new CompletableFuture<>();
+        disk = oldSync;
+        syncBegun = new CompletableFuture<>();
+        var unused = follower.appendEntriesAsync(append(1, 4, 4));
+        syncBegun.get(1, TimeUnit.MINUTES);
+        var first = follower.appendEntriesAsync(append(2, 1, 2));
+        var more = follower.appendEntriesAsync(append(2, 1, 3));
+
+        disk = new CompletableFuture<>();
+        oldSync.complete(null);
+
+        assertThatThrownBy(() -> matched(first)).hasMessageContaining("was not written");
+        disk.complete(null);
+        assertThat(matched(more)).isEqualTo(3);
+    }
+
+    /** The old leader would commit an entry that the new leader lacks. */
+    @Test
+    void anEntryIsRefusedAfterAVoteThatDidNotSeeIt() throws Exception {
+        assertOvertakenEntryIsRefused(
+                "requestVote", () -> assertThat(votesFor("p3", 2)).isTrue());
+    }
+
+    /** The old leader's entry could replace one that the heartbeat has committed. */
+    @Test
+    void anEntryIsRefusedAfterAHeartbeatOfTheNextLeader() throws Exception {
+        assertOvertakenEntryIsRefused("appendEntries", () -> follower.appendEntriesAsync(heartbeat("p3", 2)));
+    }
+
+    /** Sends an entry when Ratis begins with the request. A read lock keeps the entry out of the log meanwhile. */
+    private void assertOvertakenEntryIsRefused(String method, Callable<?> request) throws Exception {
+        assertThat(matched(follower.appendEntriesAsync(append(1, 0, 0)))).isZero();
+        var reply = new FutureTask<>(() -> follower.appendEntriesAsync(append(1, 1, 1)));
+        Thread oldLeader = new Thread(reply);
+        Thread test = Thread.currentThread();
+        CodeInjectionForTesting.put("RaftServerImpl." + method, (local, remote, arguments) -> {
+            if (Thread.currentThread() == test) {
+                oldLeader.start();
+                await().until(() -> oldLeader.getState() != Thread.State.RUNNABLE);
+            }
+            return true;
+        });
+        try (var unused = ((RaftLogBase) log()).readLock()) {
+            request.call();
+        } finally {
+            CodeInjectionForTesting.remove("RaftServerImpl." + method);
+        }
+
+        assertThat(reply.get(1, TimeUnit.MINUTES).get(1, TimeUnit.MINUTES).getResult())
+                .isEqualTo(AppendResult.NOT_LEADER);
     }
 
     @Test
@@ -304,8 +363,9 @@ class PeerRepliesTest {
         public CompletableFuture<Void> flush(long index) {
             try {
                 marker.beforeSync(index);
+                CompletableFuture<Void> sync = disk;
                 syncBegun.complete(null);
-                return disk;
+                return sync;
             } catch (IOException e) {
                 return CompletableFuture.failedFuture(e);
             }
