@@ -42,7 +42,8 @@ final class ReleaseCommandIT {
         Shell.run(
                 "sh",
                 "-c",
-                "cd $0 && git init && git add . && git -c user.name=a -c user.email=a@example.invalid commit -m a",
+                "export GIT_CONFIG_GLOBAL=/dev/null; cd $0 && git init && git add ."
+                        + " && git -c user.name=a -c user.email=a@example.invalid commit -m a",
                 checkout.toString());
         installJdk("25.0.1");
         assertThat(release()).containsExactly("package/tarball", "package/linux", "trial/tarball");
