@@ -21,6 +21,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
@@ -44,7 +45,7 @@ public class DurableReplies implements InvocationHandler {
 
     private static final String NAME = DurableReplies.class.getName();
 
-    private final ElectionTimers elections = new ElectionTimers();
+    private final ElectionTimers elections = new ElectionTimers(this::appendsOf);
     private final FollowerAppends appends = new FollowerAppends();
     private RaftServer server;
 
@@ -108,6 +109,11 @@ public class DurableReplies implements InvocationHandler {
         if (method.getName().equals("requestVote")) {
             return vote((RequestVoteRequestProto) arguments[0]);
         }
+        if (arguments != null && arguments[0] instanceof StartLeaderElectionRequestProto request) {
+            synchronized (appendsOf(division(request.getServerRequest()))) {
+                return server.startLeaderElection(request);
+            }
+        }
         try {
             return method.invoke(server, arguments);
         } catch (InvocationTargetException e) {
@@ -118,12 +124,9 @@ public class DurableReplies implements InvocationHandler {
     public CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
         RaftServer.Division division = division(request.getServerRequest());
         elections.heardLeader(division);
-        if (request.getEntriesCount() > 0) {
-            return append(request, division);
-        }
-        return request.getLeaderTerm() > division.getInfo().getCurrentTerm()
-                ? appendsOf(division).changeTerm(() -> server.appendEntriesAsync(request))
-                : server.appendEntriesAsync(request);
+        return request.getEntriesCount() == 0
+                ? appendsOf(division).heartbeat(server, request)
+                : append(request, division);
     }
 
     private RaftServer.Division division(RaftRpcRequestProto request) throws IOException {
@@ -167,8 +170,11 @@ public class DurableReplies implements InvocationHandler {
     }
 
     RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
-        return request.getPreVote()
-                ? server.requestVote(request)
-                : appendsOf(division(request.getServerRequest())).changeTerm(() -> server.requestVote(request));
+        if (request.getPreVote()) {
+            return server.requestVote(request);
+        }
+        synchronized (appendsOf(division(request.getServerRequest()))) {
+            return server.requestVote(request);
+        }
     }
 }

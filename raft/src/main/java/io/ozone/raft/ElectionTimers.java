@@ -1,5 +1,6 @@
 package io.ozone.raft;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
@@ -7,6 +8,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.TimeDuration;
 import org.apache.ratis.util.Timestamp;
@@ -24,6 +27,7 @@ final class ElectionTimers {
     private static final Method ROLE = RatisInternals.method("server.impl.RaftServerImpl", "getRole");
     private static final Method FOLLOWER = RatisInternals.method("server.impl.RoleInfo", "getFollowerState");
     private static final Method LAST_MESSAGE = RatisInternals.method("server.impl.FollowerState", "getLastRpcTime");
+    private static final Field RUNNING_REQUESTS = RatisInternals.field("server.impl.FollowerState", "outstandingOp");
     private static final Method MAY_STAND =
             RatisInternals.method("server.impl.FollowerState", "roleChangeChecking", TimeDuration.class);
     private static final Method STAND =
@@ -33,6 +37,11 @@ final class ElectionTimers {
     private static final long PAUSE_MILLIS = 100;
 
     private final Set<RaftServer.Division> timed = ConcurrentHashMap.newKeySet();
+    private final Function<RaftServer.Division, FollowerAppends> appendsOf;
+
+    ElectionTimers(Function<RaftServer.Division, FollowerAppends> appendsOf) {
+        this.appendsOf = appendsOf;
+    }
 
     /** Called for each message of a leader. */
     void heardLeader(RaftServer.Division member) {
@@ -74,7 +83,7 @@ final class ElectionTimers {
                 member.properties().maxRpcTimeoutMs(),
                 Math.floorMod(self - leader - 1, voters.size()),
                 voters.size() - 1);
-        long left = timeout - ((Timestamp) RatisInternals.call(LAST_MESSAGE, follower.get())).elapsedTimeMs();
+        long left = timeout - silenceMillis(follower.get());
         if (paused || left > 0) {
             checkAfter(member, paused ? Math.max(left, timeout / 2) : left);
             return;
@@ -86,14 +95,28 @@ final class ElectionTimers {
         thread.start();
     }
 
-    private static void stand(RaftServer.Division member, long timeoutMillis) {
+    private void stand(RaftServer.Division member, long timeoutMillis) {
         TimeDuration timeout = TimeDuration.valueOf(timeoutMillis, TimeUnit.MILLISECONDS);
-        synchronized (member) {
-            Optional<?> follower = followerState(member);
-            if (follower.isPresent() && (Boolean) RatisInternals.call(MAY_STAND, follower.get(), timeout)) {
-                RatisInternals.call(STAND, member, false);
+        FollowerAppends appends = appendsOf.apply(member);
+        synchronized (appends) {
+            synchronized (member) {
+                Optional<?> follower = followerState(member);
+                if (follower.isEmpty() || silenceMillis(follower.get()) < timeoutMillis) {
+                    return;
+                }
+                if (appends.isWritten()) {
+                    // Ratis counts a request that has thrown as running, and would never let this member stand.
+                    ((AtomicInteger) RatisInternals.read(RUNNING_REQUESTS, follower.get())).set(0);
+                }
+                if ((Boolean) RatisInternals.call(MAY_STAND, follower.get(), timeout)) {
+                    RatisInternals.call(STAND, member, false);
+                }
             }
         }
+    }
+
+    private static long silenceMillis(Object follower) {
+        return ((Timestamp) RatisInternals.call(LAST_MESSAGE, follower)).elapsedTimeMs();
     }
 
     private static Optional<?> followerState(RaftServer.Division member) {

@@ -28,9 +28,13 @@ public class PausingAppender extends GrpcLogAppender {
     private static final Field BUFFER = RatisInternals.field("server.leader.LogAppenderBase", "buffer");
     private static final Field MATCH_INDEX = RatisInternals.field("server.impl.FollowerInfoImpl", "matchIndex");
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long REPLY_MILLIS = 100;
 
     private volatile long resumeNanos = System.nanoTime();
     private volatile @Nullable Doubt doubt;
+
+    /** Only the appender's thread uses it. */
+    private @Nullable Timestamp unansweredSince;
 
     /** The follower has confirmed the log up to {@code matchIndex}, but has then asked for earlier entries. */
     private record Doubt(long matchIndex, Timestamp since) {}
@@ -45,6 +49,7 @@ public class PausingAppender extends GrpcLogAppender {
             if (sendsOnlyHeartbeats()) {
                 return getHeartbeatWaitTimeMs() <= 0 ? super.newAppendEntriesRequest(callId, true) : null;
             }
+            repeatUnansweredEntry();
             return super.newAppendEntriesRequest(callId, heartbeat);
         } catch (IOException e) {
             if (isRunning()) {
@@ -54,6 +59,26 @@ public class PausingAppender extends GrpcLogAppender {
             ((DataQueue<?>) RatisInternals.read(BUFFER, this)).clear();
             resumeNanos = System.nanoTime() + PAUSE_NANOS;
             return null;
+        }
+    }
+
+    /**
+     * Ratis repeats no entry whose acknowledgement is lost, and heartbeats confirm none. A new leader takes no further
+     * entry before its first is committed, so it would wait for ever if it needs this follower.
+     */
+    private void repeatUnansweredEntry() {
+        long last = getRaftLog().getNextIndex() - 1;
+        boolean isUnanswered = getFollower().getNextIndex() > last
+                && last > Math.max(getFollower().getMatchIndex(), getRaftLog().getLastCommittedIndex())
+                && !hasPendingDataRequests();
+        if (!isUnanswered) {
+            unansweredSince = null;
+        } else if (unansweredSince == null) {
+            // Ratis may just be processing the reply.
+            unansweredSince = Timestamp.currentTime();
+        } else if (unansweredSince.elapsedTimeMs() > REPLY_MILLIS) {
+            unansweredSince = null;
+            getFollower().decreaseNextIndex(last);
         }
     }
 

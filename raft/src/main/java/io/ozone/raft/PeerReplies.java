@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.ReadIndexReplyProto;
@@ -19,6 +20,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.protocol.TermIndex;
 
 /**
  * {@link DurableReplies} for groups that also serve linearizable reads.
@@ -87,9 +89,21 @@ final class PeerReplies extends DurableReplies {
             return readIndex((ReadIndexRequestProto) arguments[0]);
         }
         if (method.getName().equals("installSnapshot")) {
-            return snapshots.receive((InstallSnapshotRequestProto) arguments[0], division);
+            return installSnapshot((InstallSnapshotRequestProto) arguments[0]);
         }
         return super.invoke(proxy, method, arguments);
+    }
+
+    private InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
+        FollowerAppends appends = appendsOf(division);
+        synchronized (appends) {
+            // The earlier chunks of a current leader have made this member a follower.
+            if (request.getSnapshotChunk().getDone()
+                    && request.getLeaderTerm() == division.getInfo().getCurrentTerm()) {
+                appends.prepareFor(TermIndex.valueOf(request.getSnapshotChunk().getTermIndex()), division.getRaftLog());
+            }
+            return snapshots.receive(request, division);
+        }
     }
 
     /**

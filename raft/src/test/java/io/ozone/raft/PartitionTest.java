@@ -19,7 +19,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.MetadataProto;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -176,6 +183,74 @@ class PartitionTest {
         } finally {
             writer.detachAndStopAllAppenders();
             writer.setLevel(level);
+        }
+    }
+
+    @Test
+    void anEntryIsSentAgainWhenTheOnlyAcknowledgementIsLost() {
+        String afterAppend = "RaftServerImpl.appendEntries.logComplete";
+        try (TestGroup group =
+                TestGroup.started(root, 2, options -> options.withElectionTimeout(Duration.ofSeconds(3)))) {
+            RaftNode<StringValue, StringValue> leader = group.leader();
+            RaftServer.Division follower = group.node(group.follower()).division();
+            PausingAppender appender = (PausingAppender) PausingAppenderTest.appender(leader, group.follower());
+            long end = follower.getRaftLog().getNextIndex();
+            AtomicBoolean lost = new AtomicBoolean();
+            CodeInjectionForTesting.put(afterAppend, (local, remote, arguments) -> {
+                if (follower.getRaftLog().getNextIndex() > end && !lost.getAndSet(true)) {
+                    breakConnection(appender);
+                }
+                return true;
+            });
+
+            assertThat(leader.submit(StringValue.of("put key 1"))).succeedsWithin(TestGroup.TIMEOUT);
+            assertThat(lost).isTrue();
+        } finally {
+            CodeInjectionForTesting.remove(afterAppend);
+        }
+    }
+
+    private static void breakConnection(PausingAppender appender) {
+        String type = "grpc.server.GrpcLogAppender";
+        Object calls = RatisInternals.read(RatisInternals.field(type, "appendLogRequestObserver"), appender);
+        Object call = RatisInternals.read(RatisInternals.field(type + "$StreamObservers", "appendLog"), calls);
+        ((StreamObserver<?>) call).onError(new IOException("the connection breaks"));
+        await().until(() -> !appender.hasPendingDataRequests());
+    }
+
+    /** As a later leader, the member would send the discarded entries to the others. */
+    @Test
+    void aSnapshotRemovesTheEntriesOfADeposedLeaderThatReachBeyondIt() {
+        try (TestGroup group = TestGroup.started(root, 3, TestGroup::shortLog)) {
+            RaftNode<StringValue, StringValue> old = deposeWithOwnEntry(group);
+            RaftLog log = old.division().getRaftLog();
+            TermIndex discarded = log.getLastEntryTermIndex();
+            for (int i = 1; i <= 100; i++) {
+                log.appendEntry(LogEntryProto.newBuilder()
+                                .setTerm(discarded.getTerm())
+                                .setIndex(discarded.getIndex() + i)
+                                .setMetadataEntry(MetadataProto.getDefaultInstance())
+                                .build())
+                        .join();
+            }
+            for (int i = 0; i < 10; i++) {
+                group.ask("put k" + i + " " + "x".repeat(40_000));
+            }
+            group.leader().snapshot();
+            RaftLog purged = group.leader().division().getRaftLog();
+            await().atMost(TestGroup.TIMEOUT).until(() -> purged.getStartIndex() > discarded.getIndex() + 1);
+
+            isolated = "";
+            group.awaitSameRows();
+            group.ask("add n 1");
+            group.awaitSameRows();
+
+            assertThat(log.getSnapshotIndex()).isGreaterThan(discarded.getIndex());
+            assertThat(log.getTermIndex(discarded.getIndex())).isNotEqualTo(discarded);
+            group.kill(old.self().id());
+            group.start(old.self().id());
+            group.ask("add n 1");
+            group.awaitSameRows();
         }
     }
 

@@ -117,7 +117,7 @@ class PausingAppenderTest {
         }
     }
 
-    private static LogAppender appender(RaftNode<?, ?> leader, String follower) {
+    static LogAppender appender(RaftNode<?, ?> leader, String follower) {
         Object role =
                 RatisInternals.call(RatisInternals.method("server.impl.RaftServerImpl", "getRole"), leader.division());
         Object state =

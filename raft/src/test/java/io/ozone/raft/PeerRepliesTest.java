@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ozone.common.raftlog.SyncedMark;
 import io.ozone.common.rpc.FreePort;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,9 @@ import java.util.stream.LongStream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -35,11 +39,14 @@ import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
@@ -130,12 +137,54 @@ class PeerRepliesTest {
         syncBegun.get(1, TimeUnit.MINUTES);
 
         var first = follower.appendEntriesAsync(append(2, 1, 3));
-        var again = follower.appendEntriesAsync(append(2, 1, 3));
+        var again = follower.appendEntriesAsync(committing(3, append(2, 1, 3)));
+        AppendEntriesRequestProto heartbeat = committing(3, heartbeat("p2", 2)).toBuilder()
+                .setPreviousLog(TermIndexProto.newBuilder().setTerm(2).setIndex(3))
+                .build();
+        matched(follower.appendEntriesAsync(heartbeat));
 
         assertThat(again).failsWithin(Duration.ofMillis(500)).withThrowableOfType(TimeoutException.class);
+        assertThat(log().getLastCommittedIndex()).isLessThan(1);
         disk.complete(null);
         assertThat(matched(first)).isEqualTo(3);
         assertThat(matched(again)).isEqualTo(3);
+        matched(follower.appendEntriesAsync(heartbeat));
+        assertThat(log().getLastCommittedIndex()).isEqualTo(3);
+    }
+
+    @Test
+    void aRequestWithoutAPreviousEntryCommitsOnlyItsOwnEntries() throws Exception {
+        assertThat(matched(follower.appendEntriesAsync(append(1, 0, 1)))).isEqualTo(1);
+
+        matched(follower.appendEntriesAsync(committing(5, heartbeat("p2", 2))));
+        assertThat(log().getLastCommittedIndex()).isEqualTo(-1);
+
+        matched(follower.appendEntriesAsync(
+                committing(5, append(1, 0, 0).toBuilder().setLeaderTerm(2).build())));
+        assertThat(log().getLastCommittedIndex()).isZero();
+    }
+
+    /** After an installation, Ratis would expect entry 4 and fail the log. */
+    @Test
+    void aSnapshotOfEntriesThatTheLogHasOnlyCommitsThem() throws Exception {
+        assertThat(matched(follower.appendEntriesAsync(append(1, 0, 5)))).isEqualTo(5);
+
+        InstallSnapshotReplyProto reply = follower.installSnapshot(InstallSnapshotRequestProto.newBuilder()
+                .setServerRequest(from("p2"))
+                .setLeaderTerm(1)
+                .setSnapshotChunk(InstallSnapshotRequestProto.SnapshotChunkProto.newBuilder()
+                        .setRequestId(UUID.randomUUID().toString())
+                        .setTermIndex(TermIndexProto.newBuilder().setTerm(1).setIndex(3))
+                        .setDone(true))
+                .build());
+
+        assertThat(reply.getResult()).isEqualTo(InstallSnapshotResult.ALREADY_INSTALLED);
+        assertThat(log().getLastCommittedIndex()).isEqualTo(3);
+        assertThat(matched(follower.appendEntriesAsync(append(1, 6, 6)))).isEqualTo(6);
+    }
+
+    private static AppendEntriesRequestProto committing(long index, AppendEntriesRequestProto request) {
+        return request.toBuilder().setLeaderCommit(index).build();
     }
 
     /** Ratis reports such entries as written before their sync. */
@@ -168,7 +217,7 @@ class PeerRepliesTest {
     /** The old leader's entry could replace one that the heartbeat has committed. */
     @Test
     void anEntryIsRefusedAfterAHeartbeatOfTheNextLeader() throws Exception {
-        assertOvertakenEntryIsRefused("appendEntries", () -> follower.appendEntriesAsync(heartbeat("p3", 2)));
+        assertOvertakenEntryIsRefused("appendEntries", () -> follower.appendEntriesAsync(append(2, 1, 0)));
     }
 
     /** Sends an entry when Ratis begins with the request. A read lock keeps the entry out of the log meanwhile. */
@@ -195,7 +244,7 @@ class PeerRepliesTest {
     }
 
     @Test
-    void aRefusedAppendDoesNotFailTheLaterOnes() throws Exception {
+    void aRefusedAppendPreventsNeitherLaterAppendsNorAnElection() throws Exception {
         assertThat(matched(follower.appendEntriesAsync(append(1, 0, 0)))).isZero();
         AppendEntriesRequestProto.Builder fallingTerm = append(1, 1, 1).toBuilder();
         fallingTerm.getEntriesBuilder(0).setTerm(0);
@@ -203,6 +252,8 @@ class PeerRepliesTest {
                 .hasStackTraceContaining("validateLogEntry");
 
         assertThat(matched(follower.appendEntriesAsync(append(1, 1, 2)))).isEqualTo(2);
+        DivisionInfo info = ratis.getDivision(RaftGroupId.valueOf(group)).getInfo();
+        await().atMost(Duration.ofSeconds(30)).until(() -> info.getLeaderId() == null);
     }
 
     /** A leader's new connection delivers entries while the old one still does. */
@@ -353,6 +404,18 @@ class PeerRepliesTest {
     }
 
     private final class Machine extends BaseStateMachine {
+        private final StateMachineStorage snapshots = new SimpleStateMachineStorage() {
+            @Override
+            public File getTmpDir() {
+                return directory.resolve("received").toFile();
+            }
+        };
+
+        @Override
+        public StateMachineStorage getStateMachineStorage() {
+            return snapshots;
+        }
+
         @Override
         public void initialize(RaftServer server, RaftGroupId id, RaftStorage storage) throws IOException {
             super.initialize(server, id, storage);
