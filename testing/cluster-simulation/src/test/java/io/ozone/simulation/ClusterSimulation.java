@@ -24,7 +24,7 @@ import org.junit.jupiter.api.condition.JRE;
 @Tag("slow")
 class ClusterSimulation {
     private static final long FIRST = Long.getLong("cluster.simulation.first", 1);
-    private static final int SEEDS = Integer.getInteger("cluster.simulation.seeds", 2);
+    private static final int SEEDS = Integer.getInteger("cluster.simulation.seeds", 4);
     private static final int SOAK_SEEDS = 25;
     private static final int MOST_SKIPPED = 1_000_000;
     private static final boolean STOPS = Boolean.getBoolean("cluster.simulation.stop");

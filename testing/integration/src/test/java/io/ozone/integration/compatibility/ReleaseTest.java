@@ -25,6 +25,11 @@ class ReleaseTest {
         List<String> rows = Files.readAllLines(Repository.resolve("docs/reference/versions.md")).stream()
                 .filter(line -> line.matches("\\| \\d+\\.\\d+ .*"))
                 .toList();
+        String version =
+                Files.readString(Repository.resolve("pom.xml")).replaceFirst("(?s).*?\n  <version>(.*?)<.*", "$1");
+        assertThat(rows.get(0))
+                .startsWith("| " + version.substring(0, version.lastIndexOf('.')) + " |")
+                .contains("`" + version + "`");
         assertThat(rows.get(1))
                 .startsWith("| %s | `%s` |".formatted(Release.PREVIOUS.version(), Release.PREVIOUS.commit()))
                 .endsWith(" " + Release.PREVIOUS.clusterVersion() + " |");
