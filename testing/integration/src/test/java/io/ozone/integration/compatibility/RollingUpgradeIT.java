@@ -1,6 +1,12 @@
 package io.ozone.integration.compatibility;
 
+import static io.ozone.harness.cluster.Role.DATANODE;
+import static io.ozone.harness.cluster.Role.GATEWAY;
+import static io.ozone.harness.cluster.Role.OM;
+import static io.ozone.harness.cluster.Role.SCM;
+
 import io.ozone.harness.cluster.ProcessCluster;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -12,7 +18,8 @@ final class RollingUpgradeIT {
     @Test
     void anUpgradeFromThePreviousReleaseFailsNoRequest() throws Exception {
         try (UpgradeProof proof = new UpgradeProof(Release.PREVIOUS)) {
-            proof.run();
+            // The OMs go back under a new SCM, and the datanodes under an old one.
+            proof.run(List.of(OM, SCM, DATANODE, GATEWAY), List.of(GATEWAY, DATANODE, OM, SCM));
         }
     }
 
@@ -20,7 +27,8 @@ final class RollingUpgradeIT {
     @Test
     void anUpgradeFromALowerClusterVersionFailsNoRequest() throws Exception {
         try (UpgradeProof proof = new UpgradeProof(Release.V0_2)) {
-            proof.run();
+            // As the changelog says, no datanode stops under an SCM of 0.2, which would let it keep deleted blocks.
+            proof.run(List.of(OM, DATANODE, SCM, GATEWAY), List.of(GATEWAY, OM, SCM, DATANODE));
         }
     }
 }

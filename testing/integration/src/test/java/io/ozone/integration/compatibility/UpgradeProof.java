@@ -38,7 +38,6 @@ final class UpgradeProof implements AutoCloseable {
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(3);
 
     private static final List<Role> FORWARD = List.of(Role.SCM, Role.OM, Role.DATANODE, Role.GATEWAY);
-    private static final List<Role> BACKWARD = List.of(Role.GATEWAY, Role.DATANODE, Role.OM, Role.SCM);
 
     private final Path directory;
     private final Path earlier;
@@ -78,7 +77,8 @@ final class UpgradeProof implements AutoCloseable {
         log.note("the cluster of %s is up", earlier);
     }
 
-    void run() throws ClassNotFoundException {
+    /** Takes the orders in which the roles are rolled back, and then upgraded again. */
+    void run(List<Role> rollback, List<Role> secondUpgrade) throws ClassNotFoundException {
         try (OzoneClient client = cluster.client()) {
             client.createVolume(UpgradeLoad.VOLUME, VolumeOptions.DEFAULT);
             client.setS3Secret(S3Load.ACCESS_KEY, S3Load.SECRET_KEY, S3Load.ACCESS_KEY);
@@ -95,10 +95,9 @@ final class UpgradeProof implements AutoCloseable {
                 .contains("active=" + release.clusterVersion())
                 .doesNotContain("active=" + (release.clusterVersion() + 1));
         closeContainers();
-        // The OMs go back under a new SCM, and the datanodes under an old one.
-        List.of(Role.OM, Role.SCM, Role.DATANODE, Role.GATEWAY).forEach(role -> install(role, earlier));
+        rollback.forEach(role -> install(role, earlier));
         closeContainers();
-        BACKWARD.forEach(role -> install(role, null));
+        secondUpgrade.forEach(role -> install(role, null));
         Awaitility.await("the upgrade is finalized")
                 .atMost(LONGEST_WAIT)
                 .ignoreExceptions()
