@@ -9,6 +9,7 @@ import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.wire.ErrorDetail;
+import java.nio.channels.ClosedChannelException;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -34,7 +35,7 @@ public final class Rpc {
      * (RFC 2525, 2.17), and a broken pipe for a client that still writes.
      */
     private static final Pattern CLOSED =
-            Pattern.compile("Network closed for unknown reason|Connection reset|Broken pipe");
+            Pattern.compile("Network closed for unknown reason|Connection reset|Broken pipe|[Cc]hannel closed");
 
     private Rpc() {}
 
@@ -201,6 +202,11 @@ public final class Rpc {
         switch (status.getCode()) {
             case UNAVAILABLE:
                 return ErrorCode.UNREACHABLE;
+            case UNKNOWN:
+                // gRPC reports a broken connection so, when a write notices it before a read does.
+                return status.getCause() instanceof ClosedChannelException
+                        ? ErrorCode.UNREACHABLE
+                        : ErrorCode.INTERNAL_ERROR;
             case DEADLINE_EXCEEDED:
                 return ErrorCode.TIMEOUT;
             case UNIMPLEMENTED:

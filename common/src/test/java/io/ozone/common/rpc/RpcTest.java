@@ -17,6 +17,7 @@ import io.ozone.wire.datanode.EchoRequest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.channels.ClosedChannelException;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RpcTest {
     private final Channels channels = new Channels();
@@ -96,6 +98,18 @@ class RpcTest {
                 .isEqualTo(ErrorCode.BUSY);
         assertThat(Rpc.fromStatus(new TimeoutException()).code()).isEqualTo(ErrorCode.TIMEOUT);
         assertThat(Rpc.fromStatus(new IllegalStateException("x")).code()).isEqualTo(ErrorCode.INTERNAL_ERROR);
+    }
+
+    /** The statuses are those of Utils.statusFromThrowable and NettyClientTransport.statusFromFailedFuture in gRPC. */
+    @ParameterizedTest
+    @ValueSource(strings = {"channel closed", "Channel closed but for unknown reason"})
+    void aWriteToAConnectionThatHasJustClosedIsRepeatedElsewhere(String description) {
+        Status status = Status.UNKNOWN.withDescription(description).withCause(new ClosedChannelException());
+
+        OzoneException failure = Rpc.fromStatus(status.asRuntimeException(), "OM om1:9862");
+
+        assertThat(failure.code()).isEqualTo(ErrorCode.UNREACHABLE);
+        assertThat(failure).hasMessageStartingWith("OM om1:9862 can't be reached: it closed the connection");
     }
 
     @Test
