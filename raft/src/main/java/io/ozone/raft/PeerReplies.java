@@ -102,7 +102,7 @@ final class PeerReplies extends DurableReplies {
                     && request.getLeaderTerm() == division.getInfo().getCurrentTerm()) {
                 appends.prepareFor(TermIndex.valueOf(request.getSnapshotChunk().getTermIndex()), division.getRaftLog());
             }
-            return snapshots.receive(request, division);
+            return snapshots.receive(SnapshotMembership.correct(request, division), division);
         }
     }
 

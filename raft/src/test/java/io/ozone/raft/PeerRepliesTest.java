@@ -44,16 +44,21 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.statemachine.impl.FileListSnapshotInfo;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.CodeInjectionForTesting;
+import org.apache.ratis.util.LifeCycle;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** One real follower. The test acts as its leader and as its disk, which decides when the log is synced. */
 @Tag("slow")
@@ -169,18 +174,75 @@ class PeerRepliesTest {
     void aSnapshotOfEntriesThatTheLogHasOnlyCommitsThem() throws Exception {
         assertThat(matched(follower.appendEntriesAsync(append(1, 0, 5)))).isEqualTo(5);
 
-        InstallSnapshotReplyProto reply = follower.installSnapshot(InstallSnapshotRequestProto.newBuilder()
-                .setServerRequest(from("p2"))
-                .setLeaderTerm(1)
-                .setSnapshotChunk(InstallSnapshotRequestProto.SnapshotChunkProto.newBuilder()
-                        .setRequestId(UUID.randomUUID().toString())
-                        .setTermIndex(TermIndexProto.newBuilder().setTerm(1).setIndex(3))
-                        .setDone(true))
-                .build());
+        InstallSnapshotReplyProto reply =
+                follower.installSnapshot(snapshot(1, 3).build());
 
         assertThat(reply.getResult()).isEqualTo(InstallSnapshotResult.ALREADY_INSTALLED);
         assertThat(log().getLastCommittedIndex()).isEqualTo(3);
         assertThat(matched(follower.appendEntriesAsync(append(1, 6, 6)))).isEqualTo(6);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 9, NOT_LEADER", "2, 0, ALREADY_INSTALLED"})
+    void aLateSnapshotDoesNotBringBackAFormerMember(long term, long index, InstallSnapshotResult result)
+            throws Exception {
+        matched(follower.appendEntriesAsync(append(2, 0, -1).toBuilder()
+                .addEntries(membership(0, "p1", "p2", "p3"))
+                .addEntries(membership(1, "p1", "p2", "p4"))
+                .build()));
+
+        InstallSnapshotReplyProto reply = follower.installSnapshot(snapshot(term, index)
+                .setLastRaftConfigurationLogEntryProto(membership(0, "p1", "p2", "p3"))
+                .build());
+
+        assertThat(reply.getResult()).isEqualTo(result);
+        assertThat(memberIds()).containsExactlyInAnyOrder("p1", "p2", "p4");
+    }
+
+    /** Each election writes the membership again, so the leader's entry is often newer than its snapshot. */
+    @Test
+    void theMembershipOfASnapshotOutlastsTheEntriesThatFollowIt() throws Exception {
+        matched(follower.appendEntriesAsync(append(1, 0, -1).toBuilder()
+                .addEntries(membership(0, "p1", "p2", "p3"))
+                .build()));
+
+        InstallSnapshotReplyProto reply = follower.installSnapshot(snapshot(1, 5)
+                .setLastRaftConfigurationLogEntryProto(membership(9, "p1", "p2", "p4"))
+                .build());
+        assertThat(reply.getResult()).isEqualTo(InstallSnapshotResult.SUCCESS);
+        assertThat(matched(follower.appendEntriesAsync(append(1, 6, 7)))).isEqualTo(7);
+
+        assertThat(memberIds()).containsExactlyInAnyOrder("p1", "p2", "p4");
+    }
+
+    /** A snapshot in one chunk, whose last entry has the term 1. */
+    private InstallSnapshotRequestProto.Builder snapshot(long leaderTerm, long index) {
+        return InstallSnapshotRequestProto.newBuilder()
+                .setServerRequest(from("p2"))
+                .setLeaderTerm(leaderTerm)
+                .setSnapshotChunk(InstallSnapshotRequestProto.SnapshotChunkProto.newBuilder()
+                        .setRequestId(UUID.randomUUID().toString())
+                        .setTermIndex(TermIndexProto.newBuilder().setTerm(1).setIndex(index))
+                        .setDone(true));
+    }
+
+    private LogEntryProto membership(long index, String... ids) {
+        LogEntryProto.Builder entry = LogEntryProto.newBuilder().setTerm(1).setIndex(index);
+        for (String id : ids) {
+            Peer peer = members.stream()
+                    .filter(member -> member.id().equals(id))
+                    .findAny()
+                    .orElse(new Peer(id, "127.0.0.1:3"));
+            entry.getConfigurationEntryBuilder()
+                    .addPeers(Membership.toRatis(peer).getRaftPeerProto());
+        }
+        return entry.build();
+    }
+
+    private List<String> memberIds() throws IOException {
+        return ratis.getDivision(RaftGroupId.valueOf(group)).getRaftConf().getCurrentPeers().stream()
+                .map(peer -> peer.getId().toString())
+                .toList();
     }
 
     private static AppendEntriesRequestProto committing(long index, AppendEntriesRequestProto request) {
@@ -410,6 +472,22 @@ class PeerRepliesTest {
                 return directory.resolve("received").toFile();
             }
         };
+
+        private volatile SnapshotInfo installed;
+
+        @Override
+        public void pause() {
+            getLifeCycle().transition(LifeCycle.State.STARTING);
+            getLifeCycle().transition(LifeCycle.State.RUNNING);
+            getLifeCycle().transition(LifeCycle.State.PAUSING);
+            getLifeCycle().transition(LifeCycle.State.PAUSED);
+            installed = new FileListSnapshotInfo(List.of(), 1, 5);
+        }
+
+        @Override
+        public SnapshotInfo getLatestSnapshot() {
+            return installed;
+        }
 
         @Override
         public StateMachineStorage getStateMachineStorage() {
