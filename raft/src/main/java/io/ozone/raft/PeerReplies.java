@@ -102,7 +102,8 @@ final class PeerReplies extends DurableReplies {
                     && request.getLeaderTerm() == division.getInfo().getCurrentTerm()) {
                 appends.prepareFor(TermIndex.valueOf(request.getSnapshotChunk().getTermIndex()), division.getRaftLog());
             }
-            return snapshots.receive(SnapshotMembership.correct(request, division), division);
+            return snapshots.receive(
+                    SnapshotMembership.adopt(request, division, new StoredMembership(options)), division);
         }
     }
 

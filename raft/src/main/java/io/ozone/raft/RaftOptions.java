@@ -158,6 +158,10 @@ public final class RaftOptions implements Cloneable {
         return versionListener;
     }
 
+    int groupSize() {
+        return groupSize;
+    }
+
     /** Whether the group has one peer, which then need not wait for other leaders. */
     boolean isSinglePeer() {
         return groupSize == 1;

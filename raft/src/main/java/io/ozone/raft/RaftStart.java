@@ -16,8 +16,6 @@ import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Supplier;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
@@ -44,7 +42,7 @@ final class RaftStart {
             Replica<C, R, ReplicatedStore> replica,
             ReplicatedStoreOptions storeOptions,
             LeaderListener listener) {
-        RaftOptions options = withStoredSize(given);
+        RaftOptions options = new StoredMembership(given).withStoredSize();
         String id = options.self().id();
         try {
             PrivateDirectories.createMissing(options.raftDirectory());
@@ -91,24 +89,6 @@ final class RaftStart {
         }
     }
 
-    /** Settings that list one peer remove no member, and only a peer that is really alone may ignore leases. */
-    static RaftOptions withStoredSize(RaftOptions options) {
-        Path file =
-                options.raftDirectory().resolve(options.groupId().toString()).resolve("current/raft-meta.conf");
-        if (!options.isSinglePeer() || Files.notExists(file)) {
-            return options;
-        }
-        try {
-            RaftConfigurationProto group =
-                    LogEntryProto.parseFrom(Files.readAllBytes(file)).getConfigurationEntry();
-            int size = Math.max(group.getPeersCount(), group.getOldPeersCount());
-            return size > 1 ? options.withGroupSize(size) : options;
-        } catch (IOException e) {
-            log.warn("cannot read {}, so this peer assumes that it is not alone", file, e);
-            return options.withGroupSize(2);
-        }
-    }
-
     /** Makes a store that can no longer write stop the node. */
     private static ReplicatedStoreOptions stopOnFailure(ReplicatedStoreOptions storeOptions, ShutdownState shutdown) {
         return storeOptions.withFailureListener(failure -> {
@@ -127,12 +107,11 @@ final class RaftStart {
             long lastLogged)
             throws IOException {
         ExitUtils.disableSystemExit(); // else Ratis ends the process when the port is taken
+        StoredMembership membership = new StoredMembership(options);
         PeerReplies replies = new PeerReplies(options);
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(Membership.toRatis(options.self()).getId())
-                .setGroup(RaftGroup.valueOf(
-                        groupId(options),
-                        options.firstMembers().stream().map(Membership::toRatis).toList()))
+                .setGroup(RaftGroup.valueOf(groupId(options), membership.fallback(lastLogged >= 0)))
                 .setStateMachine(machine)
                 .setProperties(RatisProperties.of(options))
                 .setParameters(replies.parameters(options.credentials(), options.role()))
@@ -160,6 +139,7 @@ final class RaftStart {
             server.start();
             marker.start();
             requireNoGap(options, replica, server);
+            membership.requireKnown(node.peers(), lastLogged >= 0);
             return node;
         } catch (ExitUtils.ExitException e) {
             shutdown.request(ShutdownState.Requested.KILL);
@@ -207,7 +187,7 @@ final class RaftStart {
         try {
             return StoreFiles.children(files).stream()
                     .map(file -> file.getFileName().toString())
-                    .anyMatch(name -> name.startsWith("log_") || name.equals("raft-meta.conf"));
+                    .anyMatch(name -> name.startsWith("log_") || name.equals(StoredMembership.NAME));
         } catch (IOException e) {
             throw new OzoneException(ErrorCode.IO_ERROR, "cannot list %s: %s".formatted(files, e), e);
         }

@@ -8,6 +8,7 @@ import io.ozone.common.raftlog.SyncedMark;
 import io.ozone.common.rpc.FreePort;
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,6 +78,7 @@ class PeerRepliesTest {
     private LogMarker marker;
     private RaftServer ratis;
     private RaftServer follower;
+    private volatile LogEntryProto storedAtInstallation;
     private long calls;
 
     @BeforeEach
@@ -213,6 +215,28 @@ class PeerRepliesTest {
         assertThat(matched(follower.appendEntriesAsync(append(1, 6, 7)))).isEqualTo(7);
 
         assertThat(memberIds()).containsExactlyInAnyOrder("p1", "p2", "p4");
+    }
+
+    /** Ratis would not start again with two memberships for one index, one in its file and one in the log. */
+    @Test
+    void aSnapshotChangesTheStoredMembershipJustBeforeItsInstallation() throws Exception {
+        matched(follower.appendEntriesAsync(append(1, 0, -1).toBuilder()
+                .addEntries(membership(0, "p1", "p2", "p3"))
+                .build()));
+        InstallSnapshotRequestProto.Builder chunk =
+                snapshot(2, 5).setLastRaftConfigurationLogEntryProto(membership(0, "p1", "p2", "p4"));
+
+        chunk.getSnapshotChunkBuilder().setDone(false);
+        follower.installSnapshot(chunk.build());
+        assertThat(membershipFile()).doesNotExist();
+
+        chunk.getSnapshotChunkBuilder().setRequestIndex(1).setDone(true);
+        follower.installSnapshot(chunk.build());
+        assertThat(storedAtInstallation).isEqualTo(membership(5, "p1", "p2", "p4"));
+    }
+
+    private Path membershipFile() {
+        return directory.resolve("raft/" + group + "/current/raft-meta.conf");
     }
 
     /** A snapshot in one chunk, whose last entry has the term 1. */
@@ -482,6 +506,11 @@ class PeerRepliesTest {
             getLifeCycle().transition(LifeCycle.State.PAUSING);
             getLifeCycle().transition(LifeCycle.State.PAUSED);
             installed = new FileListSnapshotInfo(List.of(), 1, 5);
+            try {
+                storedAtInstallation = LogEntryProto.parseFrom(Files.readAllBytes(membershipFile()));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
 
         @Override

@@ -21,7 +21,8 @@ class StoredSizeTest {
                             group.raftDirectory(self.id()),
                             group.storeDirectory(self.id()))
                     .withGroupSize(1);
-            assertThat(RaftStart.withStoredSize(alone).isSinglePeer()).isEqualTo(size == 1);
+            assertThat(new StoredMembership(alone).withStoredSize().isSinglePeer())
+                    .isEqualTo(size == 1);
         }
     }
 }

@@ -172,8 +172,18 @@ public final class RaftLogFiles {
         }
         Path copy = group.resolve(file.getFileName() + ".tmp");
         Files.deleteIfExists(copy);
-        try (FileChannel channel = FileChannel.open(copy, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-            ByteBuffer bytes = content.whole();
+        replace(file, copy, content.whole());
+    }
+
+    /** Replaces a small file beside a log, on stable storage. A failure leaves the old content or the new. */
+    public static void replace(Path file, byte[] content) throws IOException {
+        // Ratis gives its own copies this name, so a crash leaves no further file.
+        replace(file, file.resolveSibling(file.getFileName() + ".tmp"), ByteBuffer.wrap(content));
+    }
+
+    private static void replace(Path file, Path copy, ByteBuffer bytes) throws IOException {
+        try (FileChannel channel = FileChannel.open(
+                copy, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
             while (bytes.hasRemaining()) {
                 channel.write(bytes);
             }

@@ -3,12 +3,8 @@ package io.ozone.common.raftlog;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Properties;
 import org.slf4j.Logger;
@@ -57,18 +53,7 @@ public final class VoteFile {
         values.setProperty(VOTE, votedFor);
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         values.store(text, null);
-        // Ratis deletes a file of this name when it starts.
-        Path copy = directory.resolve(NAME + ".tmp");
-        try (FileChannel channel = FileChannel.open(
-                copy, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
-            ByteBuffer bytes = ByteBuffer.wrap(text.toByteArray());
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
-            }
-            channel.force(true);
-        }
-        Files.move(copy, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
-        RaftLogFiles.sync(directory);
+        RaftLogFiles.replace(directory.resolve(NAME), text.toByteArray());
     }
 
     private static boolean isWhole(Path file) throws IOException {

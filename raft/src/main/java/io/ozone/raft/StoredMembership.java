@@ -1,0 +1,102 @@
+package io.ozone.raft;
+
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.raftlog.RaftLogFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.util.ProtoUtils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Ratis' file with the group's membership, which is its only record once the log is purged. */
+final class StoredMembership {
+    private static final Logger LOG = LoggerFactory.getLogger(StoredMembership.class);
+    static final String NAME = "raft-meta.conf";
+
+    private final RaftOptions options;
+    private final Path file;
+
+    StoredMembership(RaftOptions options) {
+        this.options = options;
+        this.file = options.logDirectory().resolve("current").resolve(NAME);
+    }
+
+    /** Settings that list one peer remove no member, and only a peer that is really alone may ignore leases. */
+    RaftOptions withStoredSize() {
+        if (!options.isSinglePeer()) {
+            return options;
+        }
+        try {
+            RaftConfigurationProto group = read();
+            int size = Math.max(group.getPeersCount(), group.getOldPeersCount());
+            return size > 1 ? options.withGroupSize(size) : options;
+        } catch (IOException e) {
+            LOG.warn("{} can't be read, so this peer assumes that it is not alone. If it is, delete the file", file, e);
+            return options.withGroupSize(2);
+        }
+    }
+
+    /**
+     * The members that Ratis uses while it knows no entry with a membership: when the file is damaged, or names an
+     * entry that the log has not reached. The first members may be this peer alone, which would then elect itself.
+     *
+     * @return empty if the members are in doubt; the peer then neither votes nor leads
+     */
+    List<RaftPeer> fallback(boolean hasEntries) {
+        RaftConfigurationProto group = readOrEmpty();
+        if (group.getPeersCount() == 0) {
+            return isLost(hasEntries)
+                    ? List.of()
+                    : options.firstMembers().stream().map(Membership::toRatis).toList();
+        }
+        List<RaftPeer> members = ProtoUtils.toRaftPeers(group.getPeersList());
+        boolean isMember = members.stream()
+                .anyMatch(peer -> peer.getId().toString().equals(options.self().id()));
+        // One list can't stand for the two majorities of an unfinished change.
+        return isMember && group.getOldPeersCount() == 0 ? members : List.of();
+    }
+
+    /** @param known the members that Ratis has found in the file, the log or the fallback */
+    void requireKnown(List<Peer> known, boolean hasEntries) {
+        if (known.isEmpty() && isLost(hasEntries)) {
+            throw ErrorCode.CORRUPT.failure(
+                    "Peer %s does not know its group's members: %s is empty, damaged or missing, as after a full disk."
+                            + " Copy that file from another member. If the group never had another, list only this"
+                            + " peer in the settings, and delete the file",
+                    options.self().id(), file);
+        }
+    }
+
+    /** Whether a peer that has run as a member finds the whole group neither in the file nor in its first members. */
+    private boolean isLost(boolean hasEntries) {
+        int first = options.firstMembers().size();
+        return (hasEntries || Files.exists(file))
+                && first > 0
+                && first < options.groupSize()
+                && readOrEmpty().getPeersCount() == 0;
+    }
+
+    void write(LogEntryProto membership) throws IOException {
+        RaftLogFiles.replace(file, membership.toByteArray());
+    }
+
+    private RaftConfigurationProto readOrEmpty() {
+        try {
+            return read();
+        } catch (IOException e) {
+            LOG.debug("{} can't be read", file, e);
+            return RaftConfigurationProto.getDefaultInstance();
+        }
+    }
+
+    private RaftConfigurationProto read() throws IOException {
+        return Files.notExists(file)
+                ? RaftConfigurationProto.getDefaultInstance()
+                : LogEntryProto.parseFrom(Files.readAllBytes(file)).getConfigurationEntry();
+    }
+}
