@@ -67,8 +67,8 @@ final class RaftStart {
                 replica.use(store);
                 OptionalLong last = LogCheck.run(options, store.durable());
                 last = LogCheck.dropIfBehind(last, store.durable(), options);
-                StoreStateMachine<C, R> machine =
-                        new StoreStateMachine<>(replica, snapshots, options.clock(), leaderEvents, shutdown);
+                StoreStateMachine<C, R> machine = new StoreStateMachine<>(
+                        replica, snapshots, options.clock(), leaderEvents, shutdown, new StoredMembership(options));
                 SyncedMark mark = SyncedMark.open(options.logDirectory(), last.orElse(-1));
                 try {
                     return serve(options, replica, machine, shutdown, leaderEvents, mark, last.orElse(-1));

@@ -1,6 +1,7 @@
 package io.ozone.raft;
 
 import com.google.protobuf.MessageLite;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
 import io.ozone.kv.Applied;
 import io.ozone.kv.ReplicatedStore;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.Message;
@@ -52,6 +54,7 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
     private final Clock clock;
     private final LeaderEvents leaderEvents;
     private final ShutdownState shutdown;
+    private final StoredMembership membership;
     private final SilentPeers silentPeers = new SilentPeers();
     private final CacheEviction eviction = new CacheEviction();
     private volatile LogMarker marker;
@@ -71,7 +74,9 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
             StoreSnapshots snapshots,
             Clock clock,
             LeaderEvents leaderEvents,
-            ShutdownState shutdown) {
+            ShutdownState shutdown,
+            StoredMembership membership) {
+        this.membership = membership;
         this.replica = replica;
         this.snapshots = snapshots;
         this.clock = clock;
@@ -169,6 +174,20 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
 
     private static CallId callOf(StateMachineLogEntryProto body) {
         return CallId.read(body.getClientId().asReadOnlyByteBuffer(), body.getCallId());
+    }
+
+    /** Ratis has just written the same, but ignores a failure. The store must not pass the entry without the file. */
+    @Override
+    public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto group) {
+        try {
+            membership.write(LogEntryProto.newBuilder()
+                    .setTerm(term)
+                    .setIndex(index)
+                    .setConfigurationEntry(group)
+                    .build());
+        } catch (IOException e) {
+            shutdown.fail("storing the group's members failed", LogCheck.unwritable(directory, e));
+        }
     }
 
     @Override
@@ -323,6 +342,17 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
         if (!member.getPeerId().equals(leader)) {
             leaderEvents.lost();
             leaderEvents.leaderKnown();
+            return;
+        }
+        try {
+            membership.requireMayLead(
+                    getServer().join().getDivision(getGroupId()).getRaftConf());
+        } catch (OzoneException e) {
+            shutdown.fail("beginning to lead failed", e);
+            // Keeps Ratis from committing an entry that the real leader would have to replace.
+            throw e;
+        } catch (IOException e) {
+            throw new UncheckedIOException("the group leads but is not there", e);
         }
     }
 

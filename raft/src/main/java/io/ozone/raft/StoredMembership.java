@@ -9,6 +9,7 @@ import java.util.List;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.util.ProtoUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,6 +70,20 @@ final class StoredMembership {
                             + " Copy that file from another member. If the group never had another, list only this"
                             + " peer in the settings, and delete the file",
                     options.self().id(), file);
+        }
+    }
+
+    /** A founder that has lost its directories gets the log from its beginning, where it was the only member. */
+    void requireMayLead(RaftConfiguration group) {
+        if (group.getAllPeers().size() == 1
+                && options.groupSize() > 1
+                && options.firstMembers().isEmpty()
+                && !MemberMark.in(options.raftDirectory()).exists()) {
+            throw ErrorCode.INVALID_STATE.failure(
+                    "Peer %s has not been added to its group yet, and its log ends at a time when it was the only"
+                            + " member. Start it when the others have a leader. If this happens again, first move %s"
+                            + " and %s aside",
+                    options.self().id(), options.raftDirectory(), options.storeDirectory());
         }
     }
 

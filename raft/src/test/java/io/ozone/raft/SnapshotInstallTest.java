@@ -161,7 +161,8 @@ class SnapshotInstallTest {
     void aSnapshotThatCannotBeSyncedIsRefusedBeforeRatisDeletesTheLog() throws IOException {
         Path arrived = storeWith("db.receiving/snapshot-1/1_9", "new", 9);
         Files.createSymbolicLink(arrived.resolve("unopenable"), root.resolve("nothing"));
-        StoreStateMachine<?, ?> machine = new StoreStateMachine<>(null, snapshots(), new SteppingClock(), null, null);
+        StoreStateMachine<?, ?> machine =
+                new StoreStateMachine<>(null, snapshots(), new SteppingClock(), null, null, null);
 
         assertThatThrownBy(machine::pause).hasMessageContaining("unopenable");
         assertThat(arrived).doesNotExist();

@@ -2,6 +2,7 @@ package io.ozone.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.THROWABLE;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.StringValue;
@@ -9,7 +10,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A member whose purged log has no membership starts as an SCM does, with itself as the only first member. */
+/** Members start as an SCM does, with themselves as the only first member. */
 @Tag("slow")
 class StoredMembershipTest {
     @TempDir
@@ -80,6 +84,51 @@ class StoredMembershipTest {
 
         Files.write(file, Files.readAllBytes(fileOf(group.leader().self().id())));
         assertThat(restart().peers()).containsExactlyInAnyOrderElementsOf(group.allPeers());
+    }
+
+    /** With the old file and a purged log, it would start alone. */
+    @Test
+    void aMemberThatCanNotStoreANewMembershipStopsAndStoresItAtItsNextStart() throws IOException {
+        group = TestGroup.started(root, 1, options -> options.withGroupSize(2));
+        Path inTheWay = Files.createDirectory(fileOf("p1").resolveSibling("raft-meta.conf.tmp"));
+        RaftNode<StringValue, StringValue> founder = group.leader();
+        Peer second = group.define("p2");
+        group.start("p2", List.of());
+
+        var unused = CompletableFuture.runAsync(() -> founder.addPeer(second, true));
+
+        await().atMost(TestGroup.TIMEOUT).until(() -> !group.failures.isEmpty());
+        assertThat(group.failures.get(0)).hasStackTraceContaining("raft-meta.conf");
+        Files.delete(inTheWay);
+        member = "p1";
+        restart();
+        assertThat(LogEntryProto.parseFrom(Files.readAllBytes(fileOf("p1")))
+                        .getConfigurationEntry()
+                        .getPeersCount())
+                .isEqualTo(2);
+    }
+
+    /** A founder that has lost its directories gets the log from its beginning, where it was the only member. */
+    @Test
+    void aPeerThatWaitsToBeAddedDoesNotLeadAlone() {
+        group = TestGroup.started(root, 1, options -> options.withGroupSize(3));
+        group.ask("put a b");
+        long term = group.leader().term();
+        group.kill("p1");
+
+        group.start("p1", List.of());
+
+        await().atMost(TestGroup.TIMEOUT)
+                .until(() -> !group.failures.isEmpty() || group.node("p1").isLeader());
+        assertThat(group.failures).singleElement(THROWABLE).hasMessageContaining("has not been added");
+
+        MemberMark.in(group.raftDirectory("p1")).create();
+        RaftLog log = group.start("p1", List.of()).division().getRaftLog();
+        group.ask("put a c");
+        assertThat(LongStream.range(0, log.getNextIndex())
+                        .map(index -> log.getTermIndex(index).getTerm()))
+                .as("no entry from the refused term")
+                .containsOnly(term, group.leader().term());
     }
 
     @Test
