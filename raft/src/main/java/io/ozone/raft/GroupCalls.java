@@ -287,8 +287,12 @@ public final class GroupCalls implements AutoCloseable {
         }
     }
 
-    /** Asks the leader to add this peer. Returns when it is a member with its current address. */
-    void add(UUID group, boolean empty, boolean force) {
+    /**
+     * Asks the leader to add this peer. Returns when it is a member with its current address.
+     *
+     * @return the leader's applied index at that time
+     */
+    long add(UUID group, boolean empty, boolean force) {
         AddPeerRequest request = AddPeerRequest.newBuilder()
                 .setClusterId(clusterId)
                 .setPeer(RaftAdminService.toWire(self))
@@ -297,10 +301,11 @@ public final class GroupCalls implements AutoCloseable {
                 .setVersions(ClusterVersion.report(0))
                 .setGroupId(group.toString())
                 .build();
-        new LeaderCalls(channels, endpoints, RetryPolicy.steady(PROBE, ADDING))
+        return new LeaderCalls(channels, endpoints, RetryPolicy.steady(PROBE, ADDING))
                 .call((channel, deadline) -> RaftAdminGrpc.newBlockingStub(channel)
                         .withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS)
-                        .addPeer(request));
+                        .addPeer(request))
+                .getAppliedIndex();
     }
 
     /** As {@link #askAll}, but fails with WRONG_CLUSTER when a peer belongs to another cluster. */

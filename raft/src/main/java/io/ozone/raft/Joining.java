@@ -33,6 +33,8 @@ public final class Joining implements AutoCloseable {
     private final Thread thread;
     private volatile String obstacle = "the leader has not been reached yet";
     private volatile boolean done;
+    /** The leader's index when it first listed this peer. Earlier entries may list a former member with this id. */
+    private long addedAt = -1;
 
     private Joining(RaftNode<?, ?> node, GroupCalls calls, boolean force, MemberMark mark) {
         this.node = node;
@@ -115,9 +117,12 @@ public final class Joining implements AutoCloseable {
         if (node.isLeader()) {
             node.addPeer(node.self(), false);
         } else if (calls.reachOthers()) {
-            calls.add(node.groupId(), !node.hasLog(), force);
+            long index = calls.add(node.groupId(), !node.hasLog(), force);
+            addedAt = addedAt < 0 ? index : addedAt;
         }
-        if (isListed()) {
+        if (!wasMember && node.store().applied().index() < addedAt) {
+            obstacle = "it catches up with the leader";
+        } else if (isListed()) {
             finish();
             LOG.info("Peer {} is a member of its group", node.self().id());
         }

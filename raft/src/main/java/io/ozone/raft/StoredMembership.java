@@ -5,6 +5,7 @@ import io.ozone.common.raftlog.RaftLogFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
@@ -56,10 +57,8 @@ final class StoredMembership {
                     : options.firstMembers().stream().map(Membership::toRatis).toList();
         }
         List<RaftPeer> members = ProtoUtils.toRaftPeers(group.getPeersList());
-        boolean isMember = members.stream()
-                .anyMatch(peer -> peer.getId().toString().equals(options.self().id()));
         // One list can't stand for the two majorities of an unfinished change.
-        return isMember && group.getOldPeersCount() == 0 ? members : List.of();
+        return members.stream().anyMatch(this::isSelf) && group.getOldPeersCount() == 0 ? members : List.of();
     }
 
     /** @param known the members that Ratis has found in the file, the log or the fallback */
@@ -75,7 +74,10 @@ final class StoredMembership {
 
     /** A founder that has lost its directories gets the log from its beginning, where it was the only member. */
     void requireMayLead(RaftConfiguration group) {
-        if (group.getAllPeers().size() == 1
+        // Ratis needs no votes until the entry that completes the change to two members.
+        Collection<RaftPeer> electors =
+                group.getPreviousPeers().isEmpty() ? group.getCurrentPeers() : group.getPreviousPeers();
+        if (electors.stream().allMatch(this::isSelf)
                 && options.groupSize() > 1
                 && options.firstMembers().isEmpty()
                 && !MemberMark.in(options.raftDirectory()).exists()) {
@@ -98,6 +100,10 @@ final class StoredMembership {
 
     void write(LogEntryProto membership) throws IOException {
         RaftLogFiles.replace(file, membership.toByteArray());
+    }
+
+    private boolean isSelf(RaftPeer peer) {
+        return peer.getId().toString().equals(options.self().id());
     }
 
     private RaftConfigurationProto readOrEmpty() {

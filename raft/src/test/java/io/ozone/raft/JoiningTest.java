@@ -196,6 +196,32 @@ class JoiningTest {
         group.awaitSameRows();
     }
 
+    /** The beginning of the log may list it from an earlier time, even as the only member. */
+    @Test
+    void aPeerThatTheLeaderStillListsIsNoMemberBeforeItHasCaughtUp() throws Exception {
+        define(3);
+        List.of(enterSoon("p1"), enterSoon("p2"), enterSoon("p3")).forEach(CompletableFuture::join);
+        joinings.forEach(this::awaitMember);
+        joinings.forEach(Joining::close);
+        group.ask("put a 1");
+        group.awaitSameRows();
+        String late = group.follower();
+        RaftNode<StringValue, StringValue> behind = group.node(late);
+        group.kill(late);
+        group.ask("put a 2");
+        Path mark = group.raftDirectory(late).resolve("member");
+        Files.delete(mark);
+
+        Joining joining = Joining.begin(behind, group.raftDirectory(late), calls(CLUSTER, late), false);
+        joinings.add(joining);
+
+        await().atMost(TestGroup.TIMEOUT)
+                .until(() -> joining.obstacle()
+                        .map(reason -> reason.contains("catches up"))
+                        .orElse(true));
+        assertThat(mark).doesNotExist();
+    }
+
     /** After a power cut of all peers, no leader can tell it that its log's list of members is outdated. */
     @Test
     void aPeerThatWasKilledWhileItCaughtUpIsNoMemberBeforeALeaderSaysSo() throws Exception {

@@ -131,6 +131,25 @@ class StoredMembershipTest {
                 .containsOnly(term, group.leader().term());
     }
 
+    /** Ratis also elects the only member without votes while it adds a second one. */
+    @Test
+    void aPeerThatWaitsToBeAddedDoesNotLeadInTheMiddleOfTheFirstChange() throws IOException {
+        group = TestGroup.started(root, 1, options -> options.withGroupSize(3));
+        group.ask("put a b");
+        group.kill("p1");
+        LogEntryProto.Builder change = LogEntryProto.parseFrom(Files.readAllBytes(fileOf("p1"))).toBuilder();
+        change.setIndex(1_000)
+                .getConfigurationEntryBuilder()
+                .addOldPeers(Membership.toRatis(group.peer("p1")).getRaftPeerProto())
+                .addPeers(Membership.toRatis(group.define("p2")).getRaftPeerProto());
+        Files.write(fileOf("p1"), change.build().toByteArray());
+
+        group.start("p1", List.of());
+
+        await().atMost(TestGroup.TIMEOUT).until(() -> !group.failures.isEmpty());
+        assertThat(group.failures).singleElement(THROWABLE).hasMessageContaining("has not been added");
+    }
+
     @Test
     void theOnlyMemberLeadsWithAnEmptyFile() throws IOException {
         purgeAndKillOneOf(1);
