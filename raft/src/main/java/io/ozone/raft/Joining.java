@@ -152,8 +152,8 @@ public final class Joining implements AutoCloseable {
     }
 
     private void finish() {
-        done = true;
         mark.create();
+        done = true;
     }
 
     @Override

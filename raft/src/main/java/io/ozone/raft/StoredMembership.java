@@ -83,8 +83,7 @@ final class StoredMembership {
                 && !MemberMark.in(options.raftDirectory()).exists()) {
             throw ErrorCode.INVALID_STATE.failure(
                     "Peer %s has not been added to its group yet, and its log ends at a time when it was the only"
-                            + " member. Start it when the others have a leader. If this happens again, first move %s"
-                            + " and %s aside",
+                            + " member. Move %s and %s aside, and start it when the others have a leader",
                     options.self().id(), options.raftDirectory(), options.storeDirectory());
         }
     }
