@@ -107,7 +107,8 @@ abstract class OneMemberPipeline implements PipelineEvents {
 
     void startRaft() {
         pipelines = Pipelines.start(
-                Settings.of(Map.of("hdds.ratis.leader.election.minimum.timeout.duration", "100ms")),
+                // A leader steps down after a pause of the JVM that is longer. The first election has its own timeout.
+                Settings.of(Map.of("hdds.ratis.leader.election.minimum.timeout.duration", "20s")),
                 pipeline.getMembers(0),
                 logs,
                 volumes,
