@@ -440,7 +440,6 @@ public final class OmServer implements AutoCloseable {
                 identity.raftDirectory(settings),
                 identity.raftGroup(),
                 identity.version().isRestored() ? List.of(group.self().raftPeer()) : group.raftPeers(),
-                calls,
                 () -> identity.version().entry() == Entry.FIRST && formsGroup(group, calls, onWait));
     }
 

@@ -23,22 +23,16 @@ public final class FirstMembers {
      * Returns the first members for {@link RaftOptions#of}.
      *
      * @param founders the first members of a new group
-     * @param others told to remove this peer when the group exists and this peer has no log
      * @param founds asked once for each directory: whether there is no group yet and this peer founds it
      * @return empty when the leader is to add this peer
      */
-    public static List<Peer> of(
-            Path raftDirectory, UUID group, List<Peer> founders, GroupCalls others, BooleanSupplier founds) {
+    public static List<Peer> of(Path raftDirectory, UUID group, List<Peer> founders, BooleanSupplier founds) {
         MemberMark mark = MemberMark.in(raftDirectory);
         if (mark.exists()) {
             return founders;
         }
         // A log without a mark: the peer was killed while it caught up, and must not found another group.
-        if (RaftStart.hasLog(raftDirectory, group)) {
-            return List.of();
-        }
-        if (!founds.getAsBoolean()) {
-            others.leave();
+        if (RaftStart.hasLog(raftDirectory, group) || !founds.getAsBoolean()) {
             return List.of();
         }
         mark.create();

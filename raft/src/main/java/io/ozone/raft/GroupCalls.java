@@ -257,46 +257,26 @@ public final class GroupCalls implements AutoCloseable {
                         .noneMatch(member -> member.getId().equals(self.id())));
     }
 
-    /**
-     * Asks the leader to remove this peer, which has lost its log, before it starts. Members at this peer's address
-     * are removed as well, in case it had another id. Otherwise the leader would send the log to this address twice,
-     * for the old member and for the new one, and Ratis would wait forever for entries in between. When no leader can
-     * be reached the start continues: {@link #add} removes the old member too.
-     */
+    /** Asks the leader to remove the member with this peer's id. */
     void leave() {
-        Set<String> former = fetchStatuses().values().stream()
-                .flatMap(status -> status.getPeersList().stream())
-                .filter(peer ->
-                        peer.getId().equals(self.id()) || peer.getRaftAddress().equals(self.address()))
-                .map(GroupPeer::getId)
-                .collect(Collectors.toSet());
-        former.forEach(this::remove);
-    }
-
-    private void remove(String peerId) {
         RemovePeerRequest request =
-                RemovePeerRequest.newBuilder().setPeerId(peerId).build();
-        try {
-            new LeaderCalls(channels, endpoints, RetryPolicy.steady(LEAVING, LEAVING))
-                    .call((channel, deadline) -> RaftAdminGrpc.newBlockingStub(channel)
-                            .withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS)
-                            .removePeer(request));
-            LOG.info("Peer {} has no log; {} left the group until it has one", self.id(), peerId);
-        } catch (OzoneException e) {
-            LOG.warn("Peer {} has no log, and {} could not leave the group: {}", self.id(), peerId, e.getMessage());
-        }
+                RemovePeerRequest.newBuilder().setPeerId(self.id()).build();
+        new LeaderCalls(channels, endpoints, RetryPolicy.steady(LEAVING, LEAVING))
+                .call((channel, deadline) -> RaftAdminGrpc.newBlockingStub(channel)
+                        .withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS)
+                        .removePeer(request));
     }
 
     /**
-     * Asks the leader to add this peer. Returns when it is a member with its current address.
+     * Asks the leader to add this peer. Returns when the group lists its id with its current address. The request
+     * removes no member with that id, so it can be repeated while the leader still works on it.
      *
      * @return the leader's applied index at that time
      */
-    long add(UUID group, boolean empty, boolean force) {
+    long add(UUID group, boolean force) {
         AddPeerRequest request = AddPeerRequest.newBuilder()
                 .setClusterId(clusterId)
                 .setPeer(RaftAdminService.toWire(self))
-                .setEmpty(empty)
                 .setForce(force)
                 .setVersions(ClusterVersion.report(0))
                 .setGroupId(group.toString())

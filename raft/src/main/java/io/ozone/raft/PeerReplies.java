@@ -39,6 +39,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 final class PeerReplies extends DurableReplies {
     private final RaftOptions options;
     private final Senders senders;
+    private final Staging staging;
     private final LogPins pins;
     private final SnapshotTransfers snapshots = new SnapshotTransfers();
     private volatile RaftServer.Division division;
@@ -51,6 +52,7 @@ final class PeerReplies extends DurableReplies {
     PeerReplies(RaftOptions options) {
         this.options = options;
         this.senders = new Senders(options.self());
+        this.staging = new Staging(options);
         this.pins = new LogPins(() -> LogPins.leavesSpace(options.logDirectory()));
     }
 
@@ -60,6 +62,10 @@ final class PeerReplies extends DurableReplies {
 
     Senders senders() {
         return senders;
+    }
+
+    Staging staging() {
+        return staging;
     }
 
     @Override
@@ -95,6 +101,7 @@ final class PeerReplies extends DurableReplies {
     }
 
     private InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
+        staging.admit(request);
         FollowerAppends appends = appendsOf(division);
         synchronized (appends) {
             // The earlier chunks of a current leader have made this member a follower.
@@ -132,6 +139,7 @@ final class PeerReplies extends DurableReplies {
 
     @Override
     public CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
+        staging.admit(request);
         lastContact.accumulateAndGet(
                 new LeaderContact(
                         request.getServerRequest().getRequestorId(), request.getLeaderTerm(), System.nanoTime()),
@@ -159,6 +167,7 @@ final class PeerReplies extends DurableReplies {
 
     @Override
     RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
+        staging.endIfAdded(division);
         RequestVoteReplyProto reply = super.vote(request);
         if (!request.getPreVote() && reply.getServerReply().getSuccess()) {
             waitOutLease(request.getServerRequest().getRequestorId());

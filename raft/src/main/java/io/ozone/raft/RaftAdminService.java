@@ -1,5 +1,6 @@
 package io.ozone.raft;
 
+import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -114,10 +115,9 @@ public final class RaftAdminService extends RaftAdminImplBase implements AutoClo
         if (!request.getGroupId().isEmpty()
                 && !request.getGroupId().equals(leader.groupId().toString())) {
             throw ErrorCode.INVALID_ARGUMENT.failure(
-                    "Peer %s at %s is of another Raft group than the leader, because of a restore. %s",
-                    peer.id(),
-                    peer.address(),
-                    request.getEmpty() ? "Restart the peer" : "Move the peer's directories aside, and bootstrap it");
+                    "Peer %s at %s is of another Raft group than the leader, because of a restore. Move the peer's"
+                            + " directories aside, and bootstrap it",
+                    peer.id(), peer.address());
         }
     }
 
@@ -155,8 +155,13 @@ public final class RaftAdminService extends RaftAdminImplBase implements AutoClo
     }
 
     private void change(StreamObserver<GroupStatus> observer, Runnable work) {
+        Context call = Context.current();
         try {
             changes.execute(() -> answer(observer, () -> {
+                // Its caller has repeated it or given up, and it could undo a later change.
+                if (call.isCancelled()) {
+                    throw ErrorCode.TIMEOUT.failure("The request has waited too long for an earlier change");
+                }
                 work.run();
                 return status();
             }));

@@ -68,7 +68,7 @@ public final class RaftNode<C extends MessageLite, R extends MessageLite> implem
     private final RaftClientAsynchronousProtocol front;
     private final ReadLease lease;
     private final Membership membership;
-    private final Senders senders;
+    private final PeerReplies replies;
     private final long ownId = ThreadLocalRandom.current().nextLong();
     private final ClientId ownClient;
     private final AtomicLong ownCalls = new AtomicLong();
@@ -85,7 +85,7 @@ public final class RaftNode<C extends MessageLite, R extends MessageLite> implem
             LeaderEvents leaderEvents,
             RaftServer server,
             LogMarker marker,
-            Senders senders)
+            PeerReplies replies)
             throws IOException {
         this.options = options;
         this.replica = replica;
@@ -93,7 +93,7 @@ public final class RaftNode<C extends MessageLite, R extends MessageLite> implem
         this.leaderEvents = leaderEvents;
         this.server = server;
         this.marker = marker;
-        this.senders = senders;
+        this.replies = replies;
         this.division = server.getDivision(RaftStart.groupId(options));
         this.front = (RaftClientAsynchronousProtocol) division;
         this.lease = new ReadLease(division);
@@ -469,7 +469,7 @@ public final class RaftNode<C extends MessageLite, R extends MessageLite> implem
 
     /** Lets these peers lead this one from their addresses, whatever the configuration says. See {@link Senders}. */
     public void expect(List<Peer> peers) {
-        senders.expect(peers);
+        senders().expect(peers);
     }
 
     /**
@@ -505,7 +505,11 @@ public final class RaftNode<C extends MessageLite, R extends MessageLite> implem
     }
 
     Senders senders() {
-        return senders;
+        return replies.senders();
+    }
+
+    Staging staging() {
+        return replies.staging();
     }
 
     ReadLease lease() {

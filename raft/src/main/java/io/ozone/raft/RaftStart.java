@@ -122,8 +122,7 @@ final class RaftStart {
             LogMarker marker = new LogMarker(mark, lastLogged, division, shutdown);
             machine.markWith(marker);
 
-            RaftNode<C, R> node =
-                    new RaftNode<>(options, replica, shutdown, leaderEvents, server, marker, replies.senders());
+            RaftNode<C, R> node = new RaftNode<>(options, replica, shutdown, leaderEvents, server, marker, replies);
             Supplier<LogLength.Position> applied =
                     () -> new LogLength.Position(replica.store().applied().index(), replica.lastNumber());
             LogLength length = new LogLength(

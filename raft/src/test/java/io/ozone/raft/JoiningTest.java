@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.StringValue;
+import io.grpc.Context;
 import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.FreePort;
+import io.ozone.wire.raft.GroupStatus;
+import io.ozone.wire.raft.RemovePeerRequest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -22,6 +26,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -101,7 +107,7 @@ class JoiningTest {
 
     private List<Peer> firstMembers(String id, GroupCalls calls) {
         List<Peer> all = group.allPeers();
-        return FirstMembers.of(group.raftDirectory(id), group.groupId, all, calls, () -> {
+        return FirstMembers.of(group.raftDirectory(id), group.groupId, all, () -> {
             try {
                 return calls.awaitGroupFormation(all.size(), running -> Optional.empty(), reason -> {});
             } catch (InterruptedException e) {
@@ -285,21 +291,74 @@ class JoiningTest {
         group.awaitSameRows();
     }
 
-    /**
-     * A leader that still counted it as a member would send it the log twice at once, and it would stay behind.
-     */
+    /** With a part of the log it could elect the member that lacks an acknowledged entry. */
     @Test
-    void aPeerThatLostItsLogIsOutOfTheGroupBeforeItStarts() throws Exception {
+    void aPeerThatLostItsLogTakesNoneWhileTheLeaderCountsItAsAMember() throws Exception {
         define(3);
-        List<CompletableFuture<Joining>> entering =
-                List.of("p1", "p2", "p3").stream().map(this::enterSoon).toList();
-        entering.forEach(joining -> awaitMember(joining.join()));
+        List.of(enterSoon("p1"), enterSoon("p2"), enterSoon("p3")).forEach(CompletableFuture::join);
+        joinings.forEach(this::awaitMember);
         group.ask("put a 1");
+        group.awaitSameRows();
         String lost = group.follower();
         group.kill(lost);
         group.wipe(lost);
-        assertThat(firstMembers(lost)).isEmpty();
-        assertThat(group.leader().peers()).hasSize(2).doesNotContain(group.peer(lost));
+        AtomicBoolean refuses = new AtomicBoolean(true);
+        AtomicInteger refusals = new AtomicInteger();
+        group.nodes()
+                .forEach(node -> node.refuseCommands(() -> {
+                    refusals.incrementAndGet();
+                    return Optional.of(ErrorCode.INVALID_STATE.failure("not confirmed"))
+                            .filter(refusal -> refuses.get());
+                }));
+
+        Joining back = enter(lost);
+
+        // The pauses between that many attempts are longer than the leader's for a follower that was down.
+        await().atMost(TestGroup.TIMEOUT).until(() -> refusals.get() > 6);
+        assertThat(group.node(lost).hasLog()).isFalse();
+        assertThat(back.obstacle().orElseThrow()).contains("not confirmed");
+
+        refuses.set(false);
+        awaitMember(back);
+        group.awaitSameRows();
+        assertThat(group.leader().peers()).hasSize(3);
+    }
+
+    @Test
+    void aChangeThatItsCallerHasGivenUpIsNotMade() throws Exception {
+        define(2);
+        group.start("p1", List.of(group.peer("p1")));
+        group.start("p2", List.of());
+        group.leader().addPeer(group.peer("p2"), false);
+        RaftAdminService service = services.get(group.leader().self().id());
+        service.serve(group.leader());
+        RemovePeerRequest request =
+                RemovePeerRequest.newBuilder().setPeerId(group.follower()).build();
+        CompletableFuture<GroupStatus> answer = new CompletableFuture<>();
+        Context.CancellableContext call = Context.current().withCancellation();
+        call.cancel(null);
+
+        call.run(() -> service.removePeer(request, completing(answer)));
+
+        assertThatThrownBy(answer::join).hasMessageContaining("waited too long");
+        assertThat(group.leader().peers()).hasSize(2);
+    }
+
+    private static <T> StreamObserver<T> completing(CompletableFuture<T> answer) {
+        return new StreamObserver<>() {
+            @Override
+            public void onNext(T value) {
+                answer.complete(value);
+            }
+
+            @Override
+            public void onError(Throwable failure) {
+                answer.completeExceptionally(failure);
+            }
+
+            @Override
+            public void onCompleted() {}
+        };
     }
 
     @Test
@@ -311,8 +370,7 @@ class JoiningTest {
         group.leader().addPeer(group.peer("p2"), true);
         group.awaitSameRows();
         group.killAll();
-        assertThat(FirstMembers.of(
-                        group.raftDirectory("p2"), group.groupId, group.allPeers(), calls(CLUSTER, "p2"), () -> true))
+        assertThat(FirstMembers.of(group.raftDirectory("p2"), group.groupId, group.allPeers(), () -> true))
                 .isEmpty();
     }
 
@@ -352,7 +410,7 @@ class JoiningTest {
         Peer stranger = group.define("p2");
         try (GroupCalls foreign = new GroupCalls(
                 "CID-2", stranger, List.of(doorOf(group.peer("p1")).orElseThrow()))) {
-            refused(ErrorCode.WRONG_CLUSTER, () -> foreign.add(group.groupId, true, false));
+            refused(ErrorCode.WRONG_CLUSTER, () -> foreign.add(group.groupId, false));
             refused(ErrorCode.WRONG_CLUSTER, foreign::groupExists);
             // Those who ask about their own members only leave such a peer out.
             assertThat(foreign.statuses()).isEmpty();
@@ -360,11 +418,11 @@ class JoiningTest {
         try (GroupCalls unlisted = new GroupCalls(
                 CLUSTER, stranger, List.of(doorOf(group.peer("p1")).orElseThrow()))) {
             assertThat(unlisted.groupExists()).isTrue();
-            refused(ErrorCode.INVALID_ARGUMENT, () -> unlisted.add(group.groupId, true, false));
+            refused(ErrorCode.INVALID_ARGUMENT, () -> unlisted.add(group.groupId, false));
             // A member of the group that a restore has replaced.
-            refused(ErrorCode.INVALID_ARGUMENT, () -> unlisted.add(UUID.randomUUID(), false, true));
+            refused(ErrorCode.INVALID_ARGUMENT, () -> unlisted.add(UUID.randomUUID(), true));
             group.start("p2", List.of());
-            unlisted.add(group.groupId, true, true);
+            unlisted.add(group.groupId, true);
         }
         assertThat(group.leader().peers()).hasSize(2);
     }

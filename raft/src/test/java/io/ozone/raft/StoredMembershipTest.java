@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -137,17 +138,42 @@ class StoredMembershipTest {
         group = TestGroup.started(root, 1, options -> options.withGroupSize(3));
         group.ask("put a b");
         group.kill("p1");
-        LogEntryProto.Builder change = LogEntryProto.parseFrom(Files.readAllBytes(fileOf("p1"))).toBuilder();
-        change.setIndex(1_000)
-                .getConfigurationEntryBuilder()
-                .addOldPeers(Membership.toRatis(group.peer("p1")).getRaftPeerProto())
-                .addPeers(Membership.toRatis(group.define("p2")).getRaftPeerProto());
-        Files.write(fileOf("p1"), change.build().toByteArray());
+        storeUnfinishedAddition("p1", group.define("p2"));
 
         group.start("p1", List.of());
 
         await().atMost(TestGroup.TIMEOUT).until(() -> !group.failures.isEmpty());
         assertThat(group.failures).singleElement(THROWABLE).hasMessageContaining("has not been added");
+    }
+
+    /** The founder has the entry that completes the change, so it needs the vote of a peer that lacks this entry. */
+    @Test
+    void aPeerVotesInTheMiddleOfItsAddition() throws IOException {
+        group = TestGroup.started(root, 1, options -> options.withGroupSize(2));
+        Peer second = group.define("p2");
+        group.start("p2", List.of());
+        group.leader().addPeer(second, false);
+        group.awaitSameRows();
+        group.kill("p2");
+        storeUnfinishedAddition("p2", second);
+        group.kill("p1");
+        member = "p1";
+
+        group.start("p2", List.of());
+
+        assertThat(restart().peers()).hasSize(2);
+    }
+
+    private void storeUnfinishedAddition(String id, Peer added) throws IOException {
+        RaftPeerProto founder = Membership.toRatis(group.peer("p1")).getRaftPeerProto();
+        LogEntryProto.Builder change = LogEntryProto.parseFrom(Files.readAllBytes(fileOf(id))).toBuilder();
+        change.setIndex(1_000)
+                .getConfigurationEntryBuilder()
+                .clear()
+                .addOldPeers(founder)
+                .addPeers(founder)
+                .addPeers(Membership.toRatis(added).getRaftPeerProto());
+        Files.write(fileOf(id), change.build().toByteArray());
     }
 
     @Test

@@ -361,7 +361,6 @@ public final class ScmServer implements AutoCloseable {
                 identity.raftDirectory(),
                 identity.raftGroup(),
                 List.of(self),
-                others,
                 () -> !identity.joins() && (size == 1 || !identity.wasMember()) && !others.groupExists());
         if (!members.isEmpty()) {
             identity.recordMembership();
