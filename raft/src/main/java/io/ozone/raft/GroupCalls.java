@@ -20,6 +20,7 @@ import io.ozone.wire.raft.RaftAdminGrpc;
 import io.ozone.wire.raft.RemovePeerRequest;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -252,19 +253,39 @@ public final class GroupCalls implements AutoCloseable {
         return fetchStatuses().values().stream()
                 .filter(status ->
                         status.getPeersList().stream().map(GroupPeer::getId).anyMatch(known))
-                .filter(status -> status.getLeaderId().equals(status.getSelf().getId()))
-                .anyMatch(leader -> leader.getPeersList().stream()
-                        .noneMatch(member -> member.getId().equals(self.id())));
+                .anyMatch(this::leadsWithoutSelf);
     }
 
-    /** Asks the leader to remove the member with this peer's id. */
+    private boolean leadsWithoutSelf(GroupStatus status) {
+        return status.getLeaderId().equals(status.getSelf().getId())
+                && status.getPeersList().stream()
+                        .noneMatch(member -> member.getId().equals(self.id()));
+    }
+
+    /** Returns when the leader has no member with this peer's id, and asks it to remove such a member. */
     void leave() {
+        Collection<GroupStatus> others = fetchStatuses().values();
+        if (others.isEmpty()) {
+            // The request names no cluster, so a peer must first have proved that these endpoints are the right ones.
+            throw ErrorCode.UNREACHABLE.failure("None of %s answers", endpoints);
+        }
+        if (others.stream().anyMatch(this::leadsWithoutSelf)) {
+            return;
+        }
         RemovePeerRequest request =
                 RemovePeerRequest.newBuilder().setPeerId(self.id()).build();
-        new LeaderCalls(channels, endpoints, RetryPolicy.steady(LEAVING, LEAVING))
-                .call((channel, deadline) -> RaftAdminGrpc.newBlockingStub(channel)
-                        .withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS)
-                        .removePeer(request));
+        try {
+            new LeaderCalls(channels, endpoints, RetryPolicy.steady(LEAVING, LEAVING))
+                    .call((channel, deadline) -> RaftAdminGrpc.newBlockingStub(channel)
+                            .withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS)
+                            .removePeer(request));
+            LOG.info("Peer {} has no log, and has left its group to be added again", self.id());
+        } catch (OzoneException e) {
+            boolean noMember = e.code() == ErrorCode.INVALID_ARGUMENT;
+            if (!noMember) {
+                throw e;
+            }
+        }
     }
 
     /**

@@ -117,15 +117,11 @@ public final class Joining implements AutoCloseable {
         if (node.isLeader()) {
             node.addPeer(node.self(), false);
         } else if (calls.reachOthers()) {
-            long index = calls.add(node.groupId(), force);
-            if (node.staging().isAwaited()) {
-                // The leader has sent nothing to a new member, so it lists the one that has lost its log.
+            if (!node.staging().isAllowed()) {
                 calls.leave();
-                LOG.info(
-                        "Peer {} has no log, and has left its group to be added again",
-                        node.self().id());
-                index = calls.add(node.groupId(), force);
+                node.staging().allow();
             }
+            long index = calls.add(node.groupId(), force);
             addedAt = addedAt < 0 ? index : addedAt;
         }
         if (!wasMember && node.store().applied().index() < addedAt) {

@@ -101,7 +101,6 @@ final class PeerReplies extends DurableReplies {
     }
 
     private InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
-        staging.admit(request);
         FollowerAppends appends = appendsOf(division);
         synchronized (appends) {
             // The earlier chunks of a current leader have made this member a follower.
@@ -134,12 +133,12 @@ final class PeerReplies extends DurableReplies {
         }
         if (header != null) {
             senders.requireKnown(header, division);
+            staging.requireAllowed();
         }
     }
 
     @Override
     public CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
-        staging.admit(request);
         lastContact.accumulateAndGet(
                 new LeaderContact(
                         request.getServerRequest().getRequestorId(), request.getLeaderTerm(), System.nanoTime()),
@@ -167,8 +166,7 @@ final class PeerReplies extends DurableReplies {
 
     @Override
     RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
-        staging.endIfAdded(division);
-        RequestVoteReplyProto reply = super.vote(request);
+        RequestVoteReplyProto reply = staging.vote(division, () -> super.vote(request));
         if (!request.getPreVote() && reply.getServerReply().getSuccess()) {
             waitOutLease(request.getServerRequest().getRequestorId());
         }

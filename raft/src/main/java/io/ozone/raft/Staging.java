@@ -1,85 +1,90 @@
 package io.ozone.raft;
 
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import java.util.Collection;
-import java.util.stream.Stream;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
-import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
-import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.LifeCycle.State;
+import org.apache.ratis.util.function.CheckedSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The receiving side of staging, in which a leader sends the log to a peer that is no member yet. Thread-safe.
+ * A peer's side of staging, in which a leader sends it the log before it is a member. Thread-safe.
  *
- * <p>A peer without a log may have lost one, with its votes and acknowledgements. So it takes nothing from a leader
- * that still counts it as a member. A leader stages a peer only after the former member's removal is committed.
+ * <p>A peer without a log may have lost one, with its votes and acknowledgements. So it answers no peer until it knows
+ * that the group has no former member with its id. A leader's requests can't tell it that: Ratis also flags those for a
+ * member as staging, once it has restarted their sender.
  */
 @NullMarked
 final class Staging {
     private static final Method START_AS_MEMBER =
             RatisInternals.method("server.impl.RaftServerImpl", "startAsPeer", RaftPeerRole.class);
+    private static final Method ROLE = RatisInternals.method("server.impl.RaftServerImpl", "getRole");
+    private static final Method STOP_TIMER = RatisInternals.method("server.impl.RoleInfo", "shutdownFollowerState");
+    private static final Field LIFE_CYCLE = RatisInternals.field("server.impl.RaftServerImpl", "lifeCycle");
+    private static final Field STATE = RatisInternals.field("util.LifeCycle", "current");
 
     private final String self;
-    private volatile boolean awaited;
+    private volatile boolean allowed;
 
     Staging(RaftOptions options) {
         self = options.self().id();
-        awaited = options.firstMembers().isEmpty() && !RaftStart.hasLog(options.raftDirectory(), options.groupId());
+        allowed = !options.firstMembers().isEmpty() || RaftStart.hasLog(options.raftDirectory(), options.groupId());
     }
 
-    /** Whether this peer has started without a log, founds no group, and has not been staged since. */
-    boolean isAwaited() {
-        return awaited;
+    /** Called when a leader has no member with this peer's id. */
+    void allow() {
+        allowed = true;
     }
 
-    void admit(AppendEntriesRequestProto request) throws IOException {
-        if (awaited) {
-            requireStaged(request.getInitializing());
-        }
+    boolean isAllowed() {
+        return allowed;
     }
 
-    /** A snapshot can come before the first append. It has no such flag, but it has the leader's members. */
-    void admit(InstallSnapshotRequestProto request) throws IOException {
-        if (awaited) {
-            RaftConfigurationProto group =
-                    request.getLastRaftConfigurationLogEntryProto().getConfigurationEntry();
-            requireStaged(group.getPeersCount() > 0
-                    && Stream.concat(group.getPeersList().stream(), group.getOldPeersList().stream())
-                            .noneMatch(member -> member.getId().toStringUtf8().equals(self)));
-        }
-    }
-
-    private void requireStaged(boolean staged) throws IOException {
-        if (!staged) {
+    void requireAllowed() throws IOException {
+        if (!allowed) {
             throw new IOException(
                     "peer %s has no log, and takes none until it is removed and added again".formatted(self));
         }
-        awaited = false;
     }
 
     /**
-     * Lets this peer vote once its log has the entry that adds it. Ratis waits for a further request of the leader. If
-     * that leader has failed, the next election may need this vote, and the group would never have a leader again.
+     * Answers a request for a vote, also during staging. Ratis refuses until a leader has told this peer that it is a
+     * member. If that leader fails before, the next election may need this vote.
      */
-    void endIfAdded(RaftServer.Division division) {
-        synchronized (division) {
-            RaftConfiguration group = division.getRaftConf();
-            if (division.getInfo().getLifeCycleState() == LifeCycle.State.STARTING
-                    && !group.getPreviousPeers().isEmpty()
-                    && !listsSelf(group.getPreviousPeers())
-                    && listsSelf(group.getCurrentPeers())) {
-                RatisInternals.call(START_AS_MEMBER, division, RaftPeerRole.FOLLOWER);
+    <T> T vote(RaftServer.Division division, CheckedSupplier<T, IOException> vote) throws IOException {
+        boolean staged = startAsMember(division);
+        try {
+            return vote.get();
+        } finally {
+            if (staged) {
+                resumeUnlessListed(division);
             }
         }
     }
 
-    private boolean listsSelf(Collection<RaftPeer> members) {
-        return members.stream().anyMatch(member -> member.getId().toString().equals(self));
+    private static boolean startAsMember(RaftServer.Division division) {
+        synchronized (division) {
+            boolean staged = division.getInfo().getLifeCycleState() == State.STARTING;
+            if (staged) {
+                RatisInternals.call(START_AS_MEMBER, division, RaftPeerRole.FOLLOWER);
+            }
+            return staged;
+        }
+    }
+
+    /** Ratis stops a candidate that its own log does not list. */
+    @SuppressWarnings("unchecked")
+    private static void resumeUnlessListed(RaftServer.Division division) {
+        synchronized (division) {
+            if (division.getRaftConf().getCurrentPeers().stream()
+                    .noneMatch(member -> member.getId().equals(division.getId()))) {
+                RatisInternals.call(STOP_TIMER, RatisInternals.call(ROLE, division));
+                ((AtomicReference<State>) RatisInternals.read(STATE, RatisInternals.read(LIFE_CYCLE, division)))
+                        .compareAndSet(State.RUNNING, State.STARTING);
+            }
+        }
     }
 }

@@ -28,6 +28,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.util.LifeCycle;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -87,7 +90,7 @@ class JoiningTest {
     /** Starts a peer as the daemons do. */
     private Joining enter(String id) {
         GroupCalls calls = calls(CLUSTER, id);
-        RaftNode<StringValue, StringValue> node = group.start(id, firstMembers(id, calls));
+        RaftNode<StringValue, StringValue> node = group.startAsDaemon(id, firstMembers(id, calls));
         services.get(id).serve(node);
         Joining joining = Joining.begin(node, group.raftDirectory(id), calls, false);
         joinings.add(joining);
@@ -322,6 +325,65 @@ class JoiningTest {
         awaitMember(back);
         group.awaitSameRows();
         assertThat(group.leader().peers()).hasSize(3);
+    }
+
+    /** The others have added it after its last entry, and then one of them has failed. */
+    @Test
+    void aNewMemberVotesBeforeItsLogListsIt() throws Exception {
+        define(3);
+        List.of(enterSoon("p1"), enterSoon("p2"), enterSoon("p3")).forEach(CompletableFuture::join);
+        joinings.forEach(this::awaitMember);
+        joinings.forEach(Joining::close);
+        group.ask("put a 1");
+        String added = group.follower();
+        group.kill(added);
+        group.wipe(added);
+        group.leader().removePeer(added);
+        String other = group.follower();
+        group.awaitSameRows();
+        group.kill(other);
+        Path earlier = Files.createDirectory(root.resolve("earlier"));
+        copy(root.resolve(other), earlier);
+        group.start(other);
+        group.ask("put a 2");
+        group.start(added, List.of());
+        group.leader().addPeer(group.peer(added), false);
+        group.awaitSameRows();
+        group.kill(added);
+        group.kill(group.leader().self().id());
+        group.wipe(added);
+        copy(earlier, root.resolve(added));
+
+        RaftNode<StringValue, StringValue> voter = group.startAsDaemon(added, List.of());
+
+        assertThat(group.ask("put a 3")).isEqualTo("3");
+        group.awaitSameRows();
+        assertThat(voter.peers()).hasSize(3);
+        assertThat(group.failures).isEmpty();
+    }
+
+    /** As a candidate that its log does not list, Ratis would stop it. */
+    @Test
+    void aPeerThatIsNotListedReturnsToStagingAfterAVote() throws Exception {
+        define(2);
+        group.start("p1", List.of(group.peer("p1")));
+        RaftNode<StringValue, StringValue> voter = group.start("p2", List.of());
+        DivisionInfo info = voter.division().getInfo();
+
+        assertThat(voter.staging().vote(voter.division(), info::getLifeCycleState))
+                .isEqualTo(LifeCycle.State.RUNNING);
+
+        assertThat(info.getLifeCycleState()).isEqualTo(LifeCycle.State.STARTING);
+        group.leader().addPeer(group.peer("p2"), false);
+        await().atMost(TestGroup.TIMEOUT).until(() -> info.getLifeCycleState() == LifeCycle.State.RUNNING);
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.skip(1).toList()) {
+                Files.copy(file, to.resolve(from.relativize(file)));
+            }
+        }
     }
 
     @Test

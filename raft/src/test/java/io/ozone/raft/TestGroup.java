@@ -97,7 +97,14 @@ final class TestGroup implements AutoCloseable {
         return start(id, List.copyOf(peers.values()));
     }
 
+    /** For tests that add peers themselves, so that the peer need not ask for its removal. */
     RaftNode<StringValue, StringValue> start(String id, List<Peer> members) {
+        RaftNode<StringValue, StringValue> node = startAsDaemon(id, members);
+        node.staging().allow();
+        return node;
+    }
+
+    RaftNode<StringValue, StringValue> startAsDaemon(String id, List<Peer> members) {
         RaftOptions options = RaftOptions.of(groupId, peers.get(id), members, raftDirectory(id), storeDirectory(id))
                 .withElectionTimeout(Duration.ofMillis(1200))
                 .withFailureListener(failures::add);
