@@ -1,5 +1,6 @@
 package io.ozone.raft;
 
+import com.google.common.collect.Maps;
 import com.google.common.util.concurrent.ListenableFuture;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
@@ -20,7 +21,6 @@ import io.ozone.wire.raft.RaftAdminGrpc;
 import io.ozone.wire.raft.RemovePeerRequest;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -263,19 +263,22 @@ public final class GroupCalls implements AutoCloseable {
     }
 
     /** Returns when the leader has no member with this peer's id, and asks it to remove such a member. */
-    void leave() {
-        Collection<GroupStatus> others = fetchStatuses().values();
-        if (others.isEmpty()) {
-            // The request names no cluster, so a peer must first have proved that these endpoints are the right ones.
-            throw ErrorCode.UNREACHABLE.failure("None of %s answers", endpoints);
+    void leave(UUID group) {
+        // The request names no group, and the leader of another one proves nothing.
+        Map<String, GroupStatus> own =
+                Maps.filterValues(fetchStatuses(), status -> status.getGroupId().equals(group.toString()));
+        if (own.isEmpty()) {
+            throw ErrorCode.UNREACHABLE.failure(
+                    "None of %s answers for this peer's group: start them. After a restore, restart this peer",
+                    endpoints);
         }
-        if (others.stream().anyMatch(this::leadsWithoutSelf)) {
+        if (own.values().stream().anyMatch(this::leadsWithoutSelf)) {
             return;
         }
         RemovePeerRequest request =
                 RemovePeerRequest.newBuilder().setPeerId(self.id()).build();
         try {
-            new LeaderCalls(channels, endpoints, RetryPolicy.steady(LEAVING, LEAVING))
+            new LeaderCalls(channels, List.copyOf(own.keySet()), RetryPolicy.steady(LEAVING, LEAVING))
                     .call((channel, deadline) -> RaftAdminGrpc.newBlockingStub(channel)
                             .withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS)
                             .removePeer(request));

@@ -118,7 +118,7 @@ public final class Joining implements AutoCloseable {
             node.addPeer(node.self(), false);
         } else if (calls.reachOthers()) {
             if (!node.staging().isAllowed()) {
-                calls.leave();
+                calls.leave(node.groupId());
                 node.staging().allow();
             }
             long index = calls.add(node.groupId(), force);

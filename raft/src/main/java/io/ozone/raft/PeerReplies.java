@@ -144,7 +144,7 @@ final class PeerReplies extends DurableReplies {
                         request.getServerRequest().getRequestorId(), request.getLeaderTerm(), System.nanoTime()),
                 (last, next) -> last != null && last.term() > next.term() ? last : next);
         snapshots.dropIfOvertaken(division);
-        return super.append(request).thenCompose(this::delayRefusal);
+        return super.append(Staging.prolong(request, division)).thenCompose(this::delayRefusal);
     }
 
     private CompletableFuture<AppendEntriesReplyProto> delayRefusal(AppendEntriesReplyProto reply) {
@@ -166,7 +166,7 @@ final class PeerReplies extends DurableReplies {
 
     @Override
     RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
-        RequestVoteReplyProto reply = staging.vote(division, () -> super.vote(request));
+        RequestVoteReplyProto reply = Staging.vote(division, appendsOf(division), () -> super.vote(request));
         if (!request.getPreVote() && reply.getServerReply().getSuccess()) {
             waitOutLease(request.getServerRequest().getRequestorId());
         }

@@ -115,8 +115,8 @@ public final class RaftAdminService extends RaftAdminImplBase implements AutoClo
         if (!request.getGroupId().isEmpty()
                 && !request.getGroupId().equals(leader.groupId().toString())) {
             throw ErrorCode.INVALID_ARGUMENT.failure(
-                    "Peer %s at %s is of another Raft group than the leader, because of a restore. Restart the peer."
-                            + " If that does not help, move its directories aside, and bootstrap it",
+                    "Peer %s at %s is of another Raft group than the leader, because of a restore. Move the peer's"
+                            + " directories aside, and bootstrap it",
                     peer.id(), peer.address());
         }
     }

@@ -28,8 +28,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.util.CodeInjectionForTesting;
 import org.apache.ratis.util.LifeCycle;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -42,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class JoiningTest {
     private static final String CLUSTER = "CID-1";
+    private static final String APPEND = "RaftServerImpl.appendEntries";
 
     @TempDir
     Path root;
@@ -339,22 +342,27 @@ class JoiningTest {
         group.kill(added);
         group.wipe(added);
         group.leader().removePeer(added);
-        String other = group.follower();
-        group.awaitSameRows();
-        group.kill(other);
-        Path earlier = Files.createDirectory(root.resolve("earlier"));
-        copy(root.resolve(other), earlier);
-        group.start(other);
-        group.ask("put a 2");
-        group.start(added, List.of());
-        group.leader().addPeer(group.peer(added), false);
-        group.awaitSameRows();
-        group.kill(added);
-        group.kill(group.leader().self().id());
-        group.wipe(added);
-        copy(earlier, root.resolve(added));
-
-        RaftNode<StringValue, StringValue> voter = group.startAsDaemon(added, List.of());
+        RaftNode<StringValue, StringValue> leader = group.leader();
+        RaftNode<StringValue, StringValue> voter = group.start(added, List.of());
+        AtomicInteger heartbeats = new AtomicInteger();
+        CodeInjectionForTesting.put(APPEND, (local, remote, arguments) -> {
+            AppendEntriesRequestProto request = (AppendEntriesRequestProto) arguments[1];
+            if (isFor(voter, request) && (leader.peers().size() == 3 || hasAddition(request))) {
+                if (request.getEntriesCount() > 0) {
+                    throw new IllegalStateException("the entries are lost");
+                }
+                heartbeats.incrementAndGet();
+            }
+            return true;
+        });
+        try {
+            leader.addPeer(group.peer(added), false);
+            await().atMost(TestGroup.TIMEOUT).until(() -> heartbeats.get() > 2);
+            assertThat(voter.division().getInfo().getLifeCycleState()).isEqualTo(LifeCycle.State.STARTING);
+            group.kill(leader.self().id());
+        } finally {
+            CodeInjectionForTesting.remove(APPEND);
+        }
 
         assertThat(group.ask("put a 3")).isEqualTo("3");
         group.awaitSameRows();
@@ -370,7 +378,7 @@ class JoiningTest {
         RaftNode<StringValue, StringValue> voter = group.start("p2", List.of());
         DivisionInfo info = voter.division().getInfo();
 
-        assertThat(voter.staging().vote(voter.division(), info::getLifeCycleState))
+        assertThat(Staging.vote(voter.division(), new FollowerAppends(), info::getLifeCycleState))
                 .isEqualTo(LifeCycle.State.RUNNING);
 
         assertThat(info.getLifeCycleState()).isEqualTo(LifeCycle.State.STARTING);
@@ -378,11 +386,32 @@ class JoiningTest {
         await().atMost(TestGroup.TIMEOUT).until(() -> info.getLifeCycleState() == LifeCycle.State.RUNNING);
     }
 
-    private static void copy(Path from, Path to) throws IOException {
-        try (Stream<Path> files = Files.walk(from)) {
-            for (Path file : files.skip(1).toList()) {
-                Files.copy(file, to.resolve(from.relativize(file)));
-            }
+    private static boolean hasAddition(AppendEntriesRequestProto request) {
+        return request.getEntriesList().stream()
+                .anyMatch(entry -> entry.getConfigurationEntry().getOldPeersCount() == 2);
+    }
+
+    /** Ratis has one hook for all tests in the process. */
+    private static boolean isFor(RaftNode<?, ?> node, AppendEntriesRequestProto request) {
+        RaftGroupMemberId member = node.division().getMemberId();
+        return request.getServerRequest().getReplyId().equals(member.getPeerId().toByteString())
+                && request.getServerRequest()
+                        .getRaftGroupId()
+                        .getId()
+                        .equals(member.getGroupId().toByteString());
+    }
+
+    /** An OM that was restored while the former group still runs leads such a group. */
+    @Test
+    void theLeaderOfAnotherGroupProvesNoRemoval() throws Exception {
+        define(1);
+        enter("p1");
+        group.ask("put a 1");
+        group.define("p2");
+
+        try (GroupCalls calls = calls(CLUSTER, "p2")) {
+            refused(ErrorCode.UNREACHABLE, () -> calls.leave(UUID.randomUUID()));
+            calls.leave(group.groupId);
         }
     }
 
