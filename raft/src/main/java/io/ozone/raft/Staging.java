@@ -57,9 +57,9 @@ final class Staging {
 
     /** Keeps this peer staged until its own log lists it, because Ratis stops a candidate that is no member there. */
     static AppendEntriesRequestProto prolong(AppendEntriesRequestProto request, RaftServer.Division division) {
-        return isStaged(division) && !isListed(division)
-                ? request.toBuilder().setInitializing(true).build()
-                : request;
+        return isListed(division)
+                ? request
+                : request.toBuilder().setInitializing(true).build();
     }
 
     /**

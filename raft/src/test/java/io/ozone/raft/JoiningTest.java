@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Peers that ask each other's admin services whether to form a group or to join one. */
 @Timeout(300)
@@ -332,6 +333,7 @@ class JoiningTest {
 
     /** The others have added it after its last entry, and then one of them has failed. */
     @Test
+    @ResourceLock(APPEND)
     void aNewMemberVotesBeforeItsLogListsIt() throws Exception {
         define(3);
         List.of(enterSoon("p1"), enterSoon("p2"), enterSoon("p3")).forEach(CompletableFuture::join);

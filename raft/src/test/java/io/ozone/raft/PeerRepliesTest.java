@@ -58,6 +58,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -302,6 +303,7 @@ class PeerRepliesTest {
 
     /** The old leader's entry could replace one that the heartbeat has committed. */
     @Test
+    @ResourceLock("RaftServerImpl.appendEntries")
     void anEntryIsRefusedAfterAHeartbeatOfTheNextLeader() throws Exception {
         assertOvertakenEntryIsRefused("appendEntries", () -> follower.appendEntriesAsync(append(2, 1, 0)));
     }
