@@ -3,7 +3,9 @@ package io.ozone.common.rpc;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Decides at which peer and when a call to a replicated service is repeated. {@link LeaderCalls} adds the clock, the
@@ -34,6 +36,7 @@ public final class LeaderSearch {
 
     /** The attempts of one call. */
     public final class Attempts {
+        private final Set<String> askedInRound = new HashSet<>();
         private String peer = leader;
         private Duration time = retryPolicy.firstAttempt();
         private Duration nextWait = FIRST_WAIT;
@@ -68,9 +71,10 @@ public final class LeaderSearch {
         public Duration failed(OzoneException failure, Duration elapsed) {
             boolean hinted = failure.leader().filter(hint -> !hint.equals(peer)).isPresent();
             if (failure.code().retry() == ErrorCode.Retry.ELSEWHERE) {
+                askedInRound.add(peer);
                 // Also when this call ends here, so that the next call does not start at a peer that is not the
                 // leader.
-                leader = hinted ? failure.leader().get() : peers.get((peers.indexOf(peer) + 1) % peers.size());
+                leader = hinted ? failure.leader().get() : nextInRound();
             }
             tried++;
             boolean timeIsUp = elapsed.compareTo(retryPolicy.call()) >= 0 || tried >= retryPolicy.attempts();
@@ -85,6 +89,18 @@ public final class LeaderSearch {
             boolean atOnce = hinted ? hasWaited || tried <= 2 * peers.size() : tried < peers.size();
             hasWaited = !atOnce;
             return atOnce ? Duration.ZERO : nextWait(retryPolicy.call().minus(elapsed));
+        }
+
+        /** Each round asks every peer, because a peer with an outdated hint may send the call back forever. */
+        private String nextInRound() {
+            if (askedInRound.containsAll(peers)) {
+                askedInRound.clear();
+            }
+            int next = peers.indexOf(peer);
+            do {
+                next = (next + 1) % peers.size();
+            } while (askedInRound.contains(peers.get(next)));
+            return peers.get(next);
         }
 
         private Duration nextWait(Duration left) {

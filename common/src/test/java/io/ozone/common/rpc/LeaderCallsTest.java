@@ -95,12 +95,9 @@ class LeaderCallsTest {
         one.failingWith(() -> OzoneException.notLeader("not me", "leader-calls-test:gone"));
         LeaderCalls calls = calls(LONG);
         Channels.localServerStarted("leader-calls-test:gone");
-        AtomicInteger tries = new AtomicInteger();
-        one.failingWith(() ->
-                tries.getAndIncrement() == 0 ? OzoneException.notLeader("not me", "leader-calls-test:gone") : null);
         try {
             assertThat(echo(calls)).isEqualTo("x");
-            assertThat(one.calls()).isEqualTo(2);
+            assertThat(List.of(one.calls(), two.calls())).containsExactly(1, 1);
         } finally {
             Channels.localServerStopped("leader-calls-test:gone");
         }

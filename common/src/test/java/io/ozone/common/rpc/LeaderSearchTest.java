@@ -60,6 +60,23 @@ class LeaderSearchTest {
         assertThat(call.time(Duration.ofMillis(1))).isEqualTo(first);
     }
 
+    /** A peer that waits to be added has no election timer, and so names its last leader until it hears of another. */
+    @Test
+    void anOutdatedHintDoesNotHideTheOtherPeers() {
+        LeaderSearch.Attempts call =
+                new LeaderSearch(List.of("dead", "outdated", "other"), RetryPolicy.steady(CALL, CALL)).begin();
+        List<String> asked = new ArrayList<>();
+
+        while (asked.size() < 8) {
+            String peer = call.peer();
+            asked.add(peer);
+            call.failed(
+                    peer.equals("outdated") ? OzoneException.notLeader("not me", "dead") : noAnswer(), Duration.ZERO);
+        }
+
+        assertThat(asked).containsExactly("dead", "outdated", "dead", "other", "dead", "outdated", "dead", "other");
+    }
+
     /** The last wait ends exactly then, and a call to a silent peer takes no time. */
     @Test
     void aCallFailsWhenItsTimeIsExactlyUsedUp() {
