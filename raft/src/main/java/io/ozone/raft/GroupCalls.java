@@ -2,6 +2,8 @@ package io.ozone.raft;
 
 import com.google.common.collect.Maps;
 import com.google.common.util.concurrent.ListenableFuture;
+import io.grpc.Channel;
+import io.grpc.StatusRuntimeException;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
 import io.ozone.common.error.OzoneException;
@@ -35,6 +37,7 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -262,8 +265,12 @@ public final class GroupCalls implements AutoCloseable {
                         .noneMatch(member -> member.getId().equals(self.id()));
     }
 
-    /** Returns when the leader has no member with this peer's id, and asks it to remove such a member. */
-    void leave(UUID group) {
+    /**
+     * Returns when the leader has no member with this peer's id, and asks it to remove such a member.
+     *
+     * @return this peer's {@link JoinPoint}
+     */
+    TermIndex leave(UUID group) {
         // The request names no group, and the leader of another one proves nothing.
         Map<String, GroupStatus> own =
                 Maps.filterValues(fetchStatuses(), status -> status.getGroupId().equals(group.toString()));
@@ -272,23 +279,32 @@ public final class GroupCalls implements AutoCloseable {
                     "None of %s answers for this peer's group: start them. After a restore, restart this peer",
                     endpoints);
         }
-        if (own.values().stream().anyMatch(this::leadsWithoutSelf)) {
-            return;
+        GroupStatus leader = own.values().stream()
+                .filter(this::leadsWithoutSelf)
+                .max(Comparator.comparingLong(GroupStatus::getTerm))
+                .orElseGet(
+                        () -> new LeaderCalls(channels, List.copyOf(own.keySet()), RetryPolicy.steady(LEAVING, LEAVING))
+                                .call(this::removeSelf));
+        if (!leadsWithoutSelf(leader) || !leader.getGroupId().equals(group.toString())) {
+            throw ErrorCode.NOT_READY.failure(
+                    "The group's leader has changed during the removal of peer %s", self.id());
         }
-        RemovePeerRequest request =
-                RemovePeerRequest.newBuilder().setPeerId(self.id()).build();
+        return TermIndex.valueOf(leader.getTerm(), leader.getAppliedIndex());
+    }
+
+    private GroupStatus removeSelf(Channel leader, Duration deadline) {
+        RaftAdminGrpc.RaftAdminBlockingStub admin =
+                RaftAdminGrpc.newBlockingStub(leader).withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS);
         try {
-            new LeaderCalls(channels, List.copyOf(own.keySet()), RetryPolicy.steady(LEAVING, LEAVING))
-                    .call((channel, deadline) -> RaftAdminGrpc.newBlockingStub(channel)
-                            .withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS)
-                            .removePeer(request));
+            admin.removePeer(RemovePeerRequest.newBuilder().setPeerId(self.id()).build());
             LOG.info("Peer {} has no log, and has left its group to be added again", self.id());
-        } catch (OzoneException e) {
-            boolean noMember = e.code() == ErrorCode.INVALID_ARGUMENT;
+        } catch (StatusRuntimeException e) {
+            boolean noMember = Rpc.fromStatus(e).code() == ErrorCode.INVALID_ARGUMENT;
             if (!noMember) {
                 throw e;
             }
         }
+        return admin.getGroup(GroupRequest.getDefaultInstance());
     }
 
     /**

@@ -118,8 +118,7 @@ public final class Joining implements AutoCloseable {
             node.addPeer(node.self(), false);
         } else if (calls.reachOthers()) {
             if (!node.staging().isAllowed()) {
-                calls.leave(node.groupId());
-                node.staging().allow();
+                node.staging().allow(calls.leave(node.groupId()));
             }
             long index = calls.add(node.groupId(), force);
             addedAt = addedAt < 0 ? index : addedAt;

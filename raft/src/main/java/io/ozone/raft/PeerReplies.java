@@ -49,7 +49,7 @@ final class PeerReplies extends DurableReplies {
     /** The last request of the latest leader, which that leader may count for its lease. */
     private record LeaderContact(Object leader, long term, long nanos) {}
 
-    PeerReplies(RaftOptions options) {
+    PeerReplies(RaftOptions options) throws IOException {
         this.options = options;
         this.senders = new Senders(options.self());
         this.staging = new Staging(options);
@@ -133,7 +133,7 @@ final class PeerReplies extends DurableReplies {
         }
         if (header != null) {
             senders.requireKnown(header, division);
-            staging.requireAllowed();
+            staging.admit(request);
         }
     }
 
@@ -144,7 +144,7 @@ final class PeerReplies extends DurableReplies {
                         request.getServerRequest().getRequestorId(), request.getLeaderTerm(), System.nanoTime()),
                 (last, next) -> last != null && last.term() > next.term() ? last : next);
         snapshots.dropIfOvertaken(division);
-        return super.append(Staging.prolong(request, division)).thenCompose(this::delayRefusal);
+        return super.append(staging.prolong(request, division)).thenCompose(this::delayRefusal);
     }
 
     private CompletableFuture<AppendEntriesReplyProto> delayRefusal(AppendEntriesReplyProto reply) {
@@ -166,7 +166,7 @@ final class PeerReplies extends DurableReplies {
 
     @Override
     RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
-        RequestVoteReplyProto reply = Staging.vote(division, appendsOf(division), () -> super.vote(request));
+        RequestVoteReplyProto reply = staging.vote(division, appendsOf(division), () -> super.vote(request));
         if (!request.getPreVote() && reply.getServerReply().getSuccess()) {
             waitOutLease(request.getServerRequest().getRequestorId());
         }

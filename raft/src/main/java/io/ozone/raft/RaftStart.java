@@ -135,6 +135,7 @@ final class RaftStart {
             machine.beforePurge(() -> replies.pins().beforePurge(division.getRaftLog(), length.snapshotTaken()));
             replies.of(division, node::confirmLeadership);
             shutdown.closeWith(node::closeServer);
+            replies.staging().recover(division);
             server.start();
             marker.start();
             requireNoGap(options, replica, server);

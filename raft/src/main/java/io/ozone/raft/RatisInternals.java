@@ -35,7 +35,7 @@ final class RatisInternals {
             return method.invoke(owner, arguments);
         } catch (InvocationTargetException e) {
             Throwables.throwIfUnchecked(e.getCause());
-            throw new IllegalStateException(e);
+            throw new IllegalStateException(e.getCause());
         } catch (IllegalAccessException e) {
             throw new IllegalStateException(e);
         }

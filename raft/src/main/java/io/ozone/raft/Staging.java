@@ -5,12 +5,16 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.LifeCycle.State;
 import org.apache.ratis.util.function.CheckedSupplier;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A peer's side of staging, in which a leader sends it the log before it is a member. Thread-safe.
@@ -18,45 +22,85 @@ import org.jspecify.annotations.NullMarked;
  * <p>A peer without a log may have lost one, with its votes and acknowledgements. So it answers no peer until it knows
  * that the group has no former member with its id. A leader's requests can't tell it that: Ratis also flags those for a
  * member as staging, once it has restarted their sender.
+ *
+ * <p>A peer that missed the removal still counts that former member, and so does the beginning of this peer's own log.
+ * So this peer votes for no log that ends before its {@link JoinPoint}, including its own, and follows no earlier
+ * leader.
  */
 @NullMarked
 final class Staging {
+    private static final Method START = RatisInternals.method("server.impl.RaftServerImpl", "start");
     private static final Method START_AS_MEMBER =
             RatisInternals.method("server.impl.RaftServerImpl", "startAsPeer", RaftPeerRole.class);
     private static final Method SERVER_STATE = RatisInternals.method("server.impl.RaftServerImpl", "getState");
     private static final Method SET_LEADER =
             RatisInternals.method("server.impl.ServerState", "setLeader", RaftPeerId.class, Object.class);
+    private static final Method LAST_ENTRY = RatisInternals.method("server.impl.ServerState", "getLastEntry");
     private static final Method ROLE = RatisInternals.method("server.impl.RaftServerImpl", "getRole");
     private static final Method STOP_TIMER = RatisInternals.method("server.impl.RoleInfo", "shutdownFollowerState");
     private static final Field LIFE_CYCLE = RatisInternals.field("server.impl.RaftServerImpl", "lifeCycle");
     private static final Field STATE = RatisInternals.field("util.LifeCycle", "current");
 
     private final String self;
-    private volatile boolean allowed;
+    private final JoinPoint stored;
+    /** Null while the group may have a former member with this peer's id. */
+    private volatile @Nullable TermIndex joinPoint;
 
-    Staging(RaftOptions options) {
+    Staging(RaftOptions options) throws IOException {
         self = options.self().id();
-        allowed = !options.firstMembers().isEmpty() || RaftStart.hasLog(options.raftDirectory(), options.groupId());
-    }
-
-    /** Called when a leader has no member with this peer's id. */
-    void allow() {
-        allowed = true;
-    }
-
-    boolean isAllowed() {
-        return allowed;
-    }
-
-    void requireAllowed() throws IOException {
-        if (!allowed) {
-            throw new IOException(
-                    "peer %s has no log, and takes none until it is removed and added again".formatted(self));
+        stored = new JoinPoint(options);
+        if (!options.firstMembers().isEmpty()) {
+            joinPoint = JoinPoint.NONE;
+        } else if (RaftStart.hasLog(options.raftDirectory(), options.groupId())) {
+            joinPoint = stored.read();
         }
     }
 
+    /** Continues a staging that a restart has interrupted. Called before the server starts. */
+    void recover(RaftServer.Division division) {
+        if (isAllowed() && !JoinPoint.NONE.equals(joinPoint)) {
+            // Ratis starts an election timer if the log lists this id. The timer needs this lock.
+            synchronized (division) {
+                RatisInternals.call(START, division);
+                resumeUnlessListed(division);
+            }
+        }
+    }
+
+    /** @param point the position of a leader that has no member with this peer's id */
+    void allow(TermIndex point) {
+        stored.write(point);
+        joinPoint = point;
+    }
+
+    boolean isAllowed() {
+        return joinPoint != null;
+    }
+
+    /** Refuses a request of a leader or candidate that may mean a former member with this peer's id. */
+    void admit(Object request) throws IOException {
+        TermIndex point = joinPoint;
+        if (point == null) {
+            throw new IOException(
+                    "peer %s has no log, and takes none until it is removed and added again".formatted(self));
+        }
+        if (isBefore(request, point)) {
+            throw new IOException("the sender is outdated: peer %s began to join at %s".formatted(self, point));
+        }
+    }
+
+    private static boolean isBefore(Object request, TermIndex point) {
+        if (request instanceof RequestVoteRequestProto vote) {
+            return TermIndex.valueOf(vote.getCandidateLastEntry()).compareTo(point) < 0;
+        }
+        long term = request instanceof AppendEntriesRequestProto append
+                ? append.getLeaderTerm()
+                : ((InstallSnapshotRequestProto) request).getLeaderTerm();
+        return term < point.getTerm();
+    }
+
     /** Keeps this peer staged until its own log lists it, because Ratis stops a candidate that is no member there. */
-    static AppendEntriesRequestProto prolong(AppendEntriesRequestProto request, RaftServer.Division division) {
+    AppendEntriesRequestProto prolong(AppendEntriesRequestProto request, RaftServer.Division division) {
         return isListed(division)
                 ? request
                 : request.toBuilder().setInitializing(true).build();
@@ -68,7 +112,7 @@ final class Staging {
      *
      * @param appends the lock of votes, which is taken first so that no election timer runs during the wait for it
      */
-    static <T> T vote(RaftServer.Division division, FollowerAppends appends, CheckedSupplier<T, IOException> vote)
+    <T> T vote(RaftServer.Division division, FollowerAppends appends, CheckedSupplier<T, IOException> vote)
             throws IOException {
         if (!isStaged(division)) {
             return vote.get();
@@ -98,7 +142,7 @@ final class Staging {
     }
 
     @SuppressWarnings("unchecked")
-    private static void resumeUnlessListed(RaftServer.Division division) {
+    private void resumeUnlessListed(RaftServer.Division division) {
         synchronized (division) {
             if (!isListed(division)) {
                 RatisInternals.call(STOP_TIMER, RatisInternals.call(ROLE, division));
@@ -112,8 +156,18 @@ final class Staging {
         return division.getInfo().getLifeCycleState() == State.STARTING;
     }
 
-    private static boolean isListed(RaftServer.Division division) {
-        return division.getRaftConf().getCurrentPeers().stream()
-                .anyMatch(member -> member.getId().equals(division.getId()));
+    private boolean isListed(RaftServer.Division division) {
+        return hasReachedJoinPoint(division)
+                && division.getRaftConf().getCurrentPeers().stream()
+                        .anyMatch(member -> member.getId().equals(division.getId()));
+    }
+
+    private boolean hasReachedJoinPoint(RaftServer.Division division) {
+        TermIndex point = joinPoint;
+        if (JoinPoint.NONE.equals(point)) {
+            return true;
+        }
+        TermIndex last = (TermIndex) RatisInternals.call(LAST_ENTRY, RatisInternals.call(SERVER_STATE, division));
+        return point != null && last != null && last.compareTo(point) >= 0;
     }
 }

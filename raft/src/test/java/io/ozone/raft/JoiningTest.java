@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,10 +30,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -331,6 +337,93 @@ class JoiningTest {
         assertThat(group.leader().peers()).hasSize(3);
     }
 
+    /** Both logs end at a time when these two were a majority. The group has replaced one of them since. */
+    @Test
+    @ResourceLock(APPEND)
+    void aWipedPeerWithAPartOfTheLogFormsNoMajorityWithAFormerMember() throws Exception {
+        define(3);
+        List.of(enterSoon("p1"), enterSoon("p2"), enterSoon("p3")).forEach(CompletableFuture::join);
+        joinings.forEach(this::awaitMember);
+        joinings.forEach(Joining::close);
+        group.ask("put a 1");
+        group.awaitSameRows();
+        String former = group.follower();
+        long formerTerm = group.node(former).term();
+        group.kill(former);
+        String wiped = group.leader().self().id();
+        String leader = group.follower();
+        group.define("p4");
+        open("p4");
+        services.get("p4").serve(group.start("p4", List.of()));
+        group.leader().addPeer(group.peer("p4"), false);
+        group.leader().removePeer(former);
+        group.leader().transferLeadership(leader);
+        group.ask("put a 2");
+        group.awaitSameRows();
+        killAllDuringCatchUp(wiped, former);
+
+        RaftServer.Division partial = group.startAsDaemon(wiped, List.of()).division();
+        RaftServer.Division stale = group.start(former).division();
+
+        RaftServerRpc rpc = stale.getRaftServer().getServerRpc();
+        RaftRpcRequestProto header = RaftRpcRequestProto.newBuilder()
+                .setRequestorId(stale.getId().toByteString())
+                .setReplyId(partial.getId().toByteString())
+                .setRaftGroupId(
+                        ProtoUtils.toRaftGroupIdProtoBuilder(stale.getGroup().getGroupId()))
+                .build();
+        RequestVoteRequestProto.Builder vote = RequestVoteRequestProto.newBuilder()
+                .setServerRequest(header)
+                .setPreVote(true)
+                .setCandidateLastEntry(
+                        stale.getRaftLog().getLastEntryTermIndex().toProto());
+        assertThatThrownBy(() -> rpc.requestVote(vote.build())).hasMessageContaining("is outdated");
+        vote.getCandidateLastEntryBuilder().setIndex(1_000_000);
+        assertThatThrownBy(() -> rpc.requestVote(vote.build()), "a long tail that was never committed")
+                .hasMessageContaining("is outdated");
+        assertThatThrownBy(() -> group.node(wiped)
+                        .staging()
+                        .admit(AppendEntriesRequestProto.newBuilder()
+                                .setLeaderTerm(formerTerm)
+                                .build()))
+                .hasMessageContaining("is outdated");
+        assertThat(partial.getInfo().getLifeCycleState()).isEqualTo(LifeCycle.State.STARTING);
+
+        group.killAll();
+        services.get(leader).serve(group.start(leader));
+        services.get("p4").serve(group.start("p4"));
+        awaitMember(enter(wiped));
+        group.awaitSameRows();
+        group.leader().transferLeadership(wiped);
+        assertThat(group.read("a")).contains("2");
+    }
+
+    /** Wipes a member, lets it leave its group, and gives it as much of the log as a stopped peer has. */
+    private void killAllDuringCatchUp(String wiped, String stopped) throws IOException {
+        group.kill(wiped);
+        group.wipe(wiped);
+        RaftNode<StringValue, StringValue> node = group.startAsDaemon(wiped, List.of());
+        CodeInjectionForTesting.put(APPEND, (local, remote, arguments) -> {
+            if (isFor(node, (AppendEntriesRequestProto) arguments[1])) {
+                throw new IllegalStateException("the entries are lost");
+            }
+            return true;
+        });
+        try {
+            try (Joining joining = Joining.begin(node, group.raftDirectory(wiped), calls(CLUSTER, wiped), false)) {
+                await().atMost(TestGroup.TIMEOUT).until(node.staging()::isAllowed);
+            }
+            group.killAll();
+        } finally {
+            CodeInjectionForTesting.remove(APPEND);
+        }
+        Path log = Path.of(group.groupId.toString(), "current");
+        for (Path file : StoreFiles.children(group.raftDirectory(stopped).resolve(log))) {
+            Path copy = group.raftDirectory(wiped).resolve(log).resolve(file.getFileName());
+            Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
+        }
+    }
+
     /** The others have added it after its last entry, and then one of them has failed. */
     @Test
     @ResourceLock(APPEND)
@@ -380,7 +473,7 @@ class JoiningTest {
         RaftNode<StringValue, StringValue> voter = group.start("p2", List.of());
         DivisionInfo info = voter.division().getInfo();
 
-        assertThat(Staging.vote(voter.division(), new FollowerAppends(), info::getLifeCycleState))
+        assertThat(voter.staging().vote(voter.division(), new FollowerAppends(), info::getLifeCycleState))
                 .isEqualTo(LifeCycle.State.RUNNING);
 
         assertThat(info.getLifeCycleState()).isEqualTo(LifeCycle.State.STARTING);

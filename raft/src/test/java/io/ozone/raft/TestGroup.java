@@ -100,7 +100,9 @@ final class TestGroup implements AutoCloseable {
     /** For tests that add peers themselves, so that the peer need not ask for its removal. */
     RaftNode<StringValue, StringValue> start(String id, List<Peer> members) {
         RaftNode<StringValue, StringValue> node = startAsDaemon(id, members);
-        node.staging().allow();
+        if (!node.staging().isAllowed()) {
+            node.staging().allow(JoinPoint.NONE);
+        }
         return node;
     }
 
