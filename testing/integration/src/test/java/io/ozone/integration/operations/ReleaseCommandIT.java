@@ -1,6 +1,7 @@
 package io.ozone.integration.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ozone.harness.Repository;
 import io.ozone.harness.process.Shell;
@@ -58,11 +59,12 @@ final class ReleaseCommandIT {
     }
 
     @Test
-    void aDamagedPackageIsDeletedEvenIfItsStepIsSkipped() throws IOException {
-        Files.writeString(packages.resolve("linux"), "");
+    void anOutdatedPackageThatIsSkippedIsKeptAndFailsTheRelease() throws IOException {
+        installJdk("25.0.2");
 
-        assertThat(release("--skip", "package/linux")).isEmpty();
-        assertThat(packages.resolve("linux")).doesNotExist();
+        assertThatThrownBy(() -> release("--skip", "package/linux")).hasMessageContaining("OUTDATED");
+        assertThat(packages.resolve("linux")).hasContent("program\n25.0.1");
+        assertThat(packages.resolve("SHA256SUMS")).content().doesNotContain("linux");
     }
 
     @Test
