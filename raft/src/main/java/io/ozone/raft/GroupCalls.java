@@ -279,12 +279,11 @@ public final class GroupCalls implements AutoCloseable {
                     "None of %s answers for this peer's group: start them. After a restore, restart this peer",
                     endpoints);
         }
-        GroupStatus leader = own.values().stream()
-                .filter(this::leadsWithoutSelf)
-                .max(Comparator.comparingLong(GroupStatus::getTerm))
-                .orElseGet(
-                        () -> new LeaderCalls(channels, List.copyOf(own.keySet()), RetryPolicy.steady(LEAVING, LEAVING))
-                                .call(this::removeSelf));
+        List<String> latestFirst = own.keySet().stream()
+                .sorted(Comparator.comparingLong(endpoint -> -own.get(endpoint).getTerm()))
+                .toList();
+        GroupStatus leader =
+                new LeaderCalls(channels, latestFirst, RetryPolicy.steady(LEAVING, LEAVING)).call(this::removeSelf);
         if (!leadsWithoutSelf(leader) || !leader.getGroupId().equals(group.toString())) {
             throw ErrorCode.NOT_READY.failure(
                     "The group's leader has changed during the removal of peer %s", self.id());

@@ -123,12 +123,16 @@ public final class Joining implements AutoCloseable {
             long index = calls.add(node.groupId(), force);
             addedAt = addedAt < 0 ? index : addedAt;
         }
-        if (!wasMember && node.store().applied().index() < addedAt) {
+        if (!wasMember && !hasCaughtUp()) {
             obstacle = "it catches up with the leader";
         } else if (isListed()) {
             finish();
             LOG.info("Peer {} is a member of its group", node.self().id());
         }
+    }
+
+    private boolean hasCaughtUp() {
+        return node.store().applied().index() >= addedAt && node.staging().hasReachedJoinPoint(node.division());
     }
 
     private void watchOthers() {

@@ -124,7 +124,14 @@ public final class RaftAdminService extends RaftAdminImplBase implements AutoClo
     @Override
     public void removePeer(RemovePeerRequest request, StreamObserver<GroupStatus> observer) {
         change(observer, () -> {
-            leader().removePeer(request.getPeerId());
+            RaftNode<?, ?> leader = leader();
+            leader.requireNotRefused();
+            try {
+                leader.removePeer(request.getPeerId());
+            } finally {
+                // Proves that this leader is current. A joining peer also relies on the answer "not a member".
+                leader.commitEmptyEntry().join();
+            }
             LOG.info("Peer {} is no longer a member of the group", request.getPeerId());
         });
     }

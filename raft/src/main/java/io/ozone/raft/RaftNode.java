@@ -311,7 +311,7 @@ public final class RaftNode<C extends MessageLite, R extends MessageLite> implem
      * would ask the others, but accepts an old answer for the same commit index, however long ago it came ({@code
      * ReadIndexHeartbeats.ackedCommitIndex}).
      */
-    private CompletableFuture<Void> commitEmptyEntry() {
+    CompletableFuture<Void> commitEmptyEntry() {
         return outcome(appendEmptyEntry(), response -> null);
     }
 

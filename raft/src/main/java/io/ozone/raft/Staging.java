@@ -15,6 +15,8 @@ import org.apache.ratis.util.LifeCycle.State;
 import org.apache.ratis.util.function.CheckedSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A peer's side of staging, in which a leader sends it the log before it is a member. Thread-safe.
@@ -29,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class Staging {
+    private static final Logger LOG = LoggerFactory.getLogger(Staging.class);
     private static final Method START = RatisInternals.method("server.impl.RaftServerImpl", "start");
     private static final Method START_AS_MEMBER =
             RatisInternals.method("server.impl.RaftServerImpl", "startAsPeer", RaftPeerRole.class);
@@ -63,6 +66,12 @@ final class Staging {
             synchronized (division) {
                 RatisInternals.call(START, division);
                 resumeUnlessListed(division);
+            }
+            if (!hasReachedJoinPoint(division)) {
+                LOG.warn(
+                        "Peer {} has only a part of its group's log, and can't lead before it has caught up. If no other"
+                                + " member is left, restore a backup",
+                        self);
             }
         }
     }
@@ -162,7 +171,7 @@ final class Staging {
                         .anyMatch(member -> member.getId().equals(division.getId()));
     }
 
-    private boolean hasReachedJoinPoint(RaftServer.Division division) {
+    boolean hasReachedJoinPoint(RaftServer.Division division) {
         TermIndex point = joinPoint;
         if (JoinPoint.NONE.equals(point)) {
             return true;

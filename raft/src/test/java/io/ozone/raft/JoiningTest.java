@@ -133,6 +133,13 @@ class JoiningTest {
         await().atMost(TestGroup.TIMEOUT).until(() -> joining.obstacle().isEmpty());
     }
 
+    private void awaitFirstAttempt(Joining joining) {
+        await().atMost(TestGroup.TIMEOUT)
+                .until(() -> joining.obstacle()
+                        .map(reason -> reason.contains("catches up"))
+                        .orElse(true));
+    }
+
     @AfterEach
     void close() {
         joinings.forEach(Joining::close);
@@ -234,10 +241,7 @@ class JoiningTest {
         Joining joining = Joining.begin(behind, group.raftDirectory(late), calls(CLUSTER, late), false);
         joinings.add(joining);
 
-        await().atMost(TestGroup.TIMEOUT)
-                .until(() -> joining.obstacle()
-                        .map(reason -> reason.contains("catches up"))
-                        .orElse(true));
+        awaitFirstAttempt(joining);
         assertThat(mark).doesNotExist();
     }
 
@@ -388,6 +392,11 @@ class JoiningTest {
                                 .build()))
                 .hasMessageContaining("is outdated");
         assertThat(partial.getInfo().getLifeCycleState()).isEqualTo(LifeCycle.State.STARTING);
+        GroupCalls nobody = new GroupCalls(CLUSTER, group.peer(wiped), List.of());
+        try (Joining alone = Joining.begin(group.node(wiped), group.raftDirectory(wiped), nobody, false)) {
+            awaitFirstAttempt(alone);
+            assertThat(group.raftDirectory(wiped).resolve("member")).doesNotExist();
+        }
 
         group.killAll();
         services.get(leader).serve(group.start(leader));
@@ -507,6 +516,23 @@ class JoiningTest {
         try (GroupCalls calls = calls(CLUSTER, "p2")) {
             refused(ErrorCode.UNREACHABLE, () -> calls.leave(UUID.randomUUID()));
             calls.leave(group.groupId);
+        }
+    }
+
+    /** A deposed leader, or a copy of a leader, may not know that this id was added. */
+    @Test
+    void onlyALeaderThatCanCommitProvesThatAPeerIsNoMember() throws Exception {
+        define(1);
+        enter("p1");
+        group.ask("put a 1");
+        group.define("p2");
+        long before =
+                group.leader().division().getRaftLog().getLastEntryTermIndex().getIndex();
+
+        try (GroupCalls calls = calls(CLUSTER, "p2")) {
+            assertThat(calls.leave(group.groupId).getIndex()).isGreaterThan(before);
+            group.leader().refuseCommands(() -> Optional.of(ErrorCode.INVALID_STATE.failure("not confirmed")));
+            refused(ErrorCode.INVALID_STATE, () -> calls.leave(group.groupId));
         }
     }
 
