@@ -53,7 +53,7 @@ public final class GroupCalls implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GroupCalls.class);
     private static final Duration PROBE = Duration.ofSeconds(2);
     /** The leader first brings the peer up to date, which may mean sending the whole store. */
-    private static final Duration ADDING = Duration.ofMinutes(1);
+    static final Duration ADDING = Duration.ofMinutes(1);
 
     private static final Duration LEAVING = Duration.ofSeconds(10);
     private static final long PAUSE_MILLIS = 200;

@@ -187,6 +187,16 @@ final class Membership {
         throw last;
     }
 
+    /** Begins to end this peer's leadership, and does not wait. The group then holds an election. */
+    void stepDown() {
+        try {
+            var unused = server.transferLeadershipAsync(new TransferLeadershipRequest(
+                    client, server.getId(), group(), calls.incrementAndGet(), null, TIMEOUT.toMillis()));
+        } catch (IOException e) {
+            throw RatisErrors.translate(server.getId().toString(), e);
+        }
+    }
+
     /** Whether a follower has not answered for longer than the election timeout. */
     boolean isSilent(String peerId) {
         return division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()

@@ -35,6 +35,7 @@ public final class RaftAdminService extends RaftAdminImplBase implements AutoClo
     private final Peer self;
     private final Function<Peer, Optional<String>> endpointOf;
     private final Clock clock;
+    private final RunningAddition addition;
     /** Runs changes of the group on a thread of their own, because they wait for a majority. */
     private final ThreadPoolExecutor changes;
 
@@ -52,6 +53,7 @@ public final class RaftAdminService extends RaftAdminImplBase implements AutoClo
         this.self = self;
         this.endpointOf = endpointOf;
         this.clock = clock;
+        addition = new RunningAddition(clock);
         changes = new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
             Thread thread = new Thread(task, "raft-admin");
             thread.setDaemon(true);
@@ -82,8 +84,9 @@ public final class RaftAdminService extends RaftAdminImplBase implements AutoClo
 
     @Override
     public void addPeer(AddPeerRequest request, StreamObserver<GroupStatus> observer) {
+        Peer peer = new Peer(request.getPeer().getId(), request.getPeer().getRaftAddress());
+        addition.askedBy(peer);
         change(observer, () -> {
-            Peer peer = new Peer(request.getPeer().getId(), request.getPeer().getRaftAddress());
             if (!request.getClusterId().equals(clusterId)) {
                 throw ErrorCode.WRONG_CLUSTER.failure(
                         "Peer %s at %s belongs to cluster %s, this group to %s: correct its settings, or give it empty"
@@ -101,7 +104,7 @@ public final class RaftAdminService extends RaftAdminImplBase implements AutoClo
             }
             RaftNode<?, ?> leader = leader();
             requireFit(peer, request, leader);
-            leader.addPeer(peer, request.getEmpty());
+            addition.run(peer, () -> leader.addPeer(peer, request.getEmpty()));
             LOG.info("Peer {} at {} is a member of the group", peer.id(), peer.address());
         });
     }
@@ -164,6 +167,11 @@ public final class RaftAdminService extends RaftAdminImplBase implements AutoClo
     private void change(StreamObserver<GroupStatus> observer, Runnable work) {
         Context call = Context.current();
         try {
+            if (addition.isAbandoned()) {
+                // Ratis has no other way to cancel a change of members.
+                LOG.warn("Peer {} steps down to end the addition of a peer that no longer asks for it", self.id());
+                node.membership().stepDown();
+            }
             changes.execute(() -> answer(observer, () -> {
                 // Its caller has repeated it or given up, and it could undo a later change.
                 if (call.isCancelled()) {
@@ -174,6 +182,8 @@ public final class RaftAdminService extends RaftAdminImplBase implements AutoClo
             }));
         } catch (RejectedExecutionException e) {
             Rpc.fail(observer, ErrorCode.NOT_READY.failure("Peer %s is stopping; ask another", self.id()));
+        } catch (OzoneException e) {
+            Rpc.fail(observer, e);
         }
     }
 

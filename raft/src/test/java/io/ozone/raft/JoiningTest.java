@@ -12,6 +12,8 @@ import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.FreePort;
+import io.ozone.common.version.ClusterVersion;
+import io.ozone.wire.raft.AddPeerRequest;
 import io.ozone.wire.raft.GroupStatus;
 import io.ozone.wire.raft.RemovePeerRequest;
 import java.io.IOException;
@@ -27,6 +29,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -493,6 +496,62 @@ class JoiningTest {
     private static boolean hasAddition(AppendEntriesRequestProto request) {
         return request.getEntriesList().stream()
                 .anyMatch(entry -> entry.getConfigurationEntry().getOldPeersCount() == 2);
+    }
+
+    /** Its new request to leave the group waits for the end of its earlier addition. */
+    @Test
+    void aPeerThatIsRestartedWhileItIsAddedJoins() throws Exception {
+        RaftNode<StringValue, StringValue> restarted = beginAdditionThatWaits();
+        clocks.get("p1").nanos += RunningAddition.PATIENCE.toNanos() + 1;
+
+        Joining joining = Joining.begin(restarted, group.raftDirectory("p2"), calls(CLUSTER, "p2"), false);
+        joinings.add(joining);
+
+        awaitMember(joining);
+        assertThat(group.leader().peers()).hasSize(2);
+        assertThat(group.ask("put a 2")).isEqualTo("2");
+    }
+
+    @Test
+    void theAdditionOfASilentPeerGoesOnWhileThatPeerAsksForIt() throws Exception {
+        RaftNode<StringValue, StringValue> silent = beginAdditionThatWaits();
+        long term = group.leader().term();
+
+        clocks.get("p1").nanos += RunningAddition.PATIENCE.toNanos();
+        askForAddition(new CompletableFuture<>());
+        clocks.get("p1").nanos += RunningAddition.PATIENCE.toNanos();
+        CompletableFuture<GroupStatus> last = new CompletableFuture<>();
+        askForAddition(last);
+        silent.staging().allow(JoinPoint.NONE);
+
+        GroupStatus status = last.get(TestGroup.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        assertThat(status.getPeersCount()).isEqualTo(2);
+        assertThat(status.getTerm()).isEqualTo(term);
+    }
+
+    /** Returns p2, which refuses the entries of its leader p1. */
+    private RaftNode<StringValue, StringValue> beginAdditionThatWaits() throws IOException {
+        define(1);
+        enter("p1");
+        group.ask("put a 1");
+        group.define("p2");
+        open("p2");
+        RaftNode<StringValue, StringValue> peer = group.startAsDaemon("p2", List.of());
+        DivisionInfo leader = group.leader().division().getInfo();
+        askForAddition(new CompletableFuture<>());
+        await().atMost(TestGroup.TIMEOUT)
+                .until(() -> leader.getRoleInfoProto().getLeaderInfo().getFollowerInfoCount() == 1);
+        return peer;
+    }
+
+    /** Returns when p1 has the request of p2. */
+    private void askForAddition(CompletableFuture<GroupStatus> answer) {
+        AddPeerRequest request = AddPeerRequest.newBuilder()
+                .setClusterId(CLUSTER)
+                .setPeer(RaftAdminService.toWire(group.peer("p2")))
+                .setVersions(ClusterVersion.report(0))
+                .build();
+        services.get("p1").addPeer(request, completing(answer));
     }
 
     /** Ratis has one hook for all tests in the process. */
