@@ -217,8 +217,13 @@ class JoiningTest {
         group.ask("put a 1");
         group.awaitSameRows();
         String late = group.follower();
+        RaftNode<StringValue, StringValue> killed = group.node(late);
+        joinings.forEach(Joining::close);
         group.kill(late);
-        group.leader().removePeer(late);
+        // Without a join point it would stand for election, and the leader's answer would stop it as a removed member.
+        try (GroupCalls calls = calls(CLUSTER, late)) {
+            killed.staging().allow(calls.leave(group.groupId));
+        }
         Files.delete(group.raftDirectory(late).resolve("member"));
         awaitMember(enter(late));
         await().atMost(TestGroup.TIMEOUT).until(() -> group.leader().peers().contains(group.peer(late)));
