@@ -137,6 +137,8 @@ public final class JavaBucketClient implements BucketClient {
         if (failure.code().retry() == ErrorCode.Retry.NEVER
                 && !failure.code().name().equals("OUTCOME_UNKNOWN")) {
             surprises.note("%s: %s %s", what, failure.code(), failure.getMessage());
+        } else {
+            surprises.explain(what, failure);
         }
         return Outcome.UNKNOWN;
     }

@@ -103,6 +103,7 @@ public final class S3BucketClient implements BucketClient {
             return outcome("get " + key, e) == Outcome.NOT_FOUND ? Found.NOTHING : Found.UNKNOWN;
         } catch (IOException e) {
             // Cut short: the gateway was killed, or the key was replaced.
+            surprises.explain("S3 get " + key, e);
             nextGateway();
             return Found.UNKNOWN;
         }
@@ -178,6 +179,8 @@ public final class S3BucketClient implements BucketClient {
         }
         if (status == 500 || status >= 400 && status < 500) {
             surprises.note("S3 %s: %s", what, failure.getMessage());
+        } else {
+            surprises.explain("S3 " + what, failure);
         }
         nextGateway();
         return Outcome.UNKNOWN;
