@@ -76,6 +76,10 @@ class OmGroupTest {
                 .map(own -> CompletableFuture.supplyAsync(() -> OmServer.start(own), task -> new Thread(task).start()))
                 .toList();
         starts.forEach(start -> oms.add(start.join()));
+        // An OM that has missed the founding has no vote until the leader has added it.
+        Awaitility.await()
+                .untilAsserted(() -> assertThat(oms)
+                        .allSatisfy(om -> assertThat(om.notReady()).isEmpty()));
     }
 
     @AfterEach
