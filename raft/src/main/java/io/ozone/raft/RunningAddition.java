@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class RunningAddition {
     /** A joining peer repeats its request soon after the deadline. */
-    static final Duration PATIENCE = GroupCalls.ADDING.plusSeconds(30);
+    static final Duration TIMEOUT = GroupCalls.ADDING.plusSeconds(30);
 
     private final Clock clock;
     private @Nullable Peer added;
@@ -45,6 +45,6 @@ final class RunningAddition {
     }
 
     synchronized boolean isAbandoned() {
-        return added != null && clock.nanos() - askedNanos > PATIENCE.toNanos();
+        return added != null && clock.nanos() - askedNanos > TIMEOUT.toNanos();
     }
 }

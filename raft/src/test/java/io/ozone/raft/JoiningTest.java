@@ -507,7 +507,7 @@ class JoiningTest {
     @Test
     void aPeerThatIsRestartedWhileItIsAddedJoins() throws Exception {
         RaftNode<StringValue, StringValue> restarted = beginAdditionThatWaits();
-        clocks.get("p1").nanos += RunningAddition.PATIENCE.toNanos() + 1;
+        clocks.get("p1").nanos += RunningAddition.TIMEOUT.toNanos() + 1;
 
         Joining joining = Joining.begin(restarted, group.raftDirectory("p2"), calls(CLUSTER, "p2"), false);
         joinings.add(joining);
@@ -522,9 +522,9 @@ class JoiningTest {
         RaftNode<StringValue, StringValue> silent = beginAdditionThatWaits();
         long term = group.leader().term();
 
-        clocks.get("p1").nanos += RunningAddition.PATIENCE.toNanos();
+        clocks.get("p1").nanos += RunningAddition.TIMEOUT.toNanos();
         askForAddition(new CompletableFuture<>());
-        clocks.get("p1").nanos += RunningAddition.PATIENCE.toNanos();
+        clocks.get("p1").nanos += RunningAddition.TIMEOUT.toNanos();
         CompletableFuture<GroupStatus> last = new CompletableFuture<>();
         askForAddition(last);
         silent.staging().allow(JoinPoint.NONE);
