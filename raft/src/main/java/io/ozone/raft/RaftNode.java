@@ -64,6 +64,7 @@ public final class RaftNode<C extends MessageLite, R extends MessageLite> implem
     private final LeaderEvents leaderEvents;
     private final RaftServer server;
     private final LogMarker marker;
+    private final MovedHosts movedHosts;
     private final RaftServer.Division division;
     private final RaftClientAsynchronousProtocol front;
     private final ReadLease lease;
@@ -93,6 +94,7 @@ public final class RaftNode<C extends MessageLite, R extends MessageLite> implem
         this.leaderEvents = leaderEvents;
         this.server = server;
         this.marker = marker;
+        this.movedHosts = new MovedHosts(server);
         this.replies = replies;
         this.division = server.getDivision(RaftStart.groupId(options));
         this.front = (RaftClientAsynchronousProtocol) division;
@@ -534,6 +536,10 @@ public final class RaftNode<C extends MessageLite, R extends MessageLite> implem
         leaderEvents.close();
     }
 
+    void followMovedHosts() {
+        movedHosts.start();
+    }
+
     /** Closes the server and the store, or waits until another thread has closed them. */
     void closeServer() {
         synchronized (closing) {
@@ -546,6 +552,7 @@ public final class RaftNode<C extends MessageLite, R extends MessageLite> implem
 
     private void closeAll() {
         ClosingWatch watch = new ClosingWatch(List.of(division));
+        movedHosts.close();
         try (watch) {
             server.close();
             marker.close();

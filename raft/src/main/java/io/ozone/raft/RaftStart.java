@@ -140,6 +140,7 @@ final class RaftStart {
             marker.start();
             requireNoGap(options, replica, server);
             membership.requireKnown(node.peers(), lastLogged >= 0);
+            node.followMovedHosts();
             return node;
         } catch (ExitUtils.ExitException e) {
             shutdown.request(ShutdownState.Requested.KILL);

@@ -12,14 +12,15 @@ import io.ozone.common.time.Clock;
 import io.ozone.common.tls.Credentials;
 import io.ozone.common.tls.Role;
 import io.ozone.common.version.ClusterVersion;
+import io.ozone.datanode.container.ChunkChanges;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
-import io.ozone.datanode.container.DeletedBlocks;
 import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.Volumes;
 import io.ozone.raft.ClosingWatch;
 import io.ozone.raft.DurableReplies;
 import io.ozone.raft.EventLoops;
+import io.ozone.raft.MovedHosts;
 import io.ozone.raft.PeerAddresses;
 import io.ozone.server.ServerSettings;
 import io.ozone.wire.Datanode;
@@ -79,6 +80,7 @@ public final class Pipelines implements AutoCloseable {
     private final Clock clock;
     private final PipelineOptions options;
     private final RaftServer server;
+    private final MovedHosts movedHosts;
     private final DurableReplies replies;
     private final Map<String, PipelineStateMachine> stateMachines = new ConcurrentHashMap<>();
     private final ClientId clientId = ClientId.randomId();
@@ -114,6 +116,7 @@ public final class Pipelines implements AutoCloseable {
                         groupId.getUuid().toString(),
                         id -> new PipelineStateMachine(id, volumes, containers, events, options, logs)))
                 .build();
+        this.movedHosts = new MovedHosts(server);
     }
 
     /**
@@ -140,6 +143,7 @@ public final class Pipelines implements AutoCloseable {
             Pipelines pipelines =
                     new Pipelines(settings, self, logs, volumes, containers, events, clock, lanes, credentials);
             pipelines.server.start();
+            pipelines.movedHosts.start();
             return pipelines;
         } catch (ExitUtils.ExitException e) {
             throw new OzoneException(
@@ -363,7 +367,7 @@ public final class Pipelines implements AutoCloseable {
                 ClusterVersion.requireActive("A growing block", ClusterVersion.GROWING_BLOCKS, version);
             } else if (request.getOffset() == 0) {
                 // A member that runs a release before 0.3, or ran one at the deletion, would apply the entry.
-                DeletedBlocks.requireNotDeleted(container, request.getBlock().getLocalId());
+                ChunkChanges.requireNotDeleted(container, request.getBlock().getLocalId());
             }
             container.volume().requireSpace(data.length());
             return stateMachine(request.getPipelineId())
@@ -572,6 +576,7 @@ public final class Pipelines implements AutoCloseable {
 
     @Override
     public void close() {
+        movedHosts.close();
         ClosingWatch watch = new ClosingWatch(stateMachines.keySet().stream()
                 .flatMap(id -> division(id).stream())
                 .toList());

@@ -125,8 +125,9 @@ final class NodeIT {
             d.stop();
 
             // One host moves while the others have connections to its old address, and then all move at once.
-            b.kill();
+            // The address goes first, so that no connection to it is reset, as after a power failure.
             b.changeAddress();
+            b.kill();
             start(b);
             awaitReady(b);
             c.stop();
