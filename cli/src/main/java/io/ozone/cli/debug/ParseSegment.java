@@ -44,14 +44,13 @@ final class ParseSegment extends Action {
 
     @Override
     protected void run() throws IOException {
-        try (RaftSegment segment = RaftSegment.open(file)) {
-            if (wantsJson()) {
-                printJson(segment);
-            } else {
-                printText(segment);
-            }
-            note("Entries: %d, all whole.", segment.read());
+        RaftSegment segment = RaftSegment.open(file);
+        if (wantsJson()) {
+            printJson(segment);
+        } else {
+            printText(segment);
         }
+        note("Entries: %d, all whole.", segment.read());
     }
 
     private void printText(RaftSegment segment) throws IOException {

@@ -47,7 +47,7 @@ record RaftEntry(long offset, int size, long term, long index, Type type, Unknow
 
     private static final int COMMIT_INDEX = 1;
 
-    static RaftEntry parse(long offset, byte[] bytes) throws InvalidProtocolBufferException {
+    static RaftEntry parse(long offset, ByteString bytes) throws InvalidProtocolBufferException {
         UnknownFieldSet fields = UnknownFieldSet.parseFrom(bytes);
         Type type = Type.OTHER;
         UnknownFieldSet body = UnknownFieldSet.getDefaultInstance();
@@ -57,7 +57,7 @@ record RaftEntry(long offset, int size, long term, long index, Type type, Unknow
                 body = UnknownFieldSet.parseFrom(bytes(fields, each.field));
             }
         }
-        return new RaftEntry(offset, bytes.length, number(fields, TERM), number(fields, INDEX), type, body);
+        return new RaftEntry(offset, bytes.size(), number(fields, TERM), number(fields, INDEX), type, body);
     }
 
     /** The command as the service wrote it. */

@@ -1,18 +1,28 @@
 package io.ozone.common.raftlog;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 
 /**
  * The bytes of one file of a Raft log: a header, entries, and zeros written ahead. An entry is a length (a protobuf
  * varint), as many bytes of a {@code LogEntryProto}, and the CRC32C of both.
+ *
+ * <p>Ratis' own reader takes a damaged length for the end, names no position, and reports damage and errors of the disk
+ * alike. So everything but a running Raft server reads logs with this class.
  */
-final class LogFile {
+public final class LogFile {
     private static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.US_ASCII);
     private static final int LENGTH_BYTES = 5;
     private static final int NUMBER_BYTES = 10;
@@ -24,6 +34,11 @@ final class LogFile {
 
     private static final int INDEX_TAG = 0x10;
 
+    private static final int READ_BYTES = 64 << 10;
+
+    /** @param bytes a {@code LogEntryProto} */
+    public record Entry(long index, int position, ByteString bytes) {}
+
     private final byte[] bytes;
     /** Index of the first entry, by the file's name. */
     private final long first;
@@ -34,9 +49,10 @@ final class LogFile {
     private int lastEntry;
     private int entries;
 
+    /** @param first -1 = that of the first entry in the file */
     LogFile(byte[] bytes, long first) {
         this.bytes = bytes;
-        this.first = first;
+        this.first = first >= 0 ? first : firstIndex();
         int last = bytes.length;
         while (last > 0 && bytes[last - 1] == 0) {
             last--;
@@ -54,12 +70,59 @@ final class LogFile {
         }
     }
 
-    static LogFile read(Path file, long first) throws IOException {
-        return new LogFile(Files.readAllBytes(file), first);
+    private long firstIndex() {
+        return bytes.length > HEADER.length && isWhole(HEADER.length) ? field(HEADER.length, INDEX_TAG) : 0;
+    }
+
+    public static LogFile read(Path file) throws IOException {
+        return named(file, Files.readAllBytes(file));
+    }
+
+    /**
+     * Reads a file that may have a bad sector. A file that can't be opened is always an error.
+     *
+     * @param errorIsDamage asked after an error of the disk; true = the file ends there
+     */
+    public static LogFile salvage(Path file, Predicate<IOException> errorIsDamage) throws IOException {
+        try (FileChannel channel = FileChannel.open(file)) {
+            ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(channel.size()));
+            try {
+                do {
+                    bytes.limit((int) Math.min(bytes.capacity(), (long) bytes.position() + READ_BYTES));
+                } while (channel.read(bytes) > 0);
+            } catch (ClosedChannelException interrupted) {
+                throw interrupted;
+            } catch (IOException e) {
+                if (!errorIsDamage.test(e)) {
+                    throw e;
+                }
+            }
+            return named(file, bytes.array());
+        }
+    }
+
+    private static LogFile named(Path file, byte[] bytes) {
+        return new LogFile(bytes, LogFileName.find(file).map(LogFileName::first).orElse(-1L));
+    }
+
+    /** The entries up to {@link #end}. Their indexes have no gap. */
+    public List<Entry> entries() {
+        List<Entry> all = new ArrayList<>(entries);
+        for (int start = HEADER.length; all.size() < entries; start = (int) endOf(start)) {
+            int body = skipNumber(start);
+            int length = (int) endOf(start) - CHECKSUM_BYTES - body;
+            all.add(new Entry(first + all.size(), start, UnsafeByteOperations.unsafeWrap(bytes, body, length)));
+        }
+        return all;
+    }
+
+    /** Whether it has only zeros. */
+    public boolean isEmpty() {
+        return written == 0;
     }
 
     /** Index of the entry after the last complete one. */
-    long nextEntry() {
+    public long nextEntry() {
         return first + entries;
     }
 
@@ -74,13 +137,29 @@ final class LogFile {
     }
 
     /** End of the last complete entry. */
-    int end() {
+    public int end() {
         return end;
     }
 
     /** Whether other bytes than zeros follow after {@link #end}. */
-    boolean isDamaged() {
+    public boolean isDamaged() {
         return end < written;
+    }
+
+    /** What is wrong at {@link #end} of a damaged file. */
+    public String describeDamage() {
+        if (end == 0) {
+            return "a segment of a Raft log begins with " + new String(HEADER, StandardCharsets.US_ASCII);
+        }
+        if (isWhole(end)) {
+            return "there is entry " + field(end, INDEX_TAG) + " where " + nextEntry() + " belongs";
+        }
+        if (endOf(end) < 0) {
+            return "no entry begins here, but there are bytes behind it, the last at " + (written - 1);
+        }
+        return endOf(end) > bytes.length
+                ? "an entry begins, and the file ends within it: a torn write"
+                : "an entry does not match its checksum: a flipped bit or a torn write";
     }
 
     /**

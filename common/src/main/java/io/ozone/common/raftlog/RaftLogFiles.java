@@ -7,12 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,8 +44,6 @@ public final class RaftLogFiles {
     public static final int MOST_UNSYNCED_ENTRIES = 1024;
 
     private static final Logger LOG = LoggerFactory.getLogger(RaftLogFiles.class);
-    /** The name of the open file has its first entry; the name of a closed one its first and last. */
-    private static final Pattern NAME = Pattern.compile("log_inprogress_(\\d+)|log_(\\d+)-(\\d+)");
 
     private RaftLogFiles() {}
 
@@ -94,17 +91,17 @@ public final class RaftLogFiles {
         }
         OptionalLong last = OptionalLong.empty();
         for (Path file : files) {
-            Matcher name = name(file);
-            boolean open = name.group(1) != null;
-            LogFile content = read(file);
+            LogFileName name = LogFileName.of(file);
+            boolean open = name.last().isEmpty();
+            LogFile content = LogFile.read(file);
             boolean newest = file.equals(files.get(files.size() - 1));
             int mostBehind = synced.isPresent() && content.nextEntry() > needed ? MOST_UNSYNCED_ENTRIES - 1 : 0;
             boolean whole = open
                     ? !content.isDamaged() || newest && content.isTorn(mostBehind)
-                    : !content.isDamaged() && content.nextEntry() == Long.parseLong(name.group(3)) + 1;
+                    : !content.isDamaged() && content.nextEntry() == name.last().getAsLong() + 1;
             last = OptionalLong.of(content.nextEntry() - 1);
             if (!whole && !open && newest && isTruncated(content, name, synced)) {
-                String shorter = "log_" + first(name) + "-" + last.getAsLong();
+                String shorter = "log_" + name.first() + "-" + last.getAsLong();
                 Files.move(file, file.resolveSibling(shorter), StandardCopyOption.ATOMIC_MOVE);
                 sync(file.getParent());
                 break;
@@ -122,11 +119,11 @@ public final class RaftLogFiles {
     }
 
     /** When a new leader replaces the end of a log, the mark is lowered, a file is cut, and only then it is renamed. */
-    private static boolean isTruncated(LogFile closed, Matcher name, OptionalLong synced) {
+    private static boolean isTruncated(LogFile closed, LogFileName name, OptionalLong synced) {
         return !closed.isDamaged()
                 && synced.isPresent()
-                && closed.nextEntry() > Math.max(synced.getAsLong(), first(name))
-                && closed.nextEntry() <= Long.parseLong(name.group(3));
+                && closed.nextEntry() > Math.max(synced.getAsLong(), name.first())
+                && closed.nextEntry() <= name.last().getAsLong();
     }
 
     /** All files with entries, in order. */
@@ -136,25 +133,11 @@ public final class RaftLogFiles {
             return List.of();
         }
         try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(file -> name(file).matches())
-                    .sorted((a, b) -> Long.compare(first(name(a)), first(name(b))))
+            return files.filter(file -> LogFileName.find(file).isPresent())
+                    .sorted(Comparator.comparingLong(
+                            file -> LogFileName.of(file).first()))
                     .toList();
         }
-    }
-
-    static LogFile read(Path file) throws IOException {
-        return LogFile.read(file, first(name(file)));
-    }
-
-    /** The matcher of a file's name, after the attempt to match. */
-    private static Matcher name(Path file) {
-        Matcher name = NAME.matcher(file.getFileName().toString());
-        name.matches();
-        return name;
-    }
-
-    private static long first(Matcher name) {
-        return Long.parseLong(name.group(1) != null ? name.group(1) : name.group(2));
     }
 
     /**

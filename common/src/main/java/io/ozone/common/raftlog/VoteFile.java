@@ -40,7 +40,7 @@ public final class VoteFile {
         long last = 0;
         // The newest file may have no entry yet.
         for (int i = log.size() - 1; i >= 0 && last == 0; i--) {
-            last = RaftLogFiles.read(log.get(i)).lastTerm();
+            last = LogFile.read(log.get(i)).lastTerm();
         }
         write(file.getParent(), last + FORGOTTEN_TERMS, "");
         LOG.warn("{} had lost its content, as on a full disk; the member goes on in a new term", file);

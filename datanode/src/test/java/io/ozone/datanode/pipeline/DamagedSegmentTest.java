@@ -4,21 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ozone.common.fuzz.Fuzz;
+import io.ozone.common.raftlog.LogFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.MetadataProto;
-import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A datanode applies what is whole of a damaged log, whichever exception Ratis has for the damage. */
+/** A datanode applies what is intact of a damaged log that Ratis has written. */
 class DamagedSegmentTest {
     @TempDir
     Path directory;
@@ -44,14 +46,28 @@ class DamagedSegmentTest {
         // A directory can be opened, and its read fails like that of a bad sector.
         Path unreadable = Files.createDirectory(directory.resolve("log_0-3"));
         assertThatThrownBy(() -> read(unreadable)).isExactlyInstanceOf(IOException.class);
-        assertThat(LogFinisher.entriesOf(LogSegmentPath.matchLogSegment(unreadable), () -> true))
-                .isEmpty();
+        assertThat(LogFile.salvage(unreadable, error -> true).entries()).isEmpty();
+    }
+
+    @Test
+    void aFileThatCannotBeOpenedIsNeverDamage() {
+        assertThatThrownBy(() -> LogFile.salvage(directory.resolve("log_0-3"), error -> true))
+                .isInstanceOf(NoSuchFileException.class);
+    }
+
+    @Test
+    void aFileOfManyReadsIsReadCompletely() throws IOException {
+        List<LogEntryProto> entries = entries(LongStream.range(0, 20_000).toArray());
+
+        assertThat(read(write("log_0-19999", entries))).isEqualTo(entries);
     }
 
     private static List<LogEntryProto> read(Path file) throws IOException {
-        LogSegmentPath segment = LogSegmentPath.matchLogSegment(file);
-        // Ratis passes over an open file that is empty.
-        return segment == null ? List.of() : LogFinisher.entriesOf(segment, () -> false);
+        List<LogEntryProto> entries = new ArrayList<>();
+        for (LogFile.Entry entry : LogFile.salvage(file, error -> false).entries()) {
+            entries.add(LogEntryProto.parseFrom(entry.bytes().asReadOnlyByteBuffer()));
+        }
+        return entries;
     }
 
     private static List<LogEntryProto> entries(long... indexes) {
