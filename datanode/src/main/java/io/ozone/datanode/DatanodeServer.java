@@ -418,7 +418,7 @@ public final class DatanodeServer implements AutoCloseable {
     public void serveLocally() {
         listeners.serveLocally(block -> Optional.ofNullable(containers)
                 .flatMap(loaded -> loaded.find(block.getId().getContainerId()))
-                .filter(replica -> !replica.isDamaged() && replica.stats().getBcsid() >= block.getBcsid())
+                .filter(replica -> !replica.isUnhealthy() && replica.stats().getBcsid() >= block.getBcsid())
                 .isPresent());
     }
 

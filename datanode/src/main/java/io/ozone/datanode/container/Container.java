@@ -2,6 +2,7 @@ package io.ozone.datanode.container;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.datanode.container.ReplicaState.Event;
 import io.ozone.datanode.volume.RowKey;
 import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.VolumeTables;
@@ -9,6 +10,7 @@ import io.ozone.kv.Batch;
 import io.ozone.kv.Cursor;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.ContainerState;
+import io.ozone.wire.datanode.AppliedIndex;
 import io.ozone.wire.datanode.BlockRow;
 import io.ozone.wire.datanode.ChunkRow;
 import io.ozone.wire.datanode.ContainerStats;
@@ -16,16 +18,10 @@ import io.ozone.wire.datanode.ExportedReplica;
 import io.ozone.wire.datanode.WriteChunk;
 import io.ozone.wire.scm.ContainerReport;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,11 +33,8 @@ import org.slf4j.LoggerFactory;
  * container's statistics. So billions of small blocks need no inodes, one fdatasync serves many of them, and a copy
  * is one sequential read. Rejected: a file for each block.
  *
- * <p><b>Extents.</b> The pipeline's leader allocates them with {@link #allocate} when it admits an entry. The log
- * carries them, so the file has the same layout on every replica. Extents of committed entries never overlap: a
- * leader serves only after it has applied all entries of earlier terms, and {@link #reserveUpTo} has moved its next
- * position behind them. A discarded entry leaves a gap, or bytes that a later entry overwrites; {@link #writeInOrder}
- * keeps the order of such writes.
+ * <p><b>Life cycle.</b> {@link ReplicaState} has the states and transitions, and only {@link #change} and
+ * {@link #scanned} make them. A deletion can begin in any state, and keeps that state for the readers that still run.
  *
  * <p><b>Threads.</b> While the container is open, the thread that applies its pipeline's log writes its rows.
  * Afterwards, commands of Storage Container Manager change them. Both hold this object's lock. Data is written and
@@ -53,58 +46,210 @@ import org.slf4j.LoggerFactory;
  */
 public final class Container {
     private static final Logger LOG = LoggerFactory.getLogger(Container.class);
-    private static final int CHECKSUM_ATTEMPTS = 5;
     private static final int REPORTED_LOST_BLOCKS = 1_000;
+
+    /** How far a deletion has got. */
+    private enum Presence {
+        PRESENT,
+        /** Its deletion is being proved. */
+        LEAVING,
+        /** It is deleted or moved. A descriptor written now would bring back a replica without data. */
+        GONE
+    }
 
     private final long id;
     private final Volume volume;
     private final Path directory;
     private final DataFile data;
-    private final AtomicLong nextPosition = new AtomicLong();
+    private final DataWrites writes;
     private final OpenBlocks openBlocks;
+    private final DeletedBlocks deletedBlocks;
     private final NextSegments nextSegments = new NextSegments();
-
     private final AtomicInteger exports = new AtomicInteger();
-
     private final AtomicInteger rowLosses = new AtomicInteger();
 
+    /** Without the failure of its disk, which {@link #state()} adds. */
+    private volatile ReplicaState state;
+
+    private volatile Presence presence = Presence.PRESENT;
     private volatile Descriptor descriptor;
     private volatile ContainerStats stats;
     /** What SCM is told. It deletes all replicas of an empty container, and with them all records of the deletions. */
     private volatile ContainerStats reported;
-    /** Guarded by this. */
-    private boolean deleted;
-    /** Whether its deletion is being proved. */
-    private volatile boolean leaving;
 
-    /** See {@link #awaitsLog()}. */
-    private volatile boolean awaitsLog;
-    /** Whether the replica is damaged only in memory, so that the next start may find it open and intact. */
-    private volatile boolean unrecorded;
-
-    /** Whether the descriptor on disk still has the state from before the damage. Guarded by this. */
-    private boolean descriptorLags;
-
-    private volatile boolean hadDamagedChunk;
-
-    /** Completes when all data writes queued so far have ended. Guarded by this. */
-    private CompletableFuture<Void> lastWrite = CompletableFuture.completedFuture(null);
-
-    Container(Descriptor descriptor, Volume volume, Path directory, DataFile data) {
+    Container(Descriptor descriptor, ReplicaState state, Volume volume, Path directory, DataFile data) {
         this.id = descriptor.containerId();
         this.volume = volume;
         this.directory = directory;
         this.data = data;
         this.descriptor = descriptor;
+        this.state = state;
         this.stats = volume.store().get(VolumeTables.STATS, id).orElse(ContainerStats.getDefaultInstance());
         if (descriptor.replicaIndex() > 0 && !stats.getChecksumOfStripes()) {
             this.stats = stats.toBuilder().clearDataChecksum().build();
         }
         this.reported = stats;
-        this.nextPosition.set(stats.getEnd());
+        this.writes = new DataWrites(volume, data, stats.getEnd());
+        this.deletedBlocks = new DeletedBlocks(volume, id);
         this.openBlocks = new OpenBlocks(id);
         if (isOpen()) {
             openBlocks.load(volume.store());
+        }
+    }
+
+    public ReplicaState state() {
+        ReplicaState own = state;
+        return volume.isFailed() ? own.after(Event.LOSE_DISK).orElse(own) : own;
+    }
+
+    public boolean isOpen() {
+        return state() == ReplicaState.OPEN;
+    }
+
+    /** Whether SCM must replace it. Data that is read from it must be verified against its checksums. */
+    public boolean isUnhealthy() {
+        return state().reported() == ContainerState.CONTAINER_UNHEALTHY;
+    }
+
+    /** As {@link #change(Event, Provenance)}, with the provenance that the replica has. */
+    public synchronized boolean change(Event event) {
+        return change(event, provenance());
+    }
+
+    /**
+     * Makes a transition. A replica stops taking writes only with durable rows and data.
+     *
+     * @param provenance what the replica was made from
+     * @return whether the state changed
+     */
+    public synchronized boolean change(Event event, Provenance provenance) {
+        Optional<ReplicaState> found = state().after(event);
+        if (found.isEmpty() || isGone()) {
+            return false;
+        }
+        ReplicaState next = found.get();
+        nextSegments.clear();
+        try {
+            if (next == ReplicaState.CLOSED || next == ReplicaState.QUASI_CLOSED) {
+                dropUncommitted();
+                data.sync();
+                volume.store().flush();
+            }
+            enter(next, descriptor.with(next.reported(), provenance));
+        } catch (IOException e) {
+            if (event == Event.DAMAGE) {
+                state = state.after(Event.FAIL_TO_RECORD).orElseThrow();
+            }
+            throw new OzoneException(
+                    ErrorCode.IO_ERROR, "Container " + id + " can't be recorded as " + next + ": " + e, e);
+        }
+        LOG.info("Container {} is {} ({} bytes in {} blocks)", id, next, stats.getUsedBytes(), stats.getBlockCount());
+        return true;
+    }
+
+    private void enter(ReplicaState next, Descriptor changed) throws IOException {
+        if (next.isStored()) {
+            changed.write(Descriptor.pathIn(directory, id));
+            descriptor = changed;
+        }
+        state = next;
+    }
+
+    /**
+     * Frees the chunks of uncommitted blocks. Committed rows and marks of lost blocks stay: a merge may have fetched the
+     * same block from a member that has committed it.
+     */
+    private void dropUncommitted() {
+        List<Long> localIds = openBlocks.localIds();
+        if (!localIds.isEmpty()) {
+            long applied = volume.store()
+                    .get(VolumeTables.APPLIED, pipelineId())
+                    .map(AppliedIndex::getIndex)
+                    .orElse(0L);
+            RowChange change = begin(pipelineId());
+            localIds.forEach(localId -> change.free(openBlocks.remove(change.batch(), localId), applied));
+            commit(change);
+        }
+    }
+
+    /** Records that all data has been read and found intact. */
+    public synchronized void scanned(long millis) throws IOException {
+        if (!isGone() && !state().isOffline()) {
+            ReplicaState next = state.after(Event.RECORD).orElse(state);
+            enter(next, descriptor.with(next.reported(), provenance()).scanned(millis));
+        }
+    }
+
+    /**
+     * Marks the replica as damaged. It takes no more writes, clients read it when no other replica is left, and
+     * Storage Container Manager replaces it.
+     */
+    public void damage(String reason) {
+        LOG.error(
+                "Container {} in {} is damaged: {}. It is kept as it is and reported as unhealthy",
+                id,
+                directory,
+                reason);
+        if (isOpen()) {
+            // A restart applies no chunk of a damaged replica again.
+            tryFlush();
+        }
+        try {
+            change(Event.DAMAGE);
+        } catch (OzoneException e) {
+            LOG.error("The damage of container {} can't be recorded", id, e);
+        }
+    }
+
+    /** Flushes data and rows of a damaged replica, which may still be the last copy of its other blocks. */
+    public boolean tryFlush() {
+        if (state().isOffline()) {
+            return false;
+        }
+        try {
+            try {
+                data.sync();
+            } finally {
+                volume.store().flush();
+            }
+            return true;
+        } catch (IOException | OzoneException e) {
+            LOG.warn("Container {} can't be flushed", id, e);
+            return false;
+        }
+    }
+
+    /** While this is set, the replica takes no blocks, and no other replica may count on it. */
+    public synchronized void setLeaving(boolean isLeaving) {
+        if (!isGone()) {
+            presence = isLeaving ? Presence.LEAVING : Presence.PRESENT;
+        }
+    }
+
+    /** Called before the files are deleted. */
+    synchronized void markGone() {
+        presence = Presence.GONE;
+    }
+
+    /** Whether its deletion is being proved, or is done. */
+    public boolean isLeaving() {
+        return presence != Presence.PRESENT;
+    }
+
+    boolean isGone() {
+        return presence == Presence.GONE;
+    }
+
+    /**
+     * Call it after rows were read. A replica that is deleted or moved loses its rows, and must not pass for one with
+     * fewer.
+     *
+     * @throws OzoneException CONTAINER_NOT_FOUND
+     */
+    public void requirePresent() {
+        if (isGone()) {
+            throw ErrorCode.CONTAINER_NOT_FOUND.failure(
+                    "The replica of container %d has just been deleted or moved", id);
         }
     }
 
@@ -118,101 +263,6 @@ public final class Container {
 
     Descriptor descriptor() {
         return descriptor;
-    }
-
-    public ContainerState state() {
-        return isOffline() ? ContainerState.CONTAINER_UNHEALTHY : descriptor.state();
-    }
-
-    /**
-     * Whether its disk has failed or it awaits its log. It then counts as unhealthy, and is neither repaired nor
-     * erased, so that it continues as it was when they return.
-     */
-    public boolean isOffline() {
-        return volume.isFailed() || awaitsLog;
-    }
-
-    /**
-     * Whether it is open, and its pipeline's log is missing or can't be applied to it before the next start. Closing it
-     * would shut out writes that only the log has.
-     */
-    public boolean awaitsLog() {
-        return awaitsLog;
-    }
-
-    public void markAwaitingLog() {
-        awaitsLog = true;
-    }
-
-    void markUnrecorded() {
-        unrecorded = true;
-    }
-
-    /** Whether its directory is there, with a descriptor that can't be read or does not record its damage. */
-    public boolean awaitsDescriptor() {
-        return unrecorded && !volume.isFailed() && lacksRecordOfDamage() && Files.exists(directory);
-    }
-
-    public boolean isOpen() {
-        return state() == ContainerState.CONTAINER_OPEN;
-    }
-
-    /** Whether data read from this replica must be verified against its checksums. */
-    public boolean isDamaged() {
-        return state() == ContainerState.CONTAINER_UNHEALTHY;
-    }
-
-    /** Whether this process has found a damaged chunk while the replica was open. The state may not show that yet. */
-    public boolean hadDamagedChunk() {
-        return hadDamagedChunk;
-    }
-
-    public void noticeDamagedChunk() {
-        hadDamagedChunk = true;
-    }
-
-    /** Whether this replica has more of the container than another one. */
-    boolean isBetterThan(Container other) {
-        return Comparator.comparing(Container::isDamaged)
-                        .reversed()
-                        .thenComparing(replica -> replica.state() == ContainerState.CONTAINER_CLOSED)
-                        .thenComparing(replica -> replica.keptLostBlocksOf(replica == this ? other : this))
-                        .thenComparing(replica -> replica.stats().getBcsid())
-                        .thenComparing(replica -> replica.stats().getDeletedTransaction())
-                        .compare(this, other)
-                > 0;
-    }
-
-    private long keptLostBlocksOf(Container other) {
-        try {
-            return other.stats().getLostBlocksList().stream()
-                    .filter(localId -> !isOffline() && row(localId).isPresent())
-                    .count();
-        } catch (OzoneException e) {
-            // The caller may be loading the other replica's disk, which must not fail for this one.
-            LOG.warn("The rows of container {} in {} can't be read: {}", id, directory, e.getMessage());
-            return 0;
-        }
-    }
-
-    /** Whether each block that the other has lost is kept, deleted or lost here, and so not taken for garbage. */
-    boolean knowsLostBlocksOf(Container other) {
-        Set<Long> lost = Set.copyOf(stats.getLostBlocksList());
-        return other.stats().getLostBlocksList().stream()
-                .allMatch(localId -> lost.contains(localId) || hasOrDeleted(localId));
-    }
-
-    /** Whether the replica can't be written now, and a later start may find it open and in need of its log. */
-    public boolean isAway() {
-        if (isOffline()) {
-            return unrecorded || descriptor.state() == ContainerState.CONTAINER_OPEN;
-        }
-        return isDamaged() && lacksRecordOfDamage();
-    }
-
-    /** The lock waits for a record or a deletion that is under way, which must not pass for a failed disk. */
-    private synchronized boolean lacksRecordOfDamage() {
-        return unrecorded || (!deleted && !Files.exists(directory));
     }
 
     public String pipelineId() {
@@ -229,19 +279,6 @@ public final class Container {
         return descriptor.replicaIndex();
     }
 
-    /**
-     * Call it after rows were read. A replica that is deleted or moved loses its rows, and must not pass for one with
-     * fewer.
-     *
-     * @throws OzoneException CONTAINER_NOT_FOUND
-     */
-    public void requirePresent() {
-        if (isDeleted()) {
-            throw ErrorCode.CONTAINER_NOT_FOUND.failure(
-                    "The replica of container %d has just been deleted or moved", id);
-        }
-    }
-
     public Provenance provenance() {
         return descriptor.provenance();
     }
@@ -250,117 +287,18 @@ public final class Container {
         return descriptor.createdMillis();
     }
 
-    /** Called before the files are deleted. A descriptor written later would bring back a replica without data. */
-    synchronized void markDeleted() {
-        deleted = true;
-    }
-
-    synchronized boolean isDeleted() {
-        return deleted;
-    }
-
-    /** While this is set, the replica takes no blocks, and no other replica may count on it. */
-    public synchronized void setLeaving(boolean isLeaving) {
-        leaving = isLeaving;
-    }
-
-    public boolean isLeaving() {
-        return leaving;
-    }
-
     /** When all data was last read and found whole; 0 = never. */
     public long scannedMillis() {
         return descriptor.scannedMillis();
     }
 
-    /** Records that all data has been read and found whole. */
-    public synchronized void scanned(long millis) throws IOException {
-        if (!deleted && !isOffline()) {
-            record(descriptor.scanned(millis));
-        }
-    }
-
-    private void record(Descriptor changed) throws IOException {
-        changed.write(Descriptor.pathIn(directory, id));
-        descriptor = changed;
-        unrecorded = false;
-        descriptorLags = false;
-    }
-
-    /**
-     * Call it before a change that would hide the damage from the next start.
-     *
-     * @throws OzoneException IO_ERROR when the damage is known only in memory, and can't be recorded now
-     */
-    synchronized void requireRecordedDamage() {
-        requirePresent();
-        if (isOffline()) {
-            throw ErrorCode.IO_ERROR.failure("The disk of container %d has failed, or its log is missing", id);
-        }
-        if (unrecorded && !descriptorLags && !Files.notExists(Descriptor.pathIn(directory, id))) {
-            // It may become readable again, and is the only record of an open replica's pipeline.
-            throw ErrorCode.IO_ERROR.failure(
-                    "%s was unreadable at the start. Make it readable and restart the datanode. Move it away only if"
-                            + " its content is lost, because no log can be applied to the replica without it",
-                    Descriptor.pathIn(directory, id));
-        }
-        try {
-            if (descriptorLags) {
-                record(descriptor);
-            }
-        } catch (IOException e) {
-            throw new OzoneException(
-                    ErrorCode.IO_ERROR, "The damage of container " + id + " can't be recorded: " + e, e);
-        }
-    }
-
-    /**
-     * Computes the {@link ContentChecksum} from the block rows. When blocks are deleted meanwhile, it begins again, and
-     * after some attempts leaves that to the next scan. A replica that has lost rows is marked as damaged.
-     *
-     * @return whether the checksum has changed
-     */
-    public boolean updateChecksum() {
-        for (int i = 0; i < CHECKSUM_ATTEMPTS; i++) {
-            ContainerStats before = stats;
-            ContainerStats.Builder rows = ContentChecksum.ofRows(volume, id);
-            synchronized (this) {
-                if (deleted) {
-                    return false;
-                }
-                if (stats.equals(before)) {
-                    boolean lostRows = rows.getBlockCount() < before.getBlockCount();
-                    if (lostRows) {
-                        if (!isDamaged()) {
-                            damage("it has the rows of " + rows.getBlockCount() + " of its " + before.getBlockCount()
-                                    + " blocks");
-                        }
-                        rowLosses.incrementAndGet();
-                        // The state comes first: the corrected count hides the loss.
-                        requireRecordedDamage();
-                    }
-                    ContainerStats after = before.toBuilder()
-                            .setDataChecksum(rows.getDataChecksum())
-                            .setChecksumOfStripes(rows.getChecksumOfStripes())
-                            .setBlockCount(rows.getBlockCount())
-                            .setUsedBytes(rows.getUsedBytes())
-                            // It claims no commit until an intact replica has given it all blocks.
-                            .setBcsid(lostRows ? 0 : before.getBcsid())
-                            .build();
-                    if (after.equals(before)) {
-                        return false;
-                    }
-                    commit(volume.store().batch(), after);
-                    return true;
-                }
-            }
-        }
-        return false;
-    }
-
     /** How often this process has found that rows were lost. A repair does not reset it. */
     int rowLosses() {
         return rowLosses.get();
+    }
+
+    void noticeRowLoss() {
+        rowLosses.incrementAndGet();
     }
 
     public Volume volume() {
@@ -371,7 +309,15 @@ public final class Container {
         return data;
     }
 
-    Path directory() {
+    public DataWrites writes() {
+        return writes;
+    }
+
+    public DeletedBlocks deletedBlocks() {
+        return deletedBlocks;
+    }
+
+    public Path directory() {
         return directory;
     }
 
@@ -383,25 +329,9 @@ public final class Container {
         return openBlocks;
     }
 
-    /** On the leader: allocates the position of a chunk that {@link #write} writes. */
-    public long allocate(long length) {
-        return nextPosition.getAndAdd(length);
-    }
-
-    /** On the leader: allocates whole file-system blocks for a chunk that {@link #writeInOrder} writes. */
-    public long allocateBlocks(long length) {
-        long end = nextPosition.updateAndGet(next -> DataFile.aligned(DataFile.aligned(next) + length));
-        return end - DataFile.aligned(length);
-    }
-
-    /** Reserves the file up to {@code end}, where an extent in the log ends. */
-    public void reserveUpTo(long end) {
-        nextPosition.accumulateAndGet(end, Math::max);
-    }
-
     /** @throws OzoneException CONTAINER_NOT_OPEN or CONTAINER_UNHEALTHY */
     public void requireOpen(String byPipeline) {
-        if (isDamaged()) {
+        if (isUnhealthy()) {
             throw ErrorCode.CONTAINER_UNHEALTHY.failure("Container %d is damaged here", id);
         }
         if (!isOpen()) {
@@ -412,36 +342,6 @@ public final class Container {
             throw ErrorCode.CONTAINER_NOT_OPEN.failure(
                     "Container %d is written by pipeline %s, not by %s", id, pipelineId(), byPipeline);
         }
-    }
-
-    /** Writes a large chunk in a thread of the volume, after all writes queued earlier. */
-    public synchronized CompletableFuture<Void> writeInOrder(long position, ByteBuffer bytes) {
-        volume.noticeClient();
-        lastWrite = lastWrite
-                .exceptionally(failure -> null)
-                .thenRunAsync(
-                        () -> {
-                            try {
-                                data.writeDirect(position, bytes);
-                            } catch (IOException e) {
-                                throw new CompletionException(e);
-                            }
-                        },
-                        volume.threads());
-        return lastWrite;
-    }
-
-    /** Writes data in the calling thread, after all writes queued earlier. */
-    public void write(long position, ByteBuffer bytes) throws IOException {
-        volume.noticeClient();
-        writesDone().join();
-        data.write(position, bytes);
-    }
-
-    /** Completes when all writes queued earlier have ended, also when they failed. */
-    public synchronized CompletableFuture<Void> writesDone() {
-        // The future that the write returned reports its failure.
-        return lastWrite.exceptionally(failure -> null);
     }
 
     /**
@@ -460,7 +360,7 @@ public final class Container {
         if (row.isPresent() && (row.get().getBcsid() >= bcsid || !isOpen())) {
             return row.get();
         }
-        if (isDamaged()) {
+        if (isUnhealthy()) {
             throw ErrorCode.CONTAINER_UNHEALTHY.failure(
                     "Container %d is damaged here and lacks block %d; read another replica", id, block.getLocalId());
         }
@@ -490,33 +390,9 @@ public final class Container {
                 .anyMatch(row -> row.getExtent().equals(chunk.getExtent()));
     }
 
-    /** Extends a data file whose missing end belongs to no block. A short file would count as damage for ever. */
-    public void restoreLength() {
-        long end = stats.getEnd();
-        try {
-            if (Files.exists(data.path()) && data.size() < end && data.size() >= endOfBlocks()) {
-                write(end - 1, ByteBuffer.allocate(1));
-                data.sync();
-            }
-        } catch (IOException e) {
-            throw new OzoneException(ErrorCode.IO_ERROR, data + " can't be extended: " + e, e);
-        }
-    }
-
-    long endOfBlocks() {
-        long end = 0;
-        for (CommittedBlocks blocks = new CommittedBlocks(this, 0); blocks.hasNext(); ) {
-            end = blocks.next().block().getChunksList().stream()
-                    .mapToLong(ChunkRun::end)
-                    .reduce(end, Math::max);
-        }
-        return end;
-    }
-
     /** Whether the block is committed here, or Storage Container Manager has had it deleted. */
     public boolean hasOrDeleted(long localId) {
-        return volume.store().contains(VolumeTables.BLOCKS, RowKey.of(id, localId))
-                || DeletedBlocks.contains(this, localId);
+        return volume.store().contains(VolumeTables.BLOCKS, RowKey.of(id, localId)) || deletedBlocks.contains(localId);
     }
 
     /** Whether the block table has a committed block, or a block is lost. */
@@ -539,8 +415,19 @@ public final class Container {
         return exports.get() > 0;
     }
 
-    /** Writes the batch with the new statistics, and publishes them. */
-    synchronized void commit(Batch batch, ContainerStats next) {
+    /** Begins a change that no pipeline's log concerns. */
+    RowChange begin() {
+        return begin("");
+    }
+
+    RowChange begin(String pipelineId) {
+        return new RowChange(id, pipelineId, volume.store().batch(), stats.toBuilder());
+    }
+
+    /** Writes the rows with the new statistics, and publishes them. */
+    synchronized void commit(RowChange change) {
+        Batch batch = change.batch();
+        ContainerStats next = change.stats().build();
         if (!next.equals(stats)) {
             batch.put(VolumeTables.STATS, id, next);
         }
@@ -557,93 +444,11 @@ public final class Container {
         return stats.getBlockCount() == 0 && stats.getLostBlocksCount() == 0;
     }
 
-    /**
-     * Makes rows and data durable, then writes the new state. Does nothing when the event does not change the state.
-     *
-     * @return whether the state changed
-     */
-    public boolean change(ReplicaEvent event) {
-        return change(event, descriptor.provenance());
-    }
-
-    /** As {@link #change(ReplicaEvent)}, and records what the replica was made from. */
-    public synchronized boolean change(ReplicaEvent event, Provenance provenance) {
-        Optional<ContainerState> next = event.next(state());
-        if (next.isEmpty() || deleted || isOffline()) {
-            return false;
-        }
-        nextSegments.clear();
-        try {
-            if (event != ReplicaEvent.DAMAGE) {
-                BlockChanges.dropUncommitted(this);
-                data.sync();
-                volume.store().flush();
-            }
-            Descriptor changed = descriptor.with(next.get(), provenance);
-            if (event == ReplicaEvent.DAMAGE) {
-                // Readers must verify checksums even when the descriptor can't be written.
-                unrecorded = true;
-                descriptorLags = true;
-                descriptor = changed;
-            }
-            record(changed);
-        } catch (IOException e) {
-            throw new OzoneException(
-                    ErrorCode.IO_ERROR, "Container " + id + " can't become " + next.get() + ": " + e, e);
-        }
-        LOG.info(
-                "Container {} is {} ({} bytes in {} blocks)",
-                id,
-                next.get(),
-                stats.getUsedBytes(),
-                stats.getBlockCount());
-        return true;
-    }
-
-    /**
-     * Marks the replica as damaged. It takes no more writes, clients read it when no other replica is left, and
-     * Storage Container Manager replaces it.
-     */
-    public void damage(String reason) {
-        LOG.error(
-                "Container {} in {} is damaged: {}. It is kept as it is and reported as unhealthy",
-                id,
-                directory,
-                reason);
-        if (isOpen()) {
-            // A restart applies no chunk of a damaged replica again.
-            tryFlush();
-        }
-        try {
-            change(ReplicaEvent.DAMAGE);
-        } catch (OzoneException e) {
-            LOG.error("The damage of container {} can't be recorded", id, e);
-        }
-    }
-
-    /** Flushes data and rows of a damaged replica, which may still be the last copy of its other blocks. */
-    public boolean tryFlush() {
-        if (isOffline()) {
-            return false;
-        }
-        try {
-            try {
-                data.sync();
-            } finally {
-                volume.store().flush();
-            }
-            return true;
-        } catch (IOException | OzoneException e) {
-            LOG.warn("Container {} can't be flushed", id, e);
-            return false;
-        }
-    }
-
     /** What a copy of it takes over. */
     public ExportedReplica describe() {
         Provenance from = provenance();
         return ExportedReplica.newBuilder()
-                .setState(state())
+                .setState(state().reported())
                 .setPipelineId(pipelineId())
                 .setCreatedMillis(createdMillis())
                 .setOrigin(from.origin())
@@ -657,12 +462,12 @@ public final class Container {
 
     public ContainerReport report() {
         // The state comes first: a closed state must never be paired with the figures of the open replica.
-        ContainerState state = state();
+        ReplicaState current = state();
         ContainerStats now = reported;
         Provenance provenance = descriptor.provenance();
         return ContainerReport.newBuilder()
                 .setContainerId(id)
-                .setState(state)
+                .setState(current.reported())
                 .setUsedBytes(now.getUsedBytes())
                 .setKeyCount(now.getBlockCount())
                 .setBcsid(now.getBcsid())
@@ -674,9 +479,9 @@ public final class Container {
                 .setLogIndex(provenance.logIndex())
                 .setReplicaIndex(replicaIndex())
                 .setSlow(volume.isSlow())
-                .setDiskFailed(isOffline())
-                .setLeaving(leaving)
-                .setDataChecksum(isDamaged() || isOpen() ? 0 : ContentChecksum.of(now))
+                .setDiskFailed(current.isOffline())
+                .setLeaving(isLeaving())
+                .setDataChecksum(isUnhealthy() || isOpen() ? 0 : ContentChecksum.of(now))
                 .addAllLostBlocks(
                         now.getLostBlocksList().subList(0, Math.min(REPORTED_LOST_BLOCKS, now.getLostBlocksCount())))
                 .build();

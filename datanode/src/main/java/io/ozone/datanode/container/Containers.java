@@ -4,12 +4,9 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
 import io.ozone.datanode.volume.Volume;
-import io.ozone.datanode.volume.VolumeTables;
 import io.ozone.datanode.volume.Volumes;
-import io.ozone.kv.Batch;
 import io.ozone.server.DurableFiles;
 import io.ozone.wire.ContainerState;
-import io.ozone.wire.datanode.ContainerStats;
 import io.ozone.wire.scm.ContainerReport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,14 +29,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class Containers {
     private static final Logger LOG = LoggerFactory.getLogger(Containers.class);
-    private static final int OPEN_FILES = 1024;
 
     private final Volumes volumes;
     private final Clock clock;
-    private final OpenFiles openFiles;
+    private final ReplicaFiles files;
     private final ReplicaRemoval removal;
     private final RowCounts rowCounts;
-    private final Map<Volume, HolePunch> holePunches = new ConcurrentHashMap<>();
     private final Map<Long, Container> containers = new ConcurrentHashMap<>();
     private final Duplicates duplicates = new Duplicates();
     /** Containers that are being copied to this datanode. */
@@ -51,7 +46,7 @@ public final class Containers {
     private Containers(Volumes volumes, Clock clock, FileSync.Force force) {
         this.volumes = volumes;
         this.clock = clock;
-        this.openFiles = new OpenFiles(OPEN_FILES, force);
+        this.files = new ReplicaFiles(clock, force);
         this.rowCounts = new RowCounts(clock, this::updateChecksum);
         this.removal = new ReplicaRemoval(clock, this::changed);
     }
@@ -80,7 +75,7 @@ public final class Containers {
      * @throws OzoneException IO_ERROR when no volume can be read
      */
     public void load(Predicate<String> lacksLog) {
-        new ReplicaLoading(this, volumes, lacksLog).run();
+        new ReplicaLoading(files, volumes, lacksLog, this::found).run();
         loaded = true;
         LOG.info(
                 "{} containers on {} volumes",
@@ -89,14 +84,14 @@ public final class Containers {
     }
 
     /** Takes a replica that was found on a disk. */
-    synchronized void found(Container replica) {
+    private synchronized void found(Container replica) {
         Container other = containers.get(replica.id());
         if (other == null) {
             containers.put(replica.id(), replica);
             return;
         }
-        boolean better = replica.isBetterThan(other)
-                || !other.isBetterThan(replica) && replica.directory().compareTo(other.directory()) < 0;
+        boolean better = Duplicates.isBetter(replica, other)
+                || !Duplicates.isBetter(other, replica) && replica.directory().compareTo(other.directory()) < 0;
         containers.put(replica.id(), better ? replica : other);
         duplicates.add(better ? other : replica);
     }
@@ -113,7 +108,7 @@ public final class Containers {
      */
     public void deleteDuplicate(Container duplicate, Container used) {
         synchronized (used) {
-            if (used.isDeleted() || !Duplicates.isRedundant(duplicate, used)) {
+            if (used.isGone() || !Duplicates.isRedundant(duplicate, used)) {
                 return;
             }
             // The deletions that the proof relies on must outlast a power failure.
@@ -184,7 +179,8 @@ public final class Containers {
 
     /** Whether a replica that the pipeline writes is missing, or is open on a failed disk. */
     public boolean lacksReplica(String pipelineId) {
-        return ofPipeline(pipelineId).stream().anyMatch(Container::isAway);
+        return ofPipeline(pipelineId).stream()
+                .anyMatch(replica -> replica.state().mayReopen());
     }
 
     public List<ContainerReport> reports() {
@@ -238,7 +234,7 @@ public final class Containers {
         try {
             requireNoDuplicate(volume, id);
             removal.requireErased(volume, id);
-            return new IncomingReplica(this, volume, id, bytes);
+            return new IncomingReplica(files, volume, id, bytes, received -> received(id, received));
         } catch (RuntimeException e) {
             incoming.remove(id);
             throw e;
@@ -251,15 +247,6 @@ public final class Containers {
             throw ErrorCode.INVALID_STATE.failure(
                     "%s keeps another replica of container %d; 'ozone admin datanode list' says what to do",
                     volume, id);
-        }
-    }
-
-    /** Every replica has a row of statistics from its creation on, so that the row's absence shows lost rows. */
-    static void ensureStatistics(Volume volume, long id) {
-        if (volume.store().get(VolumeTables.STATS, id).isEmpty()) {
-            Batch batch = volume.store().batch();
-            batch.put(VolumeTables.STATS, id, ContainerStats.getDefaultInstance());
-            volume.store().write(batch);
         }
     }
 
@@ -289,7 +276,7 @@ public final class Containers {
                 one -> !duplicates.isOn(one, id),
                 all().stream().filter(Container::isOpen).map(Container::volume).collect(Collectors.toSet()));
         requireNoDuplicate(volume, id);
-        Path directory = directory(volume, id);
+        Path directory = ReplicaFiles.directory(volume, id);
         Descriptor descriptor = new Descriptor(
                 id, ContainerState.CONTAINER_OPEN, pipelineId, clock.millis(), 0, Provenance.UNKNOWN, replicaIndex);
         try {
@@ -300,8 +287,8 @@ public final class Containers {
             }
             // New containers have adjacent rows, so the next one would meet the same error.
             Container created = volume.requireStore(() -> {
-                ensureStatistics(volume, id);
-                return open(descriptor, volume, directory);
+                ReplicaFiles.ensureStatistics(volume, id);
+                return files.open(descriptor, volume, directory);
             });
             // The descriptor comes last: a directory without one is an unfinished container.
             descriptor.write(Descriptor.pathIn(directory, id));
@@ -319,21 +306,16 @@ public final class Containers {
         }
     }
 
-    /** What is wrong with the files of a replica, without a look at its data; see {@link ReplicaLoading#inspect}. */
-    public static Optional<String> inspect(Container container) {
-        return ReplicaLoading.inspect(container);
-    }
-
     /** Marks a replica that has lost rows as damaged. Call it before its rows are taken for all its blocks. */
     public void countRows(Container replica) {
         rowCounts.check(replica);
     }
 
-    /** Calls {@link Container#updateChecksum}, and reports a change. A call that fails may have found damage too. */
+    /** Calls {@link RowCounts#recount}, and reports a change. A call that fails may have found damage too. */
     public void updateChecksum(Container replica) {
         boolean changed = true;
         try {
-            changed = replica.updateChecksum();
+            changed = RowCounts.recount(replica);
         } finally {
             if (changed) {
                 changed(replica.id());
@@ -346,37 +328,16 @@ public final class Containers {
         rowCounts.expect(replica, localId);
     }
 
-    DataFile dataFile(Volume volume, Path directory, long id) {
-        return new DataFile(
-                DataFile.pathIn(directory, id), openFiles, holePunches.computeIfAbsent(volume, any -> new HolePunch()));
-    }
-
-    static Path directory(Volume volume, long id) {
-        return volume.current().resolve("containerDir" + ((id >> 9) & 0xFF)).resolve(Long.toString(id));
-    }
-
     /**
      * Registers a replica as unhealthy whose directory is missing although its pipeline wrote it. Otherwise the next
      * chunk would create the container again, with only a part of its data.
      */
     public void registerMissing(long id, String pipelineId) {
         Volume volume = volumes.any();
-        Path directory = directory(volume, id);
+        Path directory = ReplicaFiles.directory(volume, id);
         LOG.error(
                 "Container {} of pipeline {} is missing on this datanode; it is reported as unhealthy", id, pipelineId);
-        containers.putIfAbsent(id, unhealthy(id, pipelineId, volume, directory));
-    }
-
-    /** A replica whose files can't be used. */
-    Container unhealthy(long id, String pipelineId, Volume volume, Path directory) {
-        Container container = open(
-                new Descriptor(id, ContainerState.CONTAINER_UNHEALTHY, pipelineId, clock.millis()), volume, directory);
-        container.markUnrecorded();
-        return container;
-    }
-
-    Container open(Descriptor descriptor, Volume volume, Path directory) {
-        return new Container(descriptor, volume, directory, dataFile(volume, directory, descriptor.containerId()));
+        containers.putIfAbsent(id, files.openWithoutDescriptor(id, pipelineId, volume, directory));
     }
 
     /** Deletes a replica with its rows. Does nothing when it is gone, even if another has taken its place. */
@@ -393,7 +354,7 @@ public final class Containers {
         long id = container.id();
         Optional<Path> leftover;
         synchronized (container) {
-            if (container.isDeleted()) {
+            if (container.isGone()) {
                 // It has just been moved. SCM asks again.
                 return;
             }
@@ -405,13 +366,13 @@ public final class Containers {
             try {
                 leftover = removal.withdraw(container);
             } catch (OzoneException e) {
-                if (container.isDamaged() && removal.keepsFailing(container.volume())) {
+                if (container.isUnhealthy() && removal.keepsFailing(container.volume())) {
                     // A new copy may wait for this datanode.
                     keepUnused(container, e);
                 }
                 throw e;
             }
-            if (container.awaitsLog()) {
+            if (container.state() == ReplicaState.AWAITING_LOG) {
                 // It stays on its disk, where no copy may take its place.
                 duplicates.add(container);
             }
@@ -433,9 +394,9 @@ public final class Containers {
     }
 
     void keepUnused(Container replica, RuntimeException reason) {
-        duplicates.add(open(replica.descriptor(), replica.volume(), replica.directory()));
+        duplicates.add(files.open(replica.descriptor(), replica.state(), replica.volume(), replica.directory()));
         containers.remove(replica.id(), replica);
-        replica.markDeleted();
+        replica.markGone();
         changed(replica.id());
         try {
             replica.data().close();

@@ -67,11 +67,6 @@ public final class ContentChecksum {
         return stats.getBlockCount() == 0 ? EMPTY : stats.getDataChecksum();
     }
 
-    /** Reads the rows of all blocks. */
-    static long ofAll(Container container) {
-        return ofRows(container.volume(), container.id()).getDataChecksum();
-    }
-
     /** Reads the rows of all blocks, and returns their number, bytes, checksum and highest id. */
     static ContainerStats.Builder ofRows(Volume volume, long containerId) {
         ContainerStats.Builder stats = ContainerStats.newBuilder().setDataChecksum(EMPTY);

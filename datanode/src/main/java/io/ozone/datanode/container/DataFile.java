@@ -44,6 +44,7 @@ public final class DataFile {
     private FileChannel direct;
 
     private volatile boolean directRefused;
+    private volatile boolean hadDamagedChunk;
     private final FileSync sync;
     private boolean closed;
 
@@ -206,6 +207,15 @@ public final class DataFile {
     /** Leaves less for the next {@link #sync}, which also reports a failure of this one. Skips a closed file. */
     public void syncAhead() throws IOException {
         sync.syncAhead();
+    }
+
+    /** Notes a chunk that does not match its log entry. Its replica is marked as damaged only when it closes. */
+    public void noticeDamagedChunk() {
+        hadDamagedChunk = true;
+    }
+
+    public boolean hadDamagedChunk() {
+        return hadDamagedChunk;
     }
 
     /** Whether a {@link #sync} has failed. */

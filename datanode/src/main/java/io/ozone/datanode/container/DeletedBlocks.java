@@ -1,8 +1,8 @@
 package io.ozone.datanode.container;
 
 import io.ozone.common.block.Segments;
-import io.ozone.common.error.ErrorCode;
 import io.ozone.datanode.volume.RowKey;
+import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.VolumeTables;
 import io.ozone.kv.Batch;
 import io.ozone.kv.Cursor;
@@ -17,14 +17,17 @@ import java.util.List;
  * replica, and its copies get them.
  */
 public final class DeletedBlocks {
-    private DeletedBlocks() {}
+    private final Volume volume;
+    private final long containerId;
 
-    /** A segment is also deleted by the deletion of an earlier segment, even if the replica did not have it then. */
-    public static boolean contains(Container container, long localId) {
-        return contains(container.volume().store(), container.id(), localId);
+    DeletedBlocks(Volume volume, long containerId) {
+        this.volume = volume;
+        this.containerId = containerId;
     }
 
-    static boolean contains(Store store, long containerId, long localId) {
+    /** A segment is also deleted by the deletion of an earlier segment, even if the replica did not have it then. */
+    public boolean contains(long localId) {
+        Store store = volume.store();
         long blockId = Segments.blockOf(localId);
         if (store.contains(VolumeTables.DELETED, RowKey.of(containerId, blockId))) {
             return true;
@@ -40,28 +43,12 @@ public final class DeletedBlocks {
         }
     }
 
-    /** For a block's first chunk. A late repetition would store the block again, and no deletion would follow. */
-    public static void requireNotDeleted(Container container, long blockId) {
-        if (container.stats().getDeletedTransaction() > 0
-                && contains(container, blockId)
-                && container.row(blockId).isEmpty()) {
-            throw ErrorCode.BLOCK_ALREADY_COMMITTED.failure(
-                    "Block %d/%d is deleted: write another block", container.id(), blockId);
-        }
-    }
-
-    /** Whether the deletion of this block or segment would change nothing. */
-    public static boolean isApplied(Container container, long localId) {
-        return contains(container, localId)
-                && SegmentRows.laterIds(container, localId).isEmpty();
-    }
-
     /** Up to {@code limit} local ids in order, beginning at {@code fromLocalId}. */
-    public static List<Long> list(Container container, long fromLocalId, int limit) {
+    public List<Long> list(long fromLocalId, int limit) {
         List<Long> ids = new ArrayList<>();
-        RowKey after = fromLocalId == 0 ? null : RowKey.of(container.id(), fromLocalId - 1);
+        RowKey after = fromLocalId == 0 ? null : RowKey.of(containerId, fromLocalId - 1);
         try (Cursor<RowKey, DeletedBlockRow> rows =
-                container.volume().store().scan(VolumeTables.DELETED, RowKey.of(container.id()), after)) {
+                volume.store().scan(VolumeTables.DELETED, RowKey.of(containerId), after)) {
             while (ids.size() < limit && rows.next()) {
                 ids.add(rows.key().part(1));
             }
@@ -69,7 +56,7 @@ public final class DeletedBlocks {
         return ids;
     }
 
-    static void add(Batch batch, long containerId, long localId) {
+    void add(Batch batch, long localId) {
         batch.put(VolumeTables.DELETED, RowKey.of(containerId, localId), DeletedBlockRow.getDefaultInstance());
     }
 }

@@ -1,11 +1,13 @@
 package io.ozone.datanode.container;
 
+import io.ozone.common.error.OzoneException;
 import io.ozone.datanode.volume.RowKey;
 import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.VolumeTables;
-import io.ozone.wire.ContainerState;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,13 +29,49 @@ public final class Duplicates {
 
     Duplicates() {}
 
+    /** Whether the first replica has more of the container than the second. */
+    static boolean isBetter(Container one, Container other) {
+        return Comparator.comparing(Container::isUnhealthy)
+                        .reversed()
+                        .thenComparing(replica -> replica.state() == ReplicaState.CLOSED)
+                        .thenComparing(replica -> keptLostBlocks(replica, replica == one ? other : one))
+                        .thenComparing(replica -> replica.stats().getBcsid())
+                        .thenComparing(replica -> replica.stats().getDeletedTransaction())
+                        .compare(one, other)
+                > 0;
+    }
+
+    private static long keptLostBlocks(Container replica, Container other) {
+        try {
+            return other.stats().getLostBlocksList().stream()
+                    .filter(localId ->
+                            !replica.state().isOffline() && replica.row(localId).isPresent())
+                    .count();
+        } catch (OzoneException e) {
+            // The caller may be loading the other replica's disk, which must not fail for this one.
+            LOG.warn(
+                    "The rows of container {} in {} can't be read: {}",
+                    replica.id(),
+                    replica.directory(),
+                    e.getMessage());
+            return 0;
+        }
+    }
+
+    /** Whether each block that the other has lost is kept, deleted or lost in this replica, and so is no garbage. */
+    static boolean knowsLostBlocks(Container replica, Container other) {
+        Set<Long> lost = Set.copyOf(replica.stats().getLostBlocksList());
+        return other.stats().getLostBlocksList().stream()
+                .allMatch(localId -> lost.contains(localId) || replica.hasOrDeleted(localId));
+    }
+
     /**
      * Whether both replicas are closed and of the same index, and each block of the duplicate is in the replica in use
      * or was deleted there. The replica in use must also have the duplicate's deletions. Reads no data.
      */
     public static boolean isRedundant(Container duplicate, Container used) {
-        if (duplicate.state() != ContainerState.CONTAINER_CLOSED
-                || used.state() != ContainerState.CONTAINER_CLOSED
+        if (duplicate.state() != ReplicaState.CLOSED
+                || used.state() != ReplicaState.CLOSED
                 || duplicate.replicaIndex() != used.replicaIndex()
                 || hasLaterDeletions(duplicate, used)) {
             return false;
@@ -45,23 +83,25 @@ public final class Duplicates {
             }
         }
         // Rows that are lost prove nothing.
-        return blocks >= duplicate.stats().getBlockCount() && used.knowsLostBlocksOf(duplicate);
+        return blocks >= duplicate.stats().getBlockCount() && knowsLostBlocks(used, duplicate);
     }
 
     /** SCM may have forgotten these deletions, and the duplicate may be the only replica that has them. */
     public static boolean hasLaterDeletions(Container duplicate, Container used) {
-        return duplicate.state() == ContainerState.CONTAINER_CLOSED
-                && used.state() == ContainerState.CONTAINER_CLOSED
+        return duplicate.state() == ReplicaState.CLOSED
+                && used.state() == ReplicaState.CLOSED
                 && duplicate.stats().getDeletedTransaction() > used.stats().getDeletedTransaction();
     }
 
     /** As a merge does with the deletions of a peer. No pipeline's log may need the replica in use any more. */
     public static void passOnDeletions(Container duplicate, Container used) {
-        List<Long> deleted = DeletedBlocks.list(duplicate, 0, DELETIONS_IN_BATCH);
+        List<Long> deleted = duplicate.deletedBlocks().list(0, DELETIONS_IN_BATCH);
         while (!deleted.isEmpty()) {
             BlockChanges.deleteAsPeer(used, deleted);
             long last = deleted.get(deleted.size() - 1);
-            deleted = last == Long.MAX_VALUE ? List.of() : DeletedBlocks.list(duplicate, last + 1, DELETIONS_IN_BATCH);
+            deleted = last == Long.MAX_VALUE
+                    ? List.of()
+                    : duplicate.deletedBlocks().list(last + 1, DELETIONS_IN_BATCH);
         }
         BlockChanges.caughtUp(used, duplicate.stats().getDeletedTransaction(), 0);
     }
@@ -73,7 +113,7 @@ public final class Duplicates {
                 .get(VolumeTables.BLOCKS, RowKey.of(used.id(), localId))
                 .map(block -> ContentChecksum.ofBlock(localId, block) == ContentChecksum.ofBlock(localId, row.block()))
                 .orElseGet(() ->
-                        DeletedBlocks.contains(used, localId) && !row.block().getContested());
+                        used.deletedBlocks().contains(localId) && !row.block().getContested());
     }
 
     synchronized void add(Container duplicate) {

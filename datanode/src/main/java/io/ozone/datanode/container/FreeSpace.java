@@ -48,7 +48,7 @@ public final class FreeSpace {
     public static boolean reclaim(Container replica, List<ReclaimRow> adjacent) throws IOException {
         Store store = replica.volume().store();
         synchronized (replica) {
-            if (replica.isDeleted()
+            if (replica.isGone()
                     || !adjacent.stream()
                             .allMatch(row -> store.get(VolumeTables.RECLAIM, key(replica, row))
                                     .equals(Optional.of(row)))) {
@@ -88,7 +88,7 @@ public final class FreeSpace {
 
     /** Deletes a row whose file is gone. A replica that is on the volume and not in use keeps its rows for later. */
     public static void forgetOrphan(Volume volume, RowKey key) {
-        if (Files.notExists(Containers.directory(volume, key.part(0)))) {
+        if (Files.notExists(ReplicaFiles.directory(volume, key.part(0)))) {
             Batch batch = volume.store().batch();
             batch.delete(VolumeTables.RECLAIM, key);
             tryWrite(volume.store(), batch);
@@ -105,7 +105,7 @@ public final class FreeSpace {
                     boolean unused = fragment.getPosition() == DataFile.blockStart(end(fragment))
                             && !used.get().get(blockOf(fragment.getPosition()));
                     synchronized (replica) {
-                        if (unused && !replica.isDeleted()) {
+                        if (unused && !replica.isGone()) {
                             replica.data().punchIfPadded(end(fragment));
                         }
                     }

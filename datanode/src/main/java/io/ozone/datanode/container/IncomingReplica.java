@@ -25,6 +25,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,9 +44,9 @@ public final class IncomingReplica implements AutoCloseable {
     /** Where the page cache must be used, syncing often keeps the disk from being busy for seconds at the end. */
     private static final long SYNC_BYTES = 32 << 20;
 
-    static final int MAX_LOST_BLOCKS = 10_000;
-
-    private final Containers containers;
+    private final ReplicaFiles files;
+    private final Consumer<Container> onEnd;
+    private final DeletedBlocks deletedBlocks;
     private final Volume volume;
     private final long id;
     private final Path directory;
@@ -69,8 +70,11 @@ public final class IncomingReplica implements AutoCloseable {
     private final Set<Long> lost = new TreeSet<>();
     private boolean finished;
 
-    IncomingReplica(Containers containers, Volume volume, long id, long bytes) {
-        this.containers = containers;
+    /** @param onEnd gets the finished replica, or null if the copy is given up */
+    IncomingReplica(ReplicaFiles files, Volume volume, long id, long bytes, Consumer<Container> onEnd) {
+        this.files = files;
+        this.onEnd = onEnd;
+        this.deletedBlocks = new DeletedBlocks(volume, id);
         this.volume = volume;
         this.id = id;
         this.directory = volume.incomingContainers().resolve(Long.toString(id));
@@ -78,14 +82,14 @@ public final class IncomingReplica implements AutoCloseable {
             if (Files.exists(directory)) {
                 ReplicaRemoval.deleteFiles(directory);
             }
-            Path target = Containers.directory(volume, id);
-            if (Files.exists(target) && ReplicaLoading.isUnfinished(target, id)) {
+            Path target = ReplicaFiles.directory(volume, id);
+            if (Files.exists(target) && ReplicaFiles.isUnfinished(target, id)) {
                 ReplicaRemoval.deleteFiles(target);
             }
             ReplicaRemoval.dropRows(volume, id);
             DurableFiles.createDirectories(directory);
             Files.createFile(DataFile.pathIn(directory, id));
-            file = containers.dataFile(volume, directory, id);
+            file = files.dataFile(volume, directory, id);
         } catch (IOException e) {
             throw failure(e);
         }
@@ -165,7 +169,7 @@ public final class IncomingReplica implements AutoCloseable {
             throw corrupt("a reply has bytes of no block");
         }
         write(all, start);
-        reply.getDeletedBlocksList().forEach(localId -> DeletedBlocks.add(batch, id, localId));
+        reply.getDeletedBlocksList().forEach(localId -> deletedBlocks.add(batch, localId));
         volume.store().write(batch);
     }
 
@@ -197,15 +201,15 @@ public final class IncomingReplica implements AutoCloseable {
     /** Records a block that the sources have deleted. */
     public void addDeleted(long localId) {
         Batch batch = volume.store().batch();
-        DeletedBlocks.add(batch, id, localId);
+        deletedBlocks.add(batch, localId);
         volume.store().write(batch);
     }
 
     /** Records a block that can't be computed, so that it is reported. */
     public void addLost(long localId) {
-        if (lost.add(localId) && lost.size() > MAX_LOST_BLOCKS) {
+        if (lost.add(localId) && lost.size() > BlockChanges.MAX_LOST_BLOCKS) {
             // A replica that reported only some of them could later pass for an intact one.
-            throw corrupt("more than " + MAX_LOST_BLOCKS
+            throw corrupt("more than " + BlockChanges.MAX_LOST_BLOCKS
                     + " of its blocks are lost; start dead datanodes, and mount failed disks");
         }
     }
@@ -302,7 +306,7 @@ public final class IncomingReplica implements AutoCloseable {
 
     /** Makes the replica durable and visible. */
     public void finish() {
-        containers.received(id, complete());
+        onEnd.accept(complete());
     }
 
     /** Makes the replica durable; the caller makes it visible, or else erases it. */
@@ -320,7 +324,7 @@ public final class IncomingReplica implements AutoCloseable {
             throw corrupt("the stream ended too early");
         }
         lost.removeIf(localId -> volume.store().contains(VolumeTables.BLOCKS, RowKey.of(id, localId))
-                || DeletedBlocks.contains(volume.store(), id, localId));
+                || deletedBlocks.contains(localId));
         ContainerStats stats = ContentChecksum.ofRows(volume, id)
                 .addAllLostBlocks(lost)
                 .setBcsid(source.getStats().getBcsid())
@@ -335,7 +339,7 @@ public final class IncomingReplica implements AutoCloseable {
                 0,
                 new Provenance(source.getOrigin(), source.getIncomplete(), source.getLogTerm(), source.getLogIndex()),
                 source.getReplicaIndex());
-        Path target = Containers.directory(volume, id);
+        Path target = ReplicaFiles.directory(volume, id);
         try {
             file.truncate(position);
             if (file.size() < position) {
@@ -357,7 +361,7 @@ public final class IncomingReplica implements AutoCloseable {
         expect(0);
         volume.spaceChanged();
         LOG.info("Container {} is copied: {} bytes in {} blocks", id, stats.getUsedBytes(), stats.getBlockCount());
-        return new Container(descriptor, volume, target, containers.dataFile(volume, target, id));
+        return files.open(descriptor, volume, target);
     }
 
     private void moveTo(Path target, DirectorySync directories) throws IOException {
@@ -390,7 +394,7 @@ public final class IncomingReplica implements AutoCloseable {
         } catch (IOException | OzoneException e) {
             LOG.warn("The unfinished copy {} can't be removed; the next start tries again", directory, e);
         } finally {
-            containers.received(id, null);
+            onEnd.accept(null);
         }
     }
 

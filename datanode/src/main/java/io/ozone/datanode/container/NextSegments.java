@@ -5,6 +5,7 @@ import io.ozone.wire.datanode.BlockRow;
 import io.ozone.wire.datanode.WriteChunk;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -33,12 +34,16 @@ final class NextSegments {
         return chunk.getOffset() == 0 && new Next(Segments.numberOf(localId), chunk.getSegmentStart()).equals(next);
     }
 
-    /** Spares most new blocks a scan for their later segments. False = not known. */
-    boolean isOnlySegment(Container container, long localId) {
+    /**
+     * Spares most new blocks a scan for their later segments. False = not known.
+     *
+     * @param hasLaterFrom whether a block from the given id on has a committed segment after its first
+     */
+    boolean isOnlySegment(long localId, LongPredicate hasLaterFrom) {
         if (!Segments.canGrow(localId)) {
             return false;
         }
-        if (singleFrom == UNKNOWN && !SegmentRows.hasLaterFrom(container, localId)) {
+        if (singleFrom == UNKNOWN && !hasLaterFrom.test(localId)) {
             singleFrom = localId;
         }
         return localId >= singleFrom;

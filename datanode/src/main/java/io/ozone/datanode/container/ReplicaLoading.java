@@ -6,20 +6,18 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.datanode.volume.FileHandles;
 import io.ozone.datanode.volume.Volume;
-import io.ozone.datanode.volume.VolumeTables;
 import io.ozone.datanode.volume.Volumes;
 import io.ozone.server.DaemonThreads;
 import io.ozone.wire.ContainerState;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -31,13 +29,15 @@ final class ReplicaLoading {
     /** Small files are read much faster when a disk has several requests to order. */
     private static final int THREADS_PER_VOLUME = 4;
 
-    private final Containers containers;
+    private final ReplicaFiles files;
+    private final Consumer<Container> found;
     private final Volumes volumes;
     private final Predicate<String> lacksLog;
 
-    ReplicaLoading(Containers containers, Volumes volumes, Predicate<String> lacksLog) {
+    ReplicaLoading(ReplicaFiles files, Volumes volumes, Predicate<String> lacksLog, Consumer<Container> found) {
         this.lacksLog = lacksLog;
-        this.containers = containers;
+        this.files = files;
+        this.found = found;
         this.volumes = volumes;
     }
 
@@ -106,35 +106,24 @@ final class ReplicaLoading {
             LOG.warn("{} is not a container and is ignored", directory);
             return;
         }
-        if (isUnfinished(directory, id)) {
+        if (ReplicaFiles.isUnfinished(directory, id)) {
             LOG.info("{} is an unfinished container without data; the next write creates it again", directory);
             return;
         }
-        containers.found(open(volume, directory, id));
-    }
-
-    /** Whether the process was killed while it created the container: no descriptor, and no data. */
-    static boolean isUnfinished(Path directory, long id) {
-        try {
-            Path data = DataFile.pathIn(directory, id);
-            return !Files.exists(Descriptor.pathIn(directory, id)) && (!Files.exists(data) || Files.size(data) == 0);
-        } catch (IOException e) {
-            LOG.warn("{} can't be read", directory, e);
-            return false;
-        }
+        found.accept(open(volume, directory, id));
     }
 
     private Container open(Volume volume, Path directory, long id) {
         try {
-            Descriptor descriptor = readDescriptor(volume, directory, id);
+            Descriptor descriptor = ReplicaFiles.readDescriptor(volume, directory, id);
             if (descriptor.state() == ContainerState.CONTAINER_OPEN) {
-                Containers.ensureStatistics(volume, id);
+                ReplicaFiles.ensureStatistics(volume, id);
             }
-            Container container = containers.open(descriptor, volume, directory);
+            Container container = files.open(descriptor, volume, directory);
             if (container.isOpen() && lacksLog.test(descriptor.pipelineId())) {
-                container.markAwaitingLog();
+                container.change(ReplicaState.Event.LOSE_LOG);
             } else {
-                findFlaw(container).ifPresent(container::damage);
+                ReplicaFiles.findFlaw(container).ifPresent(container::damage);
             }
             return container;
         } catch (OzoneException e) {
@@ -145,63 +134,7 @@ final class ReplicaLoading {
                     "Container {} can't be used and is reported as unhealthy; nothing of it is deleted: {}",
                     id,
                     e.getMessage());
-            return containers.unhealthy(id, "", volume, directory);
-        }
-    }
-
-    /**
-     * With the disk away, or without a free file handle, all replicas would look damaged. So it looks twice, and in
-     * between at a file that can always be read.
-     *
-     * @throws OzoneException CORRUPT, or IO_ERROR when the volume can't be read now
-     */
-    private static Descriptor readDescriptor(Volume volume, Path directory, long id) {
-        Descriptor descriptor;
-        try {
-            descriptor = Descriptor.read(Descriptor.pathIn(directory, id));
-        } catch (OzoneException e) {
-            volume.requireReadable();
-            descriptor = Descriptor.read(Descriptor.pathIn(directory, id));
-        }
-        if (descriptor.containerId() != id) {
-            throw ErrorCode.CORRUPT.failure("%s is of container %d", directory, descriptor.containerId());
-        }
-        return descriptor;
-    }
-
-    /**
-     * What is wrong with the files of a replica, without a look at its data; empty = nothing.
-     *
-     * @throws OzoneException CORRUPT when its descriptor can't be used, IO_ERROR when the volume can't be read now
-     */
-    static Optional<String> inspect(Container container) {
-        readDescriptor(container.volume(), container.directory(), container.id());
-        return findFlaw(container);
-    }
-
-    /**
-     * Checks that the data file and the rows belong together. An open replica's file may be shorter: its pipeline's log
-     * has the rest.
-     */
-    static Optional<String> findFlaw(Container container) {
-        long end = container.isOpen() ? 0 : container.stats().getEnd();
-        try {
-            long length = container.data().size();
-            if (length > 0
-                    && container
-                            .volume()
-                            .store()
-                            .get(VolumeTables.STATS, container.id())
-                            .isEmpty()) {
-                return Optional.of("container.db has lost the rows of its data");
-            }
-            return length >= end
-                    ? Optional.empty()
-                    : Optional.of("its data file has " + length + " of " + end + " bytes");
-        } catch (NoSuchFileException e) {
-            return Optional.of("its data file is missing");
-        } catch (IOException e) {
-            return Optional.of("its data file can't be read: " + e);
+            return files.openWithoutDescriptor(id, "", volume, directory);
         }
     }
 }

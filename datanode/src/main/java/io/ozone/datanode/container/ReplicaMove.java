@@ -62,7 +62,7 @@ public final class ReplicaMove implements AutoCloseable {
                 old.requirePresent();
                 catchUp(moved);
                 containers.received(old.id(), moved);
-                old.markDeleted();
+                old.markGone();
             }
         } catch (RuntimeException e) {
             giveUp(moved, e);
@@ -74,7 +74,7 @@ public final class ReplicaMove implements AutoCloseable {
     private boolean mayHaveLostRows() {
         try {
             recount();
-            return old.isOffline() || old.rowLosses() != firstRowLosses;
+            return old.state().isOffline() || old.rowLosses() != firstRowLosses;
         } catch (OzoneException e) {
             LOG.warn("The rows of container {} can't be counted: {}", old.id(), e.getMessage());
             return true;
@@ -83,7 +83,7 @@ public final class ReplicaMove implements AutoCloseable {
 
     private void giveUp(Container moved, RuntimeException reason) {
         try {
-            if (!old.isDeleted() && (old.isDamaged() || mayHaveLostRows())) {
+            if (!old.isGone() && (old.isUnhealthy() || mayHaveLostRows())) {
                 // It may have the last intact copy of a block.
                 containers.keepUnused(moved, reason);
             } else {
@@ -101,19 +101,20 @@ public final class ReplicaMove implements AutoCloseable {
             List<Long> deleted = new ArrayList<>();
             for (CommittedBlocks blocks = new CommittedBlocks(moved, 0); blocks.hasNext(); ) {
                 long localId = blocks.next().localId();
-                if (old.row(localId).isEmpty() && DeletedBlocks.contains(old, localId)) {
+                if (old.row(localId).isEmpty() && old.deletedBlocks().contains(localId)) {
                     deleted.add(localId);
                 }
             }
             moved.stats().getLostBlocksList().stream()
-                    .filter(localId -> DeletedBlocks.contains(old, localId))
+                    .filter(localId -> old.deletedBlocks().contains(localId))
                     .forEach(deleted::add);
             BlockChanges.delete(moved, new BlockDeletion(deleted, transaction, 0), "", 0, null);
             moved.volume().store().flush();
         }
-        if (moved.isDamaged()
-                || ContentChecksum.ofAll(moved) != ContentChecksum.of(old.stats())
-                || !moved.knowsLostBlocksOf(old)) {
+        if (moved.isUnhealthy()
+                || ContentChecksum.ofRows(moved.volume(), moved.id()).getDataChecksum()
+                        != ContentChecksum.of(old.stats())
+                || !Duplicates.knowsLostBlocks(moved, old)) {
             throw ErrorCode.INVALID_STATE.failure(
                     "Container %d has got or lost blocks while it was moved, or a disk has failed", old.id());
         }

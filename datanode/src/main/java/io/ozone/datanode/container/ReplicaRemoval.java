@@ -58,7 +58,7 @@ final class ReplicaRemoval {
      */
     Optional<Path> withdraw(Container replica) {
         synchronized (replica) {
-            Optional<Path> leftover = replica.isOffline()
+            Optional<Path> leftover = replica.state().isOffline()
                     ? Optional.empty()
                     : Optional.of(replica.volume().deletedContainers().resolve(replica.id() + "-" + clock.nanos()));
             try {
@@ -70,7 +70,7 @@ final class ReplicaRemoval {
                 failures.merge(replica.volume(), new Failures(now, now), Failures::then);
                 throw notDeleted(replica, e);
             }
-            replica.markDeleted();
+            replica.markGone();
             withdrawn.add(replica);
             return leftover;
         }
@@ -146,7 +146,7 @@ final class ReplicaRemoval {
             for (Path directory : directories.toList()) {
                 long id = Long.parseLong(directory.getFileName().toString().split("-", 2)[0]);
                 // There may be another replica of it by now, with rows of its own.
-                if (Files.notExists(Containers.directory(volume, id))) {
+                if (Files.notExists(ReplicaFiles.directory(volume, id))) {
                     dropRows(volume, id);
                 }
                 deleteFiles(directory);

@@ -8,6 +8,8 @@ import io.ozone.kv.Cursor;
 import io.ozone.wire.Block;
 import io.ozone.wire.datanode.BlockRow;
 import io.ozone.wire.datanode.ChunkRow;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -230,6 +232,16 @@ public final class SegmentRows {
             }
         }
         return ids;
+    }
+
+    static Set<Long> withLaterSegments(Container container, List<Long> localIds) {
+        Set<Long> all = new LinkedHashSet<>();
+        for (long localId : localIds) {
+            if (all.add(localId)) {
+                all.addAll(laterIds(container, localId));
+            }
+        }
+        return all;
     }
 
     @Override

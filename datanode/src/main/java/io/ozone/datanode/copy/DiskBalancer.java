@@ -5,11 +5,11 @@ import io.ozone.common.lane.SharedBuffer;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.container.ReplicaMove;
+import io.ozone.datanode.container.ReplicaState;
 import io.ozone.datanode.volume.DiskPace;
 import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.Volumes;
 import io.ozone.server.PeriodicTasks;
-import io.ozone.wire.ContainerState;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -76,7 +76,7 @@ public final class DiskBalancer implements PeriodicTasks.Task {
         }
         Volume target = Collections.min(shares.keySet(), Comparator.comparing(shares::get));
         Optional<Container> next = containers.all().stream()
-                .filter(container -> container.state() == ContainerState.CONTAINER_CLOSED
+                .filter(container -> container.state() == ReplicaState.CLOSED
                         && !container.isExported()
                         && !tried.contains(container.id()))
                 .filter(container -> shares.getOrDefault(container.volume(), 0.0) > mean && evensOut(container, target))

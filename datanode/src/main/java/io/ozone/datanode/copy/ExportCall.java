@@ -7,10 +7,10 @@ import io.ozone.common.lane.SharedBuffer;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
+import io.ozone.datanode.container.ReplicaState;
 import io.ozone.datanode.volume.DiskPace;
 import io.ozone.datanode.volume.DiskPaces;
 import io.ozone.server.lane.CallData;
-import io.ozone.wire.ContainerState;
 import io.ozone.wire.datanode.ExportReply;
 import io.ozone.wire.datanode.ExportRequest;
 import io.ozone.wire.datanode.ExportedReplica;
@@ -78,12 +78,12 @@ final class ExportCall {
     }
 
     private static ExportedReplica describe(Container container, ExportRequest request, String selfUuid) {
-        if (container.isDamaged() && !request.getOneBlock()) {
+        if (container.isUnhealthy() && !request.getOneBlock()) {
             throw ErrorCode.CONTAINER_UNHEALTHY.failure("Container %d is damaged here", container.id());
         }
-        if (container.state() != ContainerState.CONTAINER_CLOSED
-                && container.state() != ContainerState.CONTAINER_QUASI_CLOSED
-                && !container.isDamaged()) {
+        if (container.state() != ReplicaState.CLOSED
+                && container.state() != ReplicaState.QUASI_CLOSED
+                && !container.isUnhealthy()) {
             throw ErrorCode.INVALID_STATE.failure(
                     "Container %d is %s; only a closed one can be copied", container.id(), container.state());
         }

@@ -9,7 +9,6 @@ import io.ozone.datanode.container.CommittedBlocks;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.container.ContentChecksum;
-import io.ozone.datanode.container.DeletedBlocks;
 import io.ozone.datanode.volume.DiskPaces;
 import io.ozone.wire.datanode.ContainerStats;
 import io.ozone.wire.datanode.DatanodeCopiesGrpc;
@@ -57,7 +56,7 @@ public final class ExportService extends DatanodeCopiesGrpc.DatanodeCopiesImplBa
     }
 
     private ListBlocksReply list(Container container, ListBlocksRequest request) {
-        if (!request.getAll() && container.isDamaged() && container.replicaIndex() > 0) {
+        if (!request.getAll() && container.isUnhealthy() && container.replicaIndex() > 0) {
             // A repair would leave out the blocks that it has lost.
             throw ErrorCode.CONTAINER_UNHEALTHY.failure("Container %d is damaged here", container.id());
         }
@@ -84,7 +83,7 @@ public final class ExportService extends DatanodeCopiesGrpc.DatanodeCopiesImplBa
         }
         if (request.getAll()) {
             // After the rows, so that a block that is deleted meanwhile is in one of the two.
-            for (long localId : DeletedBlocks.list(container, request.getFromLocalId(), BLOCKS_IN_REPLY + 1)) {
+            for (long localId : container.deletedBlocks().list(request.getFromLocalId(), BLOCKS_IN_REPLY + 1)) {
                 listed.putIfAbsent(
                         localId,
                         ListedBlock.newBuilder()
@@ -105,7 +104,7 @@ public final class ExportService extends DatanodeCopiesGrpc.DatanodeCopiesImplBa
                 .setDeletedTransaction(stats.getDeletedTransaction())
                 .setDataChecksum(stats.getDataChecksum())
                 .setBcsid(stats.getBcsid())
-                .setState(container.state())
+                .setState(container.state().reported())
                 .setLeaving(container.isLeaving())
                 .addAllBlocks(listed.values().stream().limit(BLOCKS_IN_REPLY).toList())
                 .setTruncated(listed.size() > BLOCKS_IN_REPLY)

@@ -2,7 +2,6 @@ package io.ozone.datanode.copy;
 
 import io.ozone.datanode.container.CommittedBlocks;
 import io.ozone.datanode.container.Container;
-import io.ozone.datanode.container.DeletedBlocks;
 import io.ozone.wire.datanode.ChunkRow;
 import io.ozone.wire.datanode.ExportReply;
 import io.ozone.wire.datanode.ExportedBlock;
@@ -64,7 +63,7 @@ final class ReplicaPages {
             }
         }
         if (reply.getBlocksCount() == 0 && lastLocalId == Long.MAX_VALUE) {
-            for (long localId : DeletedBlocks.list(container, nextDeleted, PAGE_IDS)) {
+            for (long localId : container.deletedBlocks().list(nextDeleted, PAGE_IDS)) {
                 reply.addDeletedBlocks(localId);
                 nextDeleted = localId + 1;
             }

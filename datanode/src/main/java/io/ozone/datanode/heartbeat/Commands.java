@@ -6,7 +6,7 @@ import io.ozone.common.rpc.Rpc;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.container.Provenance;
-import io.ozone.datanode.container.ReplicaEvent;
+import io.ozone.datanode.container.ReplicaState;
 import io.ozone.datanode.copy.ContainerCopies;
 import io.ozone.datanode.pipeline.Pipelines;
 import io.ozone.datanode.reconcile.Reconciler;
@@ -177,7 +177,7 @@ public final class Commands implements AutoCloseable {
         Optional<Container> found = containers.find(id);
         if (found.isPresent()) {
             Container container = found.get();
-            if (container.isDamaged()
+            if (container.isUnhealthy()
                     && pipelines.contains(command.getPipelineId())
                     && pipelines.leads(command.getPipelineId())
                     && closedWhileDamaged.add(id)) {
@@ -196,9 +196,9 @@ public final class Commands implements AutoCloseable {
                 pipelines.remove(container.pipelineId());
             }
             if (command.getForce()) {
-                container.change(ReplicaEvent.FORCE_CLOSE);
+                container.change(ReplicaState.Event.CLOSE);
             } else {
-                container.change(ReplicaEvent.QUASI_CLOSE, Provenance.WITHOUT_LOG);
+                container.change(ReplicaState.Event.QUASI_CLOSE, Provenance.WITHOUT_LOG);
             }
         }
         // Report the replica even when nothing changed: SCM sends the command because it does not know the

@@ -5,8 +5,9 @@ import com.google.common.collect.ListMultimap;
 import io.ozone.datanode.container.BlockChanges;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
+import io.ozone.datanode.container.DamagedFile;
 import io.ozone.datanode.container.Provenance;
-import io.ozone.datanode.container.ReplicaEvent;
+import io.ozone.datanode.container.ReplicaState;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.datanode.WriteChunk;
 import java.io.IOException;
@@ -70,7 +71,7 @@ final class DamagedChunks {
 
     /** Returns false for a chunk without checksums, which must get no row: the row would pass off zeros as data. */
     boolean add(Container container, WriteChunk chunk) {
-        container.noticeDamagedChunk();
+        container.data().noticeDamagedChunk();
         if (hasChecksums(chunk)) {
             byContainer.put(container.id(), chunk);
             return true;
@@ -109,7 +110,7 @@ final class DamagedChunks {
         for (WriteChunk damaged : List.copyOf(byContainer.get(container.id()))) {
             Optional<ByteBuffer> bytes = repeats(chunk, damaged) ? read(container, chunk) : Optional.empty();
             if (bytes.isPresent()) {
-                container.write(damaged.getExtent().getPosition(), bytes.get());
+                container.writes().write(damaged.getExtent().getPosition(), bytes.get());
                 byContainer.remove(container.id(), damaged);
             }
         }
@@ -131,7 +132,7 @@ final class DamagedChunks {
      * that has it intact.
      */
     void resolve(Container container, long logTerm, long logIndex) {
-        if (!byContainer.containsKey(container.id()) || container.isOffline()) {
+        if (!byContainer.containsKey(container.id()) || container.state().isOffline()) {
             return;
         }
         List<WriteChunk> inBlocks = byContainer.get(container.id()).stream()
@@ -148,15 +149,15 @@ final class DamagedChunks {
         if (!leftOut.isEmpty()) {
             snapshot.skipped(container.id());
             // The state comes first: after a crash, an open replica would not know that it lacks blocks.
-            container.change(ReplicaEvent.QUASI_CLOSE, new Provenance("", true, logTerm, logIndex));
-            if (!container.isAway()) {
+            container.change(ReplicaState.Event.QUASI_CLOSE, new Provenance("", true, logTerm, logIndex));
+            if (!container.state().mayReopen()) {
                 leftOut.forEach(block -> BlockChanges.leaveOut(container, block.getLocalId(), doubtful.get(block)));
                 container.volume().store().flush();
             }
             containers.changed(container.id());
         }
-        if (!container.isDamaged()) {
-            container.restoreLength();
+        if (!container.isUnhealthy()) {
+            DamagedFile.restoreLength(container);
         }
         byContainer.removeAll(container.id());
     }

@@ -34,7 +34,7 @@ public final class Detachment {
     }
 
     private boolean isDoneWith(String pipeline, Container container) {
-        if (!container.isDamaged()) {
+        if (!container.isUnhealthy()) {
             return hasSaved(pipeline, container, pipelines.appliedIndex(pipeline));
         }
         // It may lack acknowledged entries that are not applied yet. When Raft stops, also during this check, the log

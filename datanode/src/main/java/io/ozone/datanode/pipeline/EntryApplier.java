@@ -6,19 +6,19 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.datanode.container.BlockChanges;
 import io.ozone.datanode.container.BlockDeletion;
+import io.ozone.datanode.container.ChunkChanges;
 import io.ozone.datanode.container.ChunkResult;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.container.Fences;
 import io.ozone.datanode.container.Provenance;
-import io.ozone.datanode.container.ReplicaEvent;
+import io.ozone.datanode.container.ReplicaState;
 import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.VolumeTables;
 import io.ozone.datanode.volume.Volumes;
 import io.ozone.kv.Store;
 import io.ozone.raft.ReplyMessage;
 import io.ozone.wire.BlockId;
-import io.ozone.wire.ContainerState;
 import io.ozone.wire.datanode.AppliedIndex;
 import io.ozone.wire.datanode.CloseContainerEntry;
 import io.ozone.wire.datanode.ContainerStats;
@@ -157,7 +157,7 @@ final class EntryApplier {
         if (!container.isOpen()) {
             chunks.forEach(chunk -> skip(container, chunk, at.getIndex()));
         }
-        if (container.isDamaged()) {
+        if (container.isUnhealthy()) {
             if (replayed) {
                 return Message.EMPTY;
             }
@@ -176,7 +176,7 @@ final class EntryApplier {
         }
         // Read first, because an entry that fails is applied again.
         boolean fenced = Fences.stop(container, last.getBlock().getLocalId());
-        List<ChunkResult> results = BlockChanges.addChunks(container, chunks, pipelineId, at.getIndex(), applied);
+        List<ChunkResult> results = ChunkChanges.addChunks(container, chunks, pipelineId, at.getIndex(), applied);
         return new ReplyMessage(IntStream.range(0, chunks.size())
                 .mapToObj(i -> acknowledge(chunks.get(i), results.get(i), fenced))
                 .toList());
@@ -185,7 +185,7 @@ final class EntryApplier {
     private void writeData(Container container, List<WriteChunk> chunks) throws IOException {
         ByteString data = ByteString.copyFrom(Lists.transform(chunks, WriteChunk::getData));
         if (!data.isEmpty()) {
-            container.write(chunks.get(0).getExtent().getPosition(), data.asReadOnlyByteBuffer());
+            container.writes().write(chunks.get(0).getExtent().getPosition(), data.asReadOnlyByteBuffer());
         }
         for (WriteChunk chunk : chunks) {
             damagedChunks.repairFrom(container, chunk);
@@ -242,20 +242,19 @@ final class EntryApplier {
      * For a chunk whose replica is not open: keeps the log, unless the rows prove that the replica does not need it.
      */
     void skip(Container container, WriteChunk chunk, long index) {
-        if (!chunk.getEndOfBlock() || container.isAway()) {
+        if (!chunk.getEndOfBlock() || container.state().mayReopen()) {
             // Only the last chunk makes a block. The log waits for a replica that is away in any case.
             return;
         }
         Provenance from = container.provenance();
-        boolean afterClose =
-                container.state() == ContainerState.CONTAINER_CLOSED && from.logIndex() > 0 && index > from.logIndex();
+        boolean afterClose = container.state() == ReplicaState.CLOSED && from.logIndex() > 0 && index > from.logIndex();
         if (!afterClose && !closed.contains(container.id()) && !provesBlock(container, chunk, index)) {
             snapshot.skipped(container.id());
         }
     }
 
     private boolean provesBlock(Container container, WriteChunk chunk, long index) {
-        if (container.isOffline()) {
+        if (container.state().isOffline()) {
             return false;
         }
         try {
@@ -297,8 +296,9 @@ final class EntryApplier {
         synchronized (container) {
             // A replica whose entries are skipped may lack blocks, and so may one that was salvaged since.
             return dropped || container.provenance().incomplete()
-                    ? container.change(ReplicaEvent.QUASI_CLOSE, Provenance.WITHOUT_LOG)
-                    : container.change(ReplicaEvent.CLOSE, new Provenance("", false, at.getTerm(), at.getIndex()));
+                    ? container.change(ReplicaState.Event.QUASI_CLOSE, Provenance.WITHOUT_LOG)
+                    : container.change(
+                            ReplicaState.Event.CLOSE, new Provenance("", false, at.getTerm(), at.getIndex()));
         }
     }
 
@@ -330,7 +330,7 @@ final class EntryApplier {
     }
 
     private boolean delete(Container container, DeleteBlocksEntry entry, AppliedIndex at) {
-        if (container.isOffline() || container.isAway()) {
+        if (container.state().isOffline() || container.state().mayReopen()) {
             // The volume would record this entry as applied, and skip the chunks before it when it works again.
             return false;
         }

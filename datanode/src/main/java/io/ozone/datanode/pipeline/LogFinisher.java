@@ -1,27 +1,25 @@
 package io.ozone.datanode.pipeline;
 
-import com.google.common.base.Throwables;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.raftlog.LogFile;
+import io.ozone.common.raftlog.LogFileName;
+import io.ozone.common.raftlog.RaftLogFiles;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.container.DataFile;
 import io.ozone.datanode.container.Provenance;
-import io.ozone.datanode.container.ReplicaEvent;
+import io.ozone.datanode.container.ReplicaState;
 import io.ozone.datanode.volume.FileHandles;
 import io.ozone.datanode.volume.Volumes;
 import io.ozone.kv.Store;
 import io.ozone.wire.datanode.AppliedIndex;
 import io.ozone.wire.datanode.LogEntry;
 import io.ozone.wire.datanode.WriteChunk;
-import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.ClosedChannelException;
-import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -29,17 +27,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.server.raftlog.segmented.LogSegment;
-import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 import org.apache.ratis.server.storage.RaftStorage;
-import org.apache.ratis.util.SizeInBytes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,9 +43,6 @@ import org.slf4j.LoggerFactory;
  */
 final class LogFinisher {
     private static final Logger LOG = LoggerFactory.getLogger(LogFinisher.class);
-    /** The name of a closed file of the log ends with its last entry. */
-    private static final Pattern CLOSED_SEGMENT = Pattern.compile("log_\\d+-(\\d+)");
-
     /** A bad sector must not keep the replicas open for ever. */
     private static final Duration LASTING_ERROR = Duration.ofMinutes(5);
 
@@ -125,26 +112,34 @@ final class LogFinisher {
         quasiClose(complete);
 
         if (volumes.areSomeAway() && containers.lacksReplica(state.pipelineId())
-                || snapshot.replicas()
-                        .anyMatch(replica -> replica.awaitsLog()
-                                || (replica.isOffline() && snapshot.skipped().contains(replica.id()))
-                                || (replica.awaitsDescriptor() && written.contains(replica.id())))) {
+                || snapshot.replicas().anyMatch(this::mayTakeLogLater)) {
             // These replicas are finished, and may be changed or deleted before the log is applied to the others.
             snapshot.containers().stream()
                     .filter(id ->
-                            complete && !isDamaged(id) && !snapshot.skipped().contains(id))
+                            complete && !isUnhealthy(id) && !snapshot.skipped().contains(id))
                     .forEach(snapshot::drop);
             return Outcome.AWAITS_DISK;
         }
         boolean skipped = !snapshot.skipped().isEmpty()
-                || written.stream().anyMatch(this::isDamaged)
+                || written.stream().anyMatch(this::isUnhealthy)
                 || containers.duplicates().stream()
                         .anyMatch(duplicate -> duplicate.isOpen() && written.contains(duplicate.id()));
         return complete && !skipped ? Outcome.APPLIED : Outcome.INCOMPLETE;
     }
 
-    private boolean isDamaged(long containerId) {
-        return containers.find(containerId).filter(Container::isDamaged).isPresent();
+    /** Whether a later start may be able to apply entries that the replica could not take now. */
+    private boolean mayTakeLogLater(Container replica) {
+        return switch (replica.state()) {
+            case AWAITING_LOG -> true;
+            case AWAITING_DISK, DISK_FAILED -> state.snapshot().skipped().contains(replica.id());
+            case DAMAGE_UNRECORDED, NO_DESCRIPTOR ->
+                written.contains(replica.id()) && Files.exists(replica.directory());
+            case OPEN, QUASI_CLOSED, CLOSED, DAMAGED -> false;
+        };
+    }
+
+    private boolean isUnhealthy(long containerId) {
+        return containers.find(containerId).filter(Container::isUnhealthy).isPresent();
     }
 
     private TermIndex lastApplied() {
@@ -167,7 +162,7 @@ final class LogFinisher {
     private void quasiClose(Container container, Provenance provenance, boolean again) {
         try {
             damagedChunks.resolve(container, provenance.logTerm(), provenance.logIndex());
-            if (container.change(ReplicaEvent.QUASI_CLOSE, provenance)) {
+            if (container.change(ReplicaState.Event.QUASI_CLOSE, provenance)) {
                 containers.changed(container.id());
             }
         } catch (OzoneException e) {
@@ -191,17 +186,16 @@ final class LogFinisher {
      */
     private long read(RaftStorage storage, long after, Visitor visitor) throws IOException {
         long reached = after;
-        for (LogSegmentPath segment : LogSegmentPath.getLogSegmentPaths(storage)) {
-            Matcher closed =
-                    CLOSED_SEGMENT.matcher(segment.getPath().getFileName().toString());
-            if (closed.matches() && Long.parseLong(closed.group(1)) <= reached) {
+        for (Path file : RaftLogFiles.of(storage.getStorageDir().getRoot().toPath())) {
+            if (LogFileName.of(file).last().orElse(Long.MAX_VALUE) <= reached) {
                 continue;
             }
-            for (LogEntryProto entry : entriesOf(segment)) {
-                if (entry.getIndex() <= reached) {
+            for (LogFile.Entry entry : entriesOf(file)) {
+                if (entry.index() <= reached) {
                     continue;
                 }
-                if (entry.getIndex() != reached + 1 || !visitor.visit(entry)) {
+                if (entry.index() != reached + 1
+                        || !visitor.visit(LogEntryProto.parseFrom(entry.bytes().asReadOnlyByteBuffer()))) {
                     return reached;
                 }
                 reached++;
@@ -210,48 +204,18 @@ final class LogFinisher {
         return reached;
     }
 
-    private List<LogEntryProto> entriesOf(LogSegmentPath segment) throws IOException {
-        long since = Objects.requireNonNullElse(unreadableNanos.remove(segment.getPath()), System.nanoTime());
-        return entriesOf(segment, () -> {
-            unreadableNanos.put(segment.getPath(), since);
+    /** The entries before the first damaged one. */
+    private List<LogFile.Entry> entriesOf(Path file) throws IOException {
+        long since = Objects.requireNonNullElse(unreadableNanos.remove(file), System.nanoTime());
+        LogFile content = LogFile.salvage(file, error -> {
+            LOG.warn("{} can't be read: {}", file, error.getMessage());
+            unreadableNanos.put(file, since);
             return System.nanoTime() - since > LASTING_ERROR.toNanos();
         });
-    }
-
-    /**
-     * The entries before the first damaged one. Ratis' own policy for that also hides files that it can't open.
-     *
-     * @param errorIsDamage asked after an I/O error
-     */
-    static List<LogEntryProto> entriesOf(LogSegmentPath segment, BooleanSupplier errorIsDamage) throws IOException {
-        List<LogEntryProto> entries = new ArrayList<>();
-        try {
-            LogSegment.readSegmentFile(
-                    segment.getPath().toFile(),
-                    segment.getStartEnd(),
-                    SizeInBytes.valueOf(2L * RaftTuning.MAX_ENTRY_BYTES),
-                    RaftServerConfigKeys.Log.CorruptionPolicy.EXCEPTION,
-                    null,
-                    entries::add);
-        } catch (FileNotFoundException | FileSystemException | ClosedChannelException | InterruptedIOException e) {
-            throw e;
-        } catch (IOException | IllegalStateException e) {
-            if (isIoError(e) && !errorIsDamage.getAsBoolean()) {
-                throw e;
-            }
-            // The second is how Ratis refuses a complete entry with the wrong index.
-            LOG.warn("{} is damaged after {} entries", segment.getPath(), entries.size(), e);
+        if (content.isDamaged()) {
+            LOG.warn("{} is damaged at entry {}: {}", file, content.nextEntry(), content.describeDamage());
         }
-        return entries;
-    }
-
-    /** The JDK reports EIO as a plain IOException, and Ratis reports some damage so. Only the origin tells which. */
-    private static boolean isIoError(Exception failure) {
-        Throwable cause = Throwables.getRootCause(failure);
-        return cause.getClass() == IOException.class
-                && Stream.of(cause.getStackTrace())
-                        .limit(1)
-                        .noneMatch(origin -> origin.getClassName().startsWith("org.apache.ratis."));
+        return content.entries();
     }
 
     private static LogEntry bodyOf(LogEntryProto entry) {
@@ -362,7 +326,7 @@ final class LogFinisher {
                     "Container {} can't be read or written. It is offline, and the next start applies its log again",
                     container.id(),
                     failure);
-            container.markAwaitingLog();
+            container.change(ReplicaState.Event.LOSE_LOG);
             containers.changed(container.id());
         }
     }
@@ -414,7 +378,7 @@ final class LogFinisher {
         try {
             Optional<ByteBuffer> bytes = damagedChunks.read(container, chunk);
             if (bytes.isPresent()) {
-                container.write(chunk.getExtent().getPosition(), bytes.get());
+                container.writes().write(chunk.getExtent().getPosition(), bytes.get());
                 damagedChunks.repairFrom(container, chunk);
             } else {
                 damagedChunks.addCommitted(container, chunk);

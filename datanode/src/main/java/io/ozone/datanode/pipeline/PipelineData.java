@@ -7,8 +7,8 @@ import io.ozone.common.lane.RawBytes;
 import io.ozone.common.lane.SharedBuffer;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.DataFile;
+import io.ozone.datanode.container.ReplicaState;
 import io.ozone.wire.ChecksumType;
-import io.ozone.wire.ContainerState;
 import io.ozone.wire.datanode.LogEntry;
 import io.ozone.wire.datanode.WriteChunk;
 import java.io.EOFException;
@@ -81,7 +81,7 @@ final class PipelineData implements StateMachine.DataApi {
             return CompletableFuture.completedFuture(null);
         }
         Container container = found.get();
-        if (container.isDamaged()) {
+        if (container.isUnhealthy()) {
             return CompletableFuture.failedFuture(
                     new IOException("container " + container.id() + " is damaged on this member"));
         }
@@ -92,9 +92,11 @@ final class PipelineData implements StateMachine.DataApi {
         if (gap != null) {
             return CompletableFuture.failedFuture(gap);
         }
-        container.reserveUpTo(
-                chunk.getExtent().getPosition() + chunk.getExtent().getLength());
+        container
+                .writes()
+                .reserveUpTo(chunk.getExtent().getPosition() + chunk.getExtent().getLength());
         return container
+                .writes()
                 .writeInOrder(chunk.getExtent().getPosition(), bytes.bytes())
                 .thenRun(() -> {
                     unsynced.add(container);
@@ -137,6 +139,7 @@ final class PipelineData implements StateMachine.DataApi {
         }
         return container
                 .get()
+                .writes()
                 .writesDone()
                 .thenApplyAsync(
                         done -> RaftBytes.of(readForFollower(container.get(), chunk, entry.getIndex())),
@@ -154,7 +157,7 @@ final class PipelineData implements StateMachine.DataApi {
             long id = chunk.getBlock().getContainerId();
             Container container = state.containerOf(id)
                     .orElseThrow(() -> ErrorCode.CONTAINER_NOT_FOUND.failure("container %d is deleted here", id));
-            container.writesDone().join();
+            container.writes().writesDone().join();
             SharedBuffer bytes =
                     SharedBuffer.allocate(Math.toIntExact(chunk.getExtent().getLength()));
             requireNoHole(container, chunk, entry.getIndex(), readWhole(container, chunk, bytes.bytes()));
@@ -193,7 +196,7 @@ final class PipelineData implements StateMachine.DataApi {
     private boolean mayBeFreed(Container container, WriteChunk chunk, long index) {
         synchronized (container) {
             // Before its entry is applied, a chunk has no row either.
-            return (index <= state.snapshot().index() || container.state() == ContainerState.CONTAINER_CLOSED)
+            return (index <= state.snapshot().index() || container.state() == ReplicaState.CLOSED)
                     && !container.hasOpenChunk(chunk)
                     && !container.hasCommittedChunk(chunk);
         }

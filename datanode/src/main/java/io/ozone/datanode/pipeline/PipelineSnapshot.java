@@ -57,7 +57,7 @@ final class PipelineSnapshot {
             return;
         }
         Container container = found.get();
-        if (!container.isDamaged() && !container.isWrittenBy(pipelineId)) {
+        if (!container.isUnhealthy() && !container.isWrittenBy(pipelineId)) {
             // A copy has taken the replica's place, and the log's extents mean nothing in its file.
             drop(containerId);
         } else if (container.isOpen()
@@ -172,7 +172,8 @@ final class PipelineSnapshot {
     }
 
     private void requireReplicas() throws IOException {
-        if (replicas.lacksReplica(pipelineId) || replicas().anyMatch(Container::isAway)) {
+        if (replicas.lacksReplica(pipelineId)
+                || replicas().anyMatch(replica -> replica.state().mayReopen())) {
             // The disk may come back as it was. Its open replicas would then look whole without the entries up to here.
             throw new IOException("a replica of the pipeline is missing or can't be read, or its disk is away");
         }
@@ -185,9 +186,9 @@ final class PipelineSnapshot {
         for (Container container : List.copyOf(unsynced)) {
             unsynced.remove(container);
             try {
-                if (!container.isDamaged()) {
+                if (!container.isUnhealthy()) {
                     container.data().sync();
-                } else if (!container.isAway() && !container.tryFlush() && !isDropped(container.id())) {
+                } else if (!container.state().mayReopen() && !container.tryFlush() && !isDropped(container.id())) {
                     skipped(container.id());
                 }
             } catch (IOException | RuntimeException e) {

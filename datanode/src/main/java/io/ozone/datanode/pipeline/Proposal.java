@@ -162,10 +162,12 @@ final class Proposal implements Message {
         term = atTerm;
         LogEntry.Builder admitted = draft.toBuilder().setLeadership(leadership);
         if (draft.hasWriteChunk()) {
-            long position = besideLog == null ? container.allocate(chunkLength) : container.allocateBlocks(chunkLength);
+            long position = besideLog == null
+                    ? container.writes().allocate(chunkLength)
+                    : container.writes().allocateBlocks(chunkLength);
             admitted.setWriteChunk(place(draft.getWriteChunk(), position, chunkLength));
         } else if (draft.hasWriteBlocks()) {
-            long position = container.allocate(chunkLength);
+            long position = container.writes().allocate(chunkLength);
             WriteBlocks.Builder placed = WriteBlocks.newBuilder();
             for (WriteChunk chunk : draft.getWriteBlocks().getChunksList()) {
                 placed.addChunks(place(chunk, position, chunk.getData().size()));

@@ -138,7 +138,7 @@ final class Merge {
                 .toList();
 
         if (having.stream().anyMatch(list -> list.entry().getDeleted())) {
-            if (own.isPresent() || !DeletedBlocks.isApplied(container, localId)) {
+            if (own.isPresent() || !BlockChanges.isDeleted(container, localId)) {
                 detach();
                 deleted.add(localId);
             }
@@ -150,7 +150,7 @@ final class Merge {
                         container.id(),
                         localId);
             }
-        } else if (contested || !DeletedBlocks.contains(container, localId)) {
+        } else if (contested || !container.deletedBlocks().contains(localId)) {
             List<ShardSource> holders = having.stream().map(BlockList::source).toList();
             Optional<BlockRow> row = Optional.empty();
             if (peers.suffice(holders)) {
@@ -166,7 +166,7 @@ final class Merge {
             if (row.isEmpty() && listing.stream().anyMatch(list -> list.entry().getLost())) {
                 detach();
                 complete &= BlockChanges.markLost(container, localId);
-            } else if (container.isDamaged() && !holders.isEmpty() && !peers.suffice(holders)) {
+            } else if (container.isUnhealthy() && !holders.isEmpty() && !peers.suffice(holders)) {
                 judgeRemains(localId, listing, all);
             }
         }
@@ -193,7 +193,7 @@ final class Merge {
         if (!detachment.detach(container)) {
             throw ErrorCode.NOT_READY.failure("not all members of its pipeline have applied the log yet");
         }
-        container.writesDone().join();
+        container.writes().writesDone().join();
         DamagedFile.reserveOldExtents(container);
         detached = true;
     }
@@ -206,7 +206,7 @@ final class Merge {
         } catch (OzoneException e) {
             throw new IOException(e.getMessage(), e);
         }
-        long position = container.allocate(length);
+        long position = container.writes().allocate(length);
         Extent extent =
                 Extent.newBuilder().setPosition(position).setLength(length).build();
         container.data().write(position, data);
@@ -236,7 +236,7 @@ final class Merge {
                     restored++;
                 } else {
                     unused.addAll(extents);
-                    complete &= DeletedBlocks.contains(container, localId) && !row.getContested();
+                    complete &= container.deletedBlocks().contains(localId) && !row.getContested();
                 }
             });
         }

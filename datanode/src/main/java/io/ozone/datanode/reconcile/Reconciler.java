@@ -91,7 +91,7 @@ public final class Reconciler implements AutoCloseable {
             return;
         }
         Container container = found.get();
-        if (container.isOffline()) {
+        if (container.state().isOffline()) {
             LOG.info("Container {} is not reconciled: its disk has failed, or its log is missing", container.id());
             return;
         }

@@ -6,17 +6,17 @@ import io.ozone.common.time.Clock;
 import io.ozone.datanode.container.BlockChanges;
 import io.ozone.datanode.container.ChunkRun;
 import io.ozone.datanode.container.Container;
-import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.container.DamagedFile;
 import io.ozone.datanode.container.DataFile;
 import io.ozone.datanode.container.Provenance;
-import io.ozone.datanode.container.ReplicaEvent;
+import io.ozone.datanode.container.ReplicaFiles;
+import io.ozone.datanode.container.ReplicaState;
+import io.ozone.datanode.container.RowCounts;
 import io.ozone.datanode.pipeline.Detachment;
 import io.ozone.datanode.scan.DiskReader;
 import io.ozone.datanode.scan.ReplicaScan;
 import io.ozone.datanode.volume.DiskPace;
 import io.ozone.wire.Checksum;
-import io.ozone.wire.ContainerState;
 import io.ozone.wire.datanode.ChunkRow;
 import io.ozone.wire.scm.ReconcileContainerCommand;
 import java.io.IOException;
@@ -72,21 +72,21 @@ final class Reconciliation {
     }
 
     void run() throws IOException {
-        DamagedFile.findFlaw(container).ifPresent(this::damage);
-        if (container.isDamaged()) {
+        ReplicaFiles.findFlaw(container).ifPresent(this::damage);
+        if (container.isUnhealthy()) {
             DamagedFile.prepare(container, !command.getMergeOnly() && peers.count() > 0);
         }
         boolean verified = !command.getMergeOnly() && repairChunks();
-        container.updateChecksum();
+        RowCounts.recount(container);
         Merge.Outcome outcome = merge();
         if (verified) {
-            container.restoreLength();
+            DamagedFile.restoreLength(container);
             container.scanned(clock.millis());
         }
-        if (container.state() == ContainerState.CONTAINER_QUASI_CLOSED) {
-            close(outcome == Merge.Outcome.LIKE_INTACT, ReplicaEvent.FORCE_CLOSE);
-        } else if (container.isDamaged() && verified) {
-            close(outcome != Merge.Outcome.INCOMPLETE, ReplicaEvent.MEND);
+        if (container.state() == ReplicaState.QUASI_CLOSED) {
+            close(outcome == Merge.Outcome.LIKE_INTACT, ReplicaState.Event.CLOSE);
+        } else if (container.isUnhealthy() && verified) {
+            close(outcome != Merge.Outcome.INCOMPLETE, ReplicaState.Event.REPAIR);
             if (outcome != Merge.Outcome.INCOMPLETE || peers.count() == 0) {
                 salvage();
             }
@@ -95,12 +95,12 @@ final class Reconciliation {
 
     /** No peer can give it more. A damaged replica is never copied, so its blocks would keep their few copies. */
     private void salvage() {
-        if (container.isDamaged()
+        if (container.isUnhealthy()
                 && container.replicaIndex() == 0
                 && command.getCode().getData() == 0
-                && Containers.inspect(container).isEmpty()) {
+                && ReplicaFiles.inspect(container).isEmpty()) {
             BlockChanges.forgetBcsid(container);
-            container.change(ReplicaEvent.SALVAGE, Provenance.WITHOUT_LOG);
+            container.change(ReplicaState.Event.SALVAGE, Provenance.WITHOUT_LOG);
         }
     }
 
@@ -117,7 +117,7 @@ final class Reconciliation {
     }
 
     private void damage(String reason) {
-        if (!container.isDamaged()) {
+        if (!container.isUnhealthy()) {
             container.volume().requireReadable();
             container.damage(reason);
             onDamage.run();
@@ -204,12 +204,12 @@ final class Reconciliation {
     }
 
     /** Makes the replica a closed one, unless something else is wrong with it. */
-    private void close(boolean complete, ReplicaEvent event) {
+    private void close(boolean complete, ReplicaState.Event event) {
         Optional<String> flaw = !complete
                 ? Optional.of("it may lack blocks of other replicas")
                 : container.stats().getBcsid() < command.getBcsid()
                         ? Optional.of("it lacks the container's last writes")
-                        : Containers.inspect(container);
+                        : ReplicaFiles.inspect(container);
         if (flaw.isPresent()) {
             LOG.warn("Container {} stays {}: {}", container.id(), container.state(), flaw.get());
         } else {

@@ -34,7 +34,7 @@ final class RemovalProof {
         // A block may have rotted on all survivors since their last scans. One intact copy shows that this is not so.
         // A damaged replica needs all: it may not know its index, and then its survivors have different shards.
         command.getSurvivorsList().stream()
-                .limit(command.getReadSurvivors() || container.isDamaged() ? Long.MAX_VALUE : 1)
+                .limit(command.getReadSurvivors() || container.isUnhealthy() ? Long.MAX_VALUE : 1)
                 .forEach(survivor -> new Peer(lanes, survivor, container.id()).verify(command.getReadSurvivors()));
         requireAllInSurvivors(container, command, lanes);
         container.requirePresent();
@@ -49,7 +49,7 @@ final class RemovalProof {
 
     /** A command for a damaged replica may arrive again after its new copy, and a repair may end during the proof. */
     static void requireStillDamaged(Container container, DeleteReplicaCommand command) {
-        if (command.getOnlyIfDamaged() && !container.isDamaged()) {
+        if (command.getOnlyIfDamaged() && !container.isUnhealthy()) {
             throw ErrorCode.INVALID_STATE.failure("it is not damaged any more");
         }
     }

@@ -53,7 +53,7 @@ public final class ReplicaRemover implements AutoCloseable {
         }
         if (!detachment.detach(container)) {
             LOG.debug("Container {} is kept until all members of its pipeline have its entries", id);
-        } else if (container.isOffline()) {
+        } else if (container.state().isOffline()) {
             // This only takes it off the list; nothing is erased.
             containers.delete(container);
         } else if (command.getSurvivorsCount() == 0) {

@@ -6,12 +6,13 @@ import io.ozone.common.time.Clock;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.container.FreeSpace;
+import io.ozone.datanode.container.ReplicaFiles;
+import io.ozone.datanode.container.ReplicaState;
 import io.ozone.datanode.volume.ClientDelay;
 import io.ozone.datanode.volume.DiskPace;
 import io.ozone.datanode.volume.Volume;
 import io.ozone.kv.Store;
 import io.ozone.server.DaemonThreads;
-import io.ozone.wire.ContainerState;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -163,13 +164,13 @@ public final class Scrubber implements AutoCloseable {
 
         private Stream<Container> own() {
             return containers.all().stream()
-                    .filter(container -> container.volume() == volume && !container.isDamaged());
+                    .filter(container -> container.volume() == volume && !container.isUnhealthy());
         }
 
         /** The closed replica to scan now: suspects first, then the one whose last scan is longest ago. */
         private Optional<Container> next() {
-            return own().filter(container -> container.state() == ContainerState.CONTAINER_CLOSED
-                            || container.state() == ContainerState.CONTAINER_QUASI_CLOSED)
+            return own().filter(container ->
+                            container.state() == ReplicaState.CLOSED || container.state() == ReplicaState.QUASI_CLOSED)
                     .filter(container -> isDue(lastLook(container), schedule.dataInterval)
                             || (suspects.contains(container.id()) && isDue(lastLook(container), schedule.gap)))
                     .min(Comparator.comparing((Container container) -> !suspects.contains(container.id()))
@@ -193,7 +194,7 @@ public final class Scrubber implements AutoCloseable {
 
         private void inspect(Container container) {
             try {
-                Optional<String> flaw = Containers.inspect(container);
+                Optional<String> flaw = ReplicaFiles.inspect(container);
                 if (flaw.isPresent()) {
                     condemn(container, flaw.get());
                 } else if (container.scannedMillis() > 0 && container.stats().getDataChecksum() == 0) {

@@ -151,10 +151,11 @@ final class ReadCall {
 
     /** Returns false after a failure. The segments are then sent one by one, up to the bad one. */
     private boolean sendJoined() {
-        Optional<SegmentRuns.Run> known = container.isDamaged() || container.hadDamagedChunk()
-                ? Optional.empty()
-                : SegmentRuns.find(container, block, segment)
-                        .filter(run -> run.last().start() < end);
+        Optional<SegmentRuns.Run> known =
+                container.isUnhealthy() || container.data().hadDamagedChunk()
+                        ? Optional.empty()
+                        : SegmentRuns.find(container, block, segment)
+                                .filter(run -> run.last().start() < end);
         return known.isPresent() ? sendKnown(known.get()) : sendFromRows();
     }
 
@@ -202,8 +203,8 @@ final class ReadCall {
     }
 
     private void send(ReadReply reply, long at, int length) throws IOException {
-        boolean verifies = container.isDamaged()
-                || (container.hadDamagedChunk() && reply.getChecksum().getType() != ChecksumType.CHECKSUM_NONE);
+        boolean verifies = container.isUnhealthy()
+                || (container.data().hadDamagedChunk() && reply.getChecksum().getType() != ChecksumType.CHECKSUM_NONE);
         if (length >= LEAST_FILE_BYTES
                 && CallData.takesFiles()
                 && !verifies

@@ -77,7 +77,7 @@ class BlockChangesTest {
                 .setBlock(BlockId.newBuilder().setContainerId(1).setLocalId(local))
                 .setOffset(offset)
                 .setExtent(Extent.newBuilder()
-                        .setPosition(container.allocate(data.size()))
+                        .setPosition(container.writes().allocate(data.size()))
                         .setLength(data.size()))
                 .setChecksum(Checksums.compute(ChecksumType.CHECKSUM_CRC32C, 1024, data.asReadOnlyByteBuffer()))
                 .setEndOfBlock(end)
@@ -85,7 +85,7 @@ class BlockChangesTest {
     }
 
     private long add(WriteChunk chunk) {
-        return BlockChanges.addChunk(
+        return ChunkChanges.addChunk(
                 container,
                 chunk,
                 PIPELINE,
@@ -164,7 +164,7 @@ class BlockChangesTest {
         assertThat(row(1).getChunksList()).hasSize(3);
         reopen();
         assertThat(row(1).getChunksList()).hasSize(3);
-        assertThat(container.allocate(1)).isGreaterThanOrEqualTo(11);
+        assertThat(container.writes().allocate(1)).isGreaterThanOrEqualTo(11);
     }
 
     @Test
@@ -244,8 +244,8 @@ class BlockChangesTest {
         assertThat(BlockChanges.restore(container, 3, missing))
                 .as("in an open container")
                 .isFalse();
-        container.write(0, java.nio.ByteBuffer.wrap(new byte[9]));
-        container.change(ReplicaEvent.CLOSE);
+        container.writes().write(0, java.nio.ByteBuffer.wrap(new byte[9]));
+        container.change(ReplicaState.Event.CLOSE);
         assertThat(BlockChanges.restore(container, 2, missing)).as("it is here").isFalse();
         delete(new BlockDeletion(List.of(2L), 11, 0));
         reopen();
@@ -257,7 +257,9 @@ class BlockChangesTest {
         reopen();
         assertThat(row(3)).isEqualTo(missing);
         assertThat(container.stats().getUsedBytes()).isEqualTo(9);
-        assertThat(container.report().getDataChecksum()).isEqualTo(ContentChecksum.ofAll(container));
+        assertThat(container.report().getDataChecksum())
+                .isEqualTo(ContentChecksum.ofRows(container.volume(), container.id())
+                        .getDataChecksum());
         containers.delete(containers.get(1));
         assertThat(BlockChanges.restore(container, 4, missing))
                 .as("in a deleted replica")
@@ -268,8 +270,8 @@ class BlockChangesTest {
     @Test
     void anUncommittedBlockThatACloseDropsIsNotRememberedAsDeleted() {
         add(chunk(1, 0, "one", false));
-        container.change(ReplicaEvent.QUASI_CLOSE);
-        assertThat(DeletedBlocks.list(container, 0, 10)).isEmpty();
+        container.change(ReplicaState.Event.QUASI_CLOSE);
+        assertThat(container.deletedBlocks().list(0, 10)).isEmpty();
     }
 
     /** The second writer gives the id up, and Ozone Manager has it deleted as unused. */
@@ -304,7 +306,7 @@ class BlockChangesTest {
     @Test
     void aClosedReplicaServesABlockThatItStoredUnderAnotherIndex() {
         long committed = add(chunk(1, 0, "one", true));
-        container.change(ReplicaEvent.FORCE_CLOSE);
+        container.change(ReplicaState.Event.CLOSE);
         assertThat(container
                         .block(
                                 BlockId.newBuilder()
@@ -320,11 +322,11 @@ class BlockChangesTest {
     void aReplicaWithFewerRowsThanItCountsIsDamaged() {
         add(chunk(1, 0, "one", true));
         add(chunk(2, 0, "two", true));
-        container.change(ReplicaEvent.CLOSE);
+        container.change(ReplicaState.Event.CLOSE);
         Batch batch = container.volume().store().batch();
         batch.delete(VolumeTables.BLOCKS, RowKey.of(1, 2));
         container.volume().store().write(batch);
-        container.updateChecksum();
+        RowCounts.recount(container);
         assertThat(container.report().getState()).isEqualTo(ContainerState.CONTAINER_UNHEALTHY);
         assertThat(container.report().getKeyCount()).isOne();
         assertThat(container.report().getBcsid()).isZero();
@@ -334,8 +336,8 @@ class BlockChangesTest {
     void aClosedContainerTakesNoChunks() {
         add(chunk(1, 0, "one", true));
         add(chunk(2, 0, "never ended", false));
-        assertThat(container.change(ReplicaEvent.CLOSE)).isTrue();
-        assertThat(container.change(ReplicaEvent.CLOSE)).isFalse();
+        assertThat(container.change(ReplicaState.Event.CLOSE)).isTrue();
+        assertThat(container.change(ReplicaState.Event.CLOSE)).isFalse();
         assertThat(container.stats().getUsedBytes()).isEqualTo(3);
         assertThat(toReclaim())
                 .singleElement()
@@ -347,17 +349,17 @@ class BlockChangesTest {
     @Test
     void aClosedContainerWhoseFileIsCutOffIsUnhealthy() throws Exception {
         WriteChunk chunk = chunk(1, 0, "one", true);
-        container.write(chunk.getExtent().getPosition(), java.nio.ByteBuffer.wrap(new byte[3]));
+        container.writes().write(chunk.getExtent().getPosition(), java.nio.ByteBuffer.wrap(new byte[3]));
         add(chunk);
-        container.change(ReplicaEvent.CLOSE);
+        container.change(ReplicaState.Event.CLOSE);
         reopen();
-        assertThat(container.state()).isEqualTo(ContainerState.CONTAINER_CLOSED);
+        assertThat(container.state()).isEqualTo(ReplicaState.CLOSED);
         try (var file =
                 java.nio.channels.FileChannel.open(container.data().path(), java.nio.file.StandardOpenOption.WRITE)) {
             file.truncate(2);
         }
         reopen();
-        assertThat(container.state()).isEqualTo(ContainerState.CONTAINER_UNHEALTHY);
+        assertThat(container.state().reported()).isEqualTo(ContainerState.CONTAINER_UNHEALTHY);
         assertThatThrownBy(() -> add(chunk(2, 0, "two", true))).satisfies(e -> is(e, ErrorCode.CONTAINER_UNHEALTHY));
         // A damaged replica serves the blocks that it has. It can't tell that others do not exist.
         assertThat(row(1).getLength()).isEqualTo(3);
@@ -368,13 +370,13 @@ class BlockChangesTest {
     @Test
     void aChunkThatCameTooLateDoesNotMakeAClosedContainerLookCutOff() throws Exception {
         WriteChunk chunk = chunk(1, 0, "one", true);
-        container.write(chunk.getExtent().getPosition(), java.nio.ByteBuffer.wrap(new byte[3]));
+        container.writes().write(chunk.getExtent().getPosition(), java.nio.ByteBuffer.wrap(new byte[3]));
         add(chunk);
         WriteChunk late = chunk(2, 0, "late", true);
-        container.change(ReplicaEvent.CLOSE);
+        container.change(ReplicaState.Event.CLOSE);
         assertThatThrownBy(() -> add(late)).satisfies(e -> is(e, ErrorCode.CONTAINER_NOT_OPEN));
         reopen();
-        assertThat(container.state()).isEqualTo(ContainerState.CONTAINER_CLOSED);
+        assertThat(container.state()).isEqualTo(ReplicaState.CLOSED);
         assertThat(row(1).getLength()).isEqualTo(3);
         assertThat(container.stats().getDeletedBytes()).isZero();
     }
@@ -407,7 +409,7 @@ class BlockChangesTest {
     @Test
     void aMergeAddsNoSegmentThatOverlapsCommittedBytes() {
         add(chunk(1, 0, "one", true));
-        container.change(ReplicaEvent.CLOSE);
+        container.change(ReplicaState.Event.CLOSE);
         BlockRow.Builder second = row(1).toBuilder();
 
         assertThat(BlockChanges.restore(
@@ -437,7 +439,7 @@ class BlockChangesTest {
 
         assertThatThrownBy(() -> containers.getOrCreate(2, PIPELINE, 0)).satisfies(e -> is(e, ErrorCode.CORRUPT));
 
-        assertThat(Descriptor.pathIn(Containers.directory(container.volume(), 2), 2))
+        assertThat(Descriptor.pathIn(ReplicaFiles.directory(container.volume(), 2), 2))
                 .doesNotExist();
         assertThat(volumes.working())
                 .as("disks that the next creation may choose")
@@ -447,8 +449,8 @@ class BlockChangesTest {
     @Test
     void aScanReportsAReplicaWithADamagedRow() throws IOException {
         add(chunk(1, 0, "one", true));
-        container.write(0, ByteString.copyFromUtf8("one").asReadOnlyByteBuffer());
-        container.change(ReplicaEvent.CLOSE);
+        container.writes().write(0, ByteString.copyFromUtf8("one").asReadOnlyByteBuffer());
+        container.change(ReplicaState.Event.CLOSE);
         DamagedRows.put(container.volume(), VolumeTables.BLOCKS, 1, 2);
         Duration day = Duration.ofDays(1);
         Scrubber.Schedule schedule = new Scrubber.Schedule(Duration.ofMillis(10), day, day, 0, 0, false);
@@ -457,7 +459,7 @@ class BlockChangesTest {
                 Scrubber.start(containers, volumes.working(), schedule, new ClientDelay(Clock.SYSTEM), Clock.SYSTEM)) {
             Awaitility.await().until(() -> scrubber.damaged() == 1);
         }
-        assertThat(container.isDamaged()).isTrue();
+        assertThat(container.isUnhealthy()).isTrue();
     }
 
     /** A chunk that is in memory passes for a client's retry when its entry is applied again, and is then freed. */

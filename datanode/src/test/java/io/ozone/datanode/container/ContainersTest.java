@@ -6,14 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ozone.common.time.Clock;
 import io.ozone.datanode.volume.SpaceGuard;
 import io.ozone.datanode.volume.Volumes;
+import io.ozone.wire.ContainerState;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -33,41 +34,57 @@ class ContainersTest {
                 new Random(1));
     }
 
-    /** A snapshot stops its pipeline when it finds a replica away. */
+    /** A snapshot stops its pipeline when it finds a replica that may reopen. */
     @Test
-    void aReplicaIsNotAwayWhileItsDamageIsBeingRecorded() throws Exception {
+    void aDamagedReplicaMayReopenOnlyUntilItsDamageIsRecorded() throws Exception {
         try (Volumes volumes = volumes()) {
             Containers containers = Containers.load(volumes, Clock.SYSTEM);
             Container container = containers.getOrCreate(1, "5c1a5a0e-93a7-4ac2-9c5e-111111111111", 0);
-            container.damage("a scan has found wrong bytes");
+            Path inTheWay = Files.createDirectories(container.directory().resolve("1.container.tmp/file"));
 
-            for (Callable<Boolean> question :
-                    List.<Callable<Boolean>>of(container::isAway, container::awaitsDescriptor)) {
-                FutureTask<Boolean> answer = new FutureTask<>(question);
-                Thread snapshot = new Thread(answer);
-                synchronized (container) {
-                    container.markUnrecorded();
-                    assertThat(question.call()).isTrue();
-                    snapshot.start();
-                    Awaitility.await().until(() -> answer.isDone() || snapshot.getState() == Thread.State.BLOCKED);
-                    container.scanned(5);
-                }
-                assertThat(answer.get()).isFalse();
-            }
+            container.damage("a scan has found wrong bytes");
+            assertThat(container.state()).isEqualTo(ReplicaState.DAMAGE_UNRECORDED);
+
+            Files.delete(inTheWay);
+            container.scanned(5);
+            assertThat(container.state()).isEqualTo(ReplicaState.DAMAGED);
+            assertThat(Descriptor.read(Descriptor.pathIn(container.directory(), 1))
+                            .state())
+                    .isEqualTo(ContainerState.CONTAINER_UNHEALTHY);
+
+            containers.delete(container);
+            assertThat(container.state().mayReopen()).isFalse();
             containers.close();
         }
     }
 
     @Test
-    void aDamagedReplicaIsNotAwayAfterItsDeletion() {
+    void aReplicaWhoseDiskHasFailedTakesNoEvent() {
         try (Volumes volumes = volumes()) {
             Containers containers = Containers.load(volumes, Clock.SYSTEM);
             Container container = containers.getOrCreate(1, "5c1a5a0e-93a7-4ac2-9c5e-111111111111", 0);
-            container.damage("a scan has found wrong bytes");
+
+            container.volume().fail("a test says so");
+
+            assertThat(ReplicaState.Event.values()).noneMatch(container::change);
+            assertThat(container.state()).isEqualTo(ReplicaState.AWAITING_DISK);
+            containers.close();
+        }
+    }
+
+    @Test
+    void aDeletedReplicaNeverCountsAgain() {
+        try (Volumes volumes = volumes()) {
+            Containers containers = Containers.load(volumes, Clock.SYSTEM);
+            Container container = containers.getOrCreate(1, "5c1a5a0e-93a7-4ac2-9c5e-111111111111", 0);
+            container.change(ReplicaState.Event.CLOSE);
+            container.setLeaving(true);
 
             containers.delete(container);
+            container.setLeaving(false);
 
-            assertThat(container.isAway()).isFalse();
+            assertThat(container.report().getLeaving()).isTrue();
+            assertThatThrownBy(container::requirePresent).hasMessageContaining("deleted or moved");
             containers.close();
         }
     }
@@ -78,7 +95,7 @@ class ContainersTest {
         try (Volumes volumes = volumes()) {
             Containers containers = Containers.load(volumes, Clock.SYSTEM);
             Container container = containers.getOrCreate(1, "5c1a5a0e-93a7-4ac2-9c5e-111111111111", 0);
-            container.write(0, ByteBuffer.allocate(1));
+            container.writes().write(0, ByteBuffer.allocate(1));
             FutureTask<Boolean> deletion = new FutureTask<>(() -> containers.delete(container), true);
             // The erasure waits for this reader of the file.
             OutputStream reader = new OutputStream() {

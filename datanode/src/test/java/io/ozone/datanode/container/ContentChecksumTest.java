@@ -44,20 +44,20 @@ class ContentChecksumTest {
                 Container container = containers.getOrCreate(replica, PIPELINE, 0);
                 Collections.shuffle(ids, random);
                 for (long id : ids) {
-                    container.allocate(random.nextInt(100));
+                    container.writes().allocate(random.nextInt(100));
                     write(container, id, new Random(id).nextInt(5));
                 }
-                container.change(ReplicaEvent.CLOSE);
+                container.change(ReplicaState.Event.CLOSE);
                 // One replica is scanned before the deletions, the other after a part of them.
                 Collections.shuffle(deleted, random);
                 int first = replica == 1 ? 0 : deleted.size() / 2;
                 deleted.subList(0, first).forEach(id -> delete(container, id));
-                assertThat(container.updateChecksum())
+                assertThat(RowCounts.recount(container))
                         .as("writes keep it up to date")
                         .isFalse();
                 deleted.subList(first, deleted.size()).forEach(id -> delete(container, id));
                 sums.add(container.report().getDataChecksum());
-                assertThat(container.updateChecksum())
+                assertThat(RowCounts.recount(container))
                         .as("deletions keep it up to date")
                         .isFalse();
             }
@@ -76,8 +76,8 @@ class ContentChecksumTest {
         try (Volumes volumes = volumes()) {
             Containers containers = Containers.load(volumes, Clock.SYSTEM);
             Container container = containers.getOrCreate(1, PIPELINE, 0);
-            container.change(ReplicaEvent.CLOSE);
-            container.updateChecksum();
+            container.change(ReplicaState.Event.CLOSE);
+            RowCounts.recount(container);
             assertThat(container.report().getDataChecksum()).isEqualTo(ContentChecksum.EMPTY);
             container.damage("a test says so");
             assertThat(container.report().getDataChecksum()).isZero();
@@ -100,7 +100,7 @@ class ContentChecksumTest {
         long offset = 0;
         for (int i = 0; i <= more; i++) {
             ByteString data = ByteString.copyFromUtf8("chunk " + i + " of block " + id);
-            BlockChanges.addChunk(
+            ChunkChanges.addChunk(
                     container,
                     WriteChunk.newBuilder()
                             .setBlock(BlockId.newBuilder()
@@ -108,7 +108,7 @@ class ContentChecksumTest {
                                     .setLocalId(id))
                             .setOffset(offset)
                             .setExtent(Extent.newBuilder()
-                                    .setPosition(container.allocate(data.size()))
+                                    .setPosition(container.writes().allocate(data.size()))
                                     .setLength(data.size()))
                             .setChecksum(
                                     Checksums.compute(ChecksumType.CHECKSUM_CRC32C, 8, data.asReadOnlyByteBuffer()))

@@ -17,6 +17,7 @@ import io.ozone.wire.ChecksumType;
 import io.ozone.wire.datanode.AppliedIndex;
 import io.ozone.wire.datanode.BlockRow;
 import io.ozone.wire.datanode.ChunkRow;
+import io.ozone.wire.datanode.ContainerStats;
 import io.ozone.wire.datanode.Extent;
 import io.ozone.wire.datanode.WriteChunk;
 import java.io.IOException;
@@ -27,6 +28,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,14 +59,14 @@ class DamagedFileTest {
 
     private void loseFile(ChecksumType type) throws IOException {
         writeChunk(type, true);
-        replica.change(ReplicaEvent.CLOSE);
+        replica.change(ReplicaState.Event.CLOSE);
         away = Files.move(replica.data().path(), directory.resolve("away"));
     }
 
     private void writeChunk(ChecksumType type, boolean endOfBlock) throws IOException {
         open();
-        replica.write(0, DATA.asReadOnlyByteBuffer());
-        BlockChanges.addChunk(
+        replica.writes().write(0, DATA.asReadOnlyByteBuffer());
+        ChunkChanges.addChunk(
                 replica,
                 WriteChunk.newBuilder()
                         .setBlock(BlockId.newBuilder().setContainerId(1).setLocalId(1))
@@ -115,10 +117,10 @@ class DamagedFileTest {
 
         Files.delete(obstacle);
         DamagedFile.prepare(replica, true);
-        replica.write(0, ByteBuffer.allocate(DATA.size()));
+        replica.writes().write(0, ByteBuffer.allocate(DATA.size()));
         restart();
 
-        assertThat(replica.isDamaged()).isTrue();
+        assertThat(replica.isUnhealthy()).isTrue();
     }
 
     @Test
@@ -139,7 +141,7 @@ class DamagedFileTest {
         loseRow();
         replica.volume().fail("it was slow");
 
-        assertThatThrownBy(replica::updateChecksum).hasMessageContaining("has failed");
+        assertThatThrownBy(() -> RowCounts.recount(replica)).hasMessageContaining("has failed");
 
         assertThat(replica.stats().getBlockCount()).isEqualTo(1);
     }
@@ -162,7 +164,7 @@ class DamagedFileTest {
     @Test
     void chunksOfAFullFileAreRepairedWithoutAWritableDescriptor() throws IOException {
         writeChunk(ChecksumType.CHECKSUM_CRC32C, true);
-        replica.change(ReplicaEvent.CLOSE);
+        replica.change(ReplicaState.Event.CLOSE);
         blockDescriptor();
         replica.damage("a bit has flipped");
 
@@ -174,7 +176,7 @@ class DamagedFileTest {
         writeChunk(ChecksumType.CHECKSUM_CRC32C, false);
         replica.damage("a write has failed");
         Extent extent = Extent.newBuilder()
-                .setPosition(replica.allocate(DATA.size()))
+                .setPosition(replica.writes().allocate(DATA.size()))
                 .setLength(DATA.size())
                 .build();
         BlockRow fetched = BlockRow.newBuilder()
@@ -183,10 +185,16 @@ class DamagedFileTest {
                 .build();
         assertThat(BlockChanges.restore(replica, 1, fetched)).isTrue();
 
-        replica.change(ReplicaEvent.MEND);
+        replica.change(ReplicaState.Event.REPAIR);
 
         assertThat(replica.row(1)).contains(fetched);
         assertThat(replica.stats().getUsedBytes()).isEqualTo(DATA.size());
+    }
+
+    private void changeStats(Consumer<ContainerStats.Builder> changer) {
+        RowChange change = replica.begin();
+        changer.accept(change.stats());
+        replica.commit(change);
     }
 
     private void loseRow() throws IOException {
@@ -207,13 +215,13 @@ class DamagedFileTest {
     void newBlocksStayOutOfSpaceThatIsStillToBeFreed() throws IOException {
         loseFile(ChecksumType.CHECKSUM_CRC32C);
         BlockChanges.delete(replica, new BlockDeletion(List.of(1L), 0, 0), PIPELINE, 0, null);
-        replica.commit(replica.volume().store().batch(), replica.stats().getDefaultInstanceForType());
+        changeStats(ContainerStats.Builder::clear);
         restart();
 
         DamagedFile.prepare(replica, true);
         DamagedFile.reserveOldExtents(replica);
 
-        assertThat(replica.allocate(1)).isGreaterThanOrEqualTo(DATA.size());
+        assertThat(replica.writes().allocate(1)).isGreaterThanOrEqualTo(DATA.size());
     }
 
     @Test
@@ -230,7 +238,7 @@ class DamagedFileTest {
         loseFile(ChecksumType.CHECKSUM_CRC32C);
         restart();
         DamagedFile.prepare(replica, true);
-        replica.write(0, ByteBuffer.allocate(DATA.size()));
+        replica.writes().write(0, ByteBuffer.allocate(DATA.size()));
         Files.move(away, replica.data().path(), StandardCopyOption.REPLACE_EXISTING);
 
         DamagedFile.prepare(replica, true);
@@ -241,9 +249,7 @@ class DamagedFileTest {
     @Test
     void aNewFileNeedsRoom() throws IOException {
         loseFile(ChecksumType.CHECKSUM_CRC32C);
-        replica.commit(
-                replica.volume().store().batch(),
-                replica.stats().toBuilder().setUsedBytes(1L << 60).build());
+        changeStats(stats -> stats.setUsedBytes(1L << 60));
         restart();
 
         assertThatThrownBy(() -> DamagedFile.prepare(replica, true)).hasMessageContaining("add space");
@@ -253,12 +259,12 @@ class DamagedFileTest {
     @Test
     void newBlocksStayOutOfOldExtentsWhenTheStatisticsAreLost() throws IOException {
         loseFile(ChecksumType.CHECKSUM_CRC32C);
-        replica.commit(replica.volume().store().batch(), replica.stats().getDefaultInstanceForType());
+        changeStats(ContainerStats.Builder::clear);
         restart();
 
         DamagedFile.prepare(replica, true);
         DamagedFile.reserveOldExtents(replica);
 
-        assertThat(replica.allocate(1)).isEqualTo(DATA.size());
+        assertThat(replica.writes().allocate(1)).isEqualTo(DATA.size());
     }
 }

@@ -44,7 +44,7 @@ class DeletionGuardsTest {
         containers.deleteEmpty(containers.get(1));
         assertThat(replica.directory()).exists();
 
-        replica.change(ReplicaEvent.CLOSE);
+        replica.change(ReplicaState.Event.CLOSE);
         containers.deleteEmpty(containers.get(1));
         assertThat(replica.directory()).doesNotExist();
     }
@@ -53,7 +53,7 @@ class DeletionGuardsTest {
     void aReplicaThatKnowsOfALostBlockIsNotEmpty() {
         open("a");
         Container replica = containers.getOrCreate(1, PIPELINE, 2);
-        replica.change(ReplicaEvent.CLOSE);
+        replica.change(ReplicaState.Event.CLOSE);
         BlockChanges.markLost(replica, 7);
 
         containers.deleteEmpty(containers.get(1));
@@ -113,7 +113,7 @@ class DeletionGuardsTest {
     @Test
     void aDuplicateStaysWhileTheReplicaInUseIsBeingErased() throws IOException {
         openTwoReplicas("same", "same");
-        used.markDeleted();
+        used.markGone();
 
         assertThatDuplicateStays();
     }
@@ -136,17 +136,17 @@ class DeletionGuardsTest {
     private void writeReplica(String disk, ByteString block) throws IOException {
         open(disk);
         Container replica = containers.getOrCreate(1, PIPELINE, 0);
-        long position = replica.allocate(block.size());
-        replica.write(position, block.asReadOnlyByteBuffer());
+        long position = replica.writes().allocate(block.size());
+        replica.writes().write(position, block.asReadOnlyByteBuffer());
         WriteChunk chunk = WriteChunk.newBuilder()
                 .setBlock(BlockId.newBuilder().setContainerId(1).setLocalId(1))
                 .setExtent(Extent.newBuilder().setPosition(position).setLength(block.size()))
                 .setChecksum(Checksums.compute(ChecksumType.CHECKSUM_CRC32C, 1_024, block.asReadOnlyByteBuffer()))
                 .setEndOfBlock(true)
                 .build();
-        BlockChanges.addChunk(
+        ChunkChanges.addChunk(
                 replica, chunk, PIPELINE, AppliedIndex.newBuilder().setIndex(1).build());
-        replica.change(ReplicaEvent.CLOSE);
+        replica.change(ReplicaState.Event.CLOSE);
         close();
     }
 

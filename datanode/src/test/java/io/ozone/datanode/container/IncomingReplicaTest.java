@@ -144,7 +144,7 @@ class IncomingReplicaTest {
     void aCopyArrivesWhereAKillLeftAnUnfinishedContainer() throws IOException {
         try (Volumes volumes = open()) {
             // What Containers.create has made before it writes the descriptor.
-            Path left = Containers.directory(volumes.working().get(0), 1);
+            Path left = ReplicaFiles.directory(volumes.working().get(0), 1);
             Files.createDirectories(left);
             Files.createFile(DataFile.pathIn(left, 1));
             Containers containers = Containers.load(volumes, Clock.SYSTEM);

@@ -126,7 +126,7 @@ class SyncedSegmentsTest {
         for (int number = 0; number < 255; number++) {
             write(1, number, number);
         }
-        container.write(5 * LENGTH, bytes(-1));
+        container.writes().write(5 * LENGTH, bytes(-1));
         write(1, 255, 255);
 
         assertThat(findRun(255)).isEmpty();
@@ -147,8 +147,8 @@ class SyncedSegmentsTest {
     }
 
     private long write(long block, int number, int content) throws IOException {
-        long position = container.allocate(LENGTH);
-        container.write(position, bytes(content));
+        long position = container.writes().allocate(LENGTH);
+        container.writes().write(position, bytes(content));
         WriteChunk chunk = WriteChunk.newBuilder()
                 .setBlock(BlockId.newBuilder().setContainerId(1).setLocalId(Segments.id(block, number)))
                 .setSegmentStart((long) number * LENGTH)
@@ -156,7 +156,7 @@ class SyncedSegmentsTest {
                 .setChecksum(Checksums.compute(ChecksumType.CHECKSUM_CRC32C, 16_384, bytes(content)))
                 .setEndOfBlock(true)
                 .build();
-        return BlockChanges.addChunk(
+        return ChunkChanges.addChunk(
                 container,
                 chunk,
                 PIPELINE,

@@ -10,13 +10,16 @@ import io.ozone.datanode.ManualClock;
 import io.ozone.datanode.background.DuplicateCleanup;
 import io.ozone.datanode.container.BlockChanges;
 import io.ozone.datanode.container.BlockDeletion;
+import io.ozone.datanode.container.ChunkChanges;
 import io.ozone.datanode.container.ChunkRun;
 import io.ozone.datanode.container.CommittedBlocks;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.container.IncomingReplica;
-import io.ozone.datanode.container.ReplicaEvent;
+import io.ozone.datanode.container.ReplicaFiles;
 import io.ozone.datanode.container.ReplicaMove;
+import io.ozone.datanode.container.ReplicaState;
+import io.ozone.datanode.container.RowCounts;
 import io.ozone.datanode.volume.ClientDelay;
 import io.ozone.datanode.volume.DiskPace;
 import io.ozone.datanode.volume.RowKey;
@@ -71,9 +74,9 @@ class ReplicaMoveTest {
                 .findAny()
                 .orElseThrow();
         for (int id = 1; id <= 3; id++) {
-            long position = old.allocate(DATA.size());
-            old.write(position, DATA.asReadOnlyByteBuffer());
-            BlockChanges.addChunk(
+            long position = old.writes().allocate(DATA.size());
+            old.writes().write(position, DATA.asReadOnlyByteBuffer());
+            ChunkChanges.addChunk(
                     old,
                     WriteChunk.newBuilder()
                             .setBlock(BlockId.newBuilder().setContainerId(1).setLocalId(id))
@@ -85,7 +88,7 @@ class ReplicaMoveTest {
                     PIPELINE,
                     AppliedIndex.newBuilder().setIndex(id).build());
         }
-        old.change(ReplicaEvent.CLOSE);
+        old.change(ReplicaState.Event.CLOSE);
     }
 
     private void open() {
@@ -136,7 +139,7 @@ class ReplicaMoveTest {
                     .isEqualTo(DATA.asReadOnlyByteBuffer());
         }
         assertThat(ids).containsExactly(blocks);
-        assertThat(found.state()).isEqualTo(ContainerState.CONTAINER_CLOSED);
+        assertThat(found.state()).isEqualTo(ReplicaState.CLOSED);
         assertThat(dataFiles()).singleElement().matches(file -> file.startsWith(volume.current()));
     }
 
@@ -207,14 +210,14 @@ class ReplicaMoveTest {
         loseRow();
         assertThatThrownBy(this::copied).hasMessageContaining("damaged");
 
-        assertThat(containers.get(1).isDamaged()).isTrue();
+        assertThat(containers.get(1).isUnhealthy()).isTrue();
         assertThat(dataFiles()).containsExactly(old.data().path());
     }
 
     @Test
     void aCopyReplacesASourceThatHasRottedSince() throws IOException {
         try (ReplicaMove move = copied()) {
-            old.write(10, ByteBuffer.allocate(10));
+            old.writes().write(10, ByteBuffer.allocate(10));
             old.damage("a bit has flipped");
             move.finish();
         }
@@ -237,13 +240,13 @@ class ReplicaMoveTest {
     void aCopyThatDiffersFromItsDamagedSourceIsKept() {
         try (ReplicaMove move = copied()) {
             loseRow();
-            old.updateChecksum();
+            RowCounts.recount(old);
             assertThatThrownBy(move::finish).hasMessageContaining("lost blocks");
         }
         kill();
         open();
 
-        assertThat(containers.get(1).state()).isEqualTo(ContainerState.CONTAINER_CLOSED);
+        assertThat(containers.get(1).state()).isEqualTo(ReplicaState.CLOSED);
         assertThat(containers.get(1).stats().getBlockCount()).isEqualTo(3);
     }
 
@@ -256,8 +259,8 @@ class ReplicaMoveTest {
         kill();
         open();
 
-        assertThat(containers.get(1).isDamaged()).isTrue();
-        assertThat(containers.duplicates()).singleElement().matches(Container::isDamaged);
+        assertThat(containers.get(1).isUnhealthy()).isTrue();
+        assertThat(containers.duplicates()).singleElement().matches(Container::isUnhealthy);
     }
 
     @Test
@@ -305,7 +308,7 @@ class ReplicaMoveTest {
         containers.expectBlock(old, 2);
         containers.countRows(old);
 
-        assertThat(old.isDamaged()).isTrue();
+        assertThat(old.isUnhealthy()).isTrue();
     }
 
     @Test
@@ -315,10 +318,10 @@ class ReplicaMoveTest {
         loseRow();
 
         containers.countRows(old);
-        assertThat(old.isDamaged()).isFalse();
+        assertThat(old.isUnhealthy()).isFalse();
         clock.advance(Duration.ofHours(2));
         containers.countRows(old);
-        assertThat(old.isDamaged()).isTrue();
+        assertThat(old.isUnhealthy()).isTrue();
     }
 
     @Test
@@ -391,7 +394,7 @@ class ReplicaMoveTest {
         cleanup.run();
         assertThat(dataFiles()).hasSize(2);
 
-        containers.get(1).change(ReplicaEvent.MEND);
+        containers.get(1).change(ReplicaState.Event.REPAIR);
         cleanup.run();
 
         assertThat(dataFiles()).hasSize(1);
@@ -457,7 +460,7 @@ class ReplicaMoveTest {
     @Test
     void aDuplicateStaysWhenTheDataOfTheOtherIsDamaged() throws IOException {
         duplicate();
-        containers.get(1).write(10, ByteBuffer.allocate(10));
+        containers.get(1).writes().write(10, ByteBuffer.allocate(10));
 
         cleanUp();
         kill();
@@ -491,7 +494,7 @@ class ReplicaMoveTest {
         kill();
         try (Volumes alone = open(other == volumes.working().get(0) ? "a" : "b")) {
             Containers there = Containers.load(alone, Clock.SYSTEM);
-            there.getOrCreate(1, PIPELINE, 2).change(ReplicaEvent.CLOSE);
+            there.getOrCreate(1, PIPELINE, 2).change(ReplicaState.Event.CLOSE);
             there.close();
         }
         open();
@@ -509,7 +512,8 @@ class ReplicaMoveTest {
             try (Volumes alone = open(disk)) {
                 Containers there = Containers.load(alone, Clock.SYSTEM);
                 for (long id = 2; id <= 20; id++) {
-                    there.getOrCreate(id, PIPELINE, 0).change(id < 20 ? ReplicaEvent.CLOSE : ReplicaEvent.QUASI_CLOSE);
+                    there.getOrCreate(id, PIPELINE, 0)
+                            .change(id < 20 ? ReplicaState.Event.CLOSE : ReplicaState.Event.QUASI_CLOSE);
                 }
                 there.close();
             }
@@ -537,16 +541,16 @@ class ReplicaMoveTest {
         kill();
         open();
 
-        assertThat(containers.get(1).state()).isEqualTo(ContainerState.CONTAINER_UNHEALTHY);
+        assertThat(containers.get(1).state().reported()).isEqualTo(ContainerState.CONTAINER_UNHEALTHY);
     }
 
     @Test
     void aReplicaWithBytesOfNoEntryHasLostNoRows() throws IOException {
         Container unwritten = containers.getOrCreate(2, PIPELINE, 0);
-        unwritten.write(0, DATA.asReadOnlyByteBuffer());
-        unwritten.change(ReplicaEvent.CLOSE);
+        unwritten.writes().write(0, DATA.asReadOnlyByteBuffer());
+        unwritten.change(ReplicaState.Event.CLOSE);
 
-        assertThat(Containers.inspect(unwritten)).isEmpty();
+        assertThat(ReplicaFiles.inspect(unwritten)).isEmpty();
     }
 
     @Test

@@ -10,10 +10,10 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.SharedBuffer;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Provenance;
-import io.ozone.datanode.container.ReplicaEvent;
+import io.ozone.datanode.container.ReplicaState;
+import io.ozone.datanode.container.RowCounts;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.ChecksumType;
-import io.ozone.wire.ContainerState;
 import io.ozone.wire.datanode.ChunkRow;
 import io.ozone.wire.datanode.WriteRequest;
 import java.io.IOException;
@@ -94,10 +94,10 @@ class DamagedChunksTest extends OneMemberPipeline {
         kill();
         start("a");
 
-        assertThat(container().state()).isEqualTo(ContainerState.CONTAINER_QUASI_CLOSED);
+        assertThat(container().state()).isEqualTo(ReplicaState.QUASI_CLOSED);
         assertThat(container().stats().getBcsid()).isEqualTo(bcsid);
         assertThat(container().stats().getBlockCount()).isEqualTo(2);
-        assertThat(container().updateChecksum())
+        assertThat(RowCounts.recount(container()))
                 .as("the statistics differ from the rows")
                 .isFalse();
     }
@@ -106,11 +106,11 @@ class DamagedChunksTest extends OneMemberPipeline {
     void aRepeatedCloseDoesNotCallASalvagedReplicaComplete() {
         pipelines.close(id, 1).join();
         container().damage("it has lost rows");
-        container().change(ReplicaEvent.SALVAGE, Provenance.WITHOUT_LOG);
+        container().change(ReplicaState.Event.SALVAGE, Provenance.WITHOUT_LOG);
 
         pipelines.close(id, 1).join();
 
-        assertThat(container().state()).isEqualTo(ContainerState.CONTAINER_QUASI_CLOSED);
+        assertThat(container().state()).isEqualTo(ReplicaState.QUASI_CLOSED);
         assertThat(container().provenance().incomplete()).isTrue();
     }
 
@@ -139,7 +139,7 @@ class DamagedChunksTest extends OneMemberPipeline {
         assertThat(container().stats().getBcsid()).isZero();
         assertThat(read(block(SMALL))).isEqualTo(data(SMALL));
         assertThat(logNames()).containsExactly("damaged-" + id);
-        assertThat(containers.get(2).state()).isEqualTo(ContainerState.CONTAINER_QUASI_CLOSED);
+        assertThat(containers.get(2).state()).isEqualTo(ReplicaState.QUASI_CLOSED);
         assertThat(containers.get(2).provenance().incomplete()).isFalse();
         assertThat(read(OTHER)).isEqualTo(data(SMALL));
     }
@@ -176,7 +176,7 @@ class DamagedChunksTest extends OneMemberPipeline {
         pipelines.remove(id);
 
         assertThat(dataFile).hasSize(length);
-        assertThat(container().isDamaged()).isTrue();
+        assertThat(container().isUnhealthy()).isTrue();
         assertThat(read(OTHER)).isEqualTo(data(SMALL));
         assertThat(logNames()).containsExactly("damaged-" + id);
     }
@@ -225,7 +225,7 @@ class DamagedChunksTest extends OneMemberPipeline {
         pipelines.close(id, 1).join();
         kill();
         start("a");
-        assertThat(container().isDamaged()).isTrue();
+        assertThat(container().isUnhealthy()).isTrue();
         assertThat(read(block(SMALL))).isEqualTo(data(SMALL));
         assertThatThrownBy(() -> read(block(LARGE)))
                 .isInstanceOfSatisfying(

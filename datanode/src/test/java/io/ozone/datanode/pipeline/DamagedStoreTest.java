@@ -6,10 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ozone.datanode.container.BlockChanges;
 import io.ozone.datanode.container.DamagedRows;
 import io.ozone.datanode.container.Provenance;
-import io.ozone.datanode.container.ReplicaEvent;
+import io.ozone.datanode.container.ReplicaState;
 import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.VolumeTables;
-import io.ozone.wire.ContainerState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,8 +30,8 @@ class DamagedStoreTest extends OneMemberPipeline {
 
         pipelines.remove(id);
 
-        assertThat(container().state()).isEqualTo(ContainerState.CONTAINER_QUASI_CLOSED);
-        assertThat(containers.get(2).isOffline()).isTrue();
+        assertThat(container().state()).isEqualTo(ReplicaState.QUASI_CLOSED);
+        assertThat(containers.get(2).state().isOffline()).isTrue();
         assertThat(logNames()).containsExactly("waiting-" + id);
     }
 
@@ -46,7 +45,7 @@ class DamagedStoreTest extends OneMemberPipeline {
         kill();
         start("a");
 
-        assertThat(container().state()).isEqualTo(ContainerState.CONTAINER_QUASI_CLOSED);
+        assertThat(container().state()).isEqualTo(ReplicaState.QUASI_CLOSED);
         assertThat(container().provenance().incomplete()).isFalse();
         assertThat(logNames()).isEmpty();
     }
@@ -89,7 +88,7 @@ class DamagedStoreTest extends OneMemberPipeline {
 
     @Test
     void aClosedReplicaWhoseRowCannotBeReadKeepsItsLog() throws IOException {
-        container().change(ReplicaEvent.QUASI_CLOSE, Provenance.WITHOUT_LOG);
+        container().change(ReplicaState.Event.QUASI_CLOSE, Provenance.WITHOUT_LOG);
         DamagedRows.put(container().volume(), VolumeTables.BLOCKS, 1, SMALL);
         container().volume().store().flush();
         kill();
@@ -138,7 +137,7 @@ class DamagedStoreTest extends OneMemberPipeline {
 
         start("a");
 
-        assertThat(container().isOffline()).isTrue();
+        assertThat(container().state().isOffline()).isTrue();
         kill();
         Files.delete(obstacle);
         start("a");

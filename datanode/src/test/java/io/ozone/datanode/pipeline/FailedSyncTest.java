@@ -14,7 +14,7 @@ import io.ozone.common.time.Clock;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.container.FileSync;
-import io.ozone.datanode.container.ReplicaEvent;
+import io.ozone.datanode.container.ReplicaState;
 import io.ozone.datanode.volume.Inventory;
 import io.ozone.datanode.volume.SpaceGuard;
 import io.ozone.datanode.volume.Volumes;
@@ -180,7 +180,7 @@ class FailedSyncTest implements PipelineEvents {
     @Test
     void aDamagedReplicaThatIsDeletedDuringASnapshotDoesNotStopThePipeline() throws IOException {
         write(1, SMALL);
-        container().change(ReplicaEvent.DAMAGE);
+        container().change(ReplicaState.Event.DAMAGE);
         duringSync = () -> {
             pipelines.drop(1);
             containers.delete(containers.get(1));
@@ -221,7 +221,7 @@ class FailedSyncTest implements PipelineEvents {
         assertThatThrownBy(() -> write(3, SMALL)).hasMessageContaining("has stopped");
         pipelines.remove(pipeline.getId());
 
-        assertThat(container().state()).isEqualTo(ContainerState.CONTAINER_QUASI_CLOSED);
+        assertThat(container().state()).isEqualTo(ReplicaState.QUASI_CLOSED);
         assertThat(read(1)).isEqualTo(data(1, SMALL));
         assertThat(read(2)).isEqualTo(data(2, LARGE));
         assertThat(logs()).isEmpty();
@@ -250,7 +250,7 @@ class FailedSyncTest implements PipelineEvents {
 
         pipelines.remove(pipeline.getId());
 
-        assertThat(container().state()).isEqualTo(ContainerState.CONTAINER_UNHEALTHY);
+        assertThat(container().state().reported()).isEqualTo(ContainerState.CONTAINER_UNHEALTHY);
         assertThat(logs()).singleElement().asString().contains("damaged-");
     }
 
@@ -261,7 +261,7 @@ class FailedSyncTest implements PipelineEvents {
 
         pipelines.remove(pipeline.getId());
 
-        assertThat(container().state()).isEqualTo(ContainerState.CONTAINER_UNHEALTHY);
+        assertThat(container().state().reported()).isEqualTo(ContainerState.CONTAINER_UNHEALTHY);
         assertThat(logs()).singleElement().asString().contains("damaged-");
         assertThat(failed.get(1)).contains(logs().get(0).toString());
         assertThat(pipelines.keptLogs()).containsExactly(pipeline.getId());

@@ -15,6 +15,7 @@ import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
+import io.ozone.datanode.container.ReplicaState;
 import io.ozone.datanode.volume.Inventory;
 import io.ozone.datanode.volume.KnownDisks;
 import io.ozone.datanode.volume.MountPoints;
@@ -23,7 +24,6 @@ import io.ozone.datanode.volume.Volumes;
 import io.ozone.kv.StoreOptions;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.ChecksumType;
-import io.ozone.wire.ContainerState;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.Pipeline;
 import io.ozone.wire.datanode.Extent;
@@ -194,7 +194,7 @@ abstract class OneMemberPipeline implements PipelineEvents {
     }
 
     void assertFinishedWithAllBlocks() throws IOException {
-        assertThat(container().state()).isEqualTo(ContainerState.CONTAINER_QUASI_CLOSED);
+        assertThat(container().state()).isEqualTo(ReplicaState.QUASI_CLOSED);
         assertThat(container().provenance().incomplete()).isFalse();
         for (int length : List.of(LARGE, SMALL)) {
             Extent extent = container().block(block(length), 0).getChunks(0).getExtent();
@@ -213,7 +213,7 @@ abstract class OneMemberPipeline implements PipelineEvents {
         startRaft();
         await().until(() -> !failed.isEmpty());
         await().until(() -> pipelines.leads(id));
-        assertThat(container().state()).isEqualTo(ContainerState.CONTAINER_OPEN);
+        assertThat(container().state()).isEqualTo(ReplicaState.OPEN);
         assertThatThrownBy(() -> pipelines.remove(id)).hasMessageContaining(dataFile.toString());
         assertThat(logNames()).containsExactly(id);
         Files.move(away, dataFile);

@@ -10,7 +10,7 @@ import io.ozone.datanode.background.Reclaimer;
 import io.ozone.datanode.container.BlockChanges;
 import io.ozone.datanode.container.BlockDeletion;
 import io.ozone.datanode.container.Provenance;
-import io.ozone.datanode.container.ReplicaEvent;
+import io.ozone.datanode.container.ReplicaState;
 import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.VolumeTables;
 import io.ozone.kv.Batch;
@@ -59,7 +59,7 @@ class PipelineLogsTest extends OneMemberPipeline {
         Files.move(away, dataFile, StandardCopyOption.REPLACE_EXISTING);
 
         startRaft();
-        await().until(() -> !failed.isEmpty() || container().isDamaged());
+        await().until(() -> !failed.isEmpty() || container().isUnhealthy());
         pipelines.remove(id);
 
         assertThat(logNames()).containsExactly("waiting-" + id);
@@ -84,7 +84,7 @@ class PipelineLogsTest extends OneMemberPipeline {
 
         start("a");
 
-        assertThat(container().isOffline()).isTrue();
+        assertThat(container().state().isOffline()).isTrue();
         kill();
         Path waiting = log().resolveSibling("waiting-" + id);
         Files.move(away, waiting.resolve(log().relativize(segment)), StandardCopyOption.REPLACE_EXISTING);
@@ -116,7 +116,7 @@ class PipelineLogsTest extends OneMemberPipeline {
             content[SMALL / 2] ^= 1;
             Files.write(segment(), content);
         } else {
-            container().write(10, ByteBuffer.allocate(10));
+            container().writes().write(10, ByteBuffer.allocate(10));
         }
 
         pipelines.remove(id);
@@ -171,7 +171,7 @@ class PipelineLogsTest extends OneMemberPipeline {
         Path away = Files.move(log, directory.resolve("log"));
         start("a");
 
-        assertThat(container().state()).isEqualTo(ContainerState.CONTAINER_UNHEALTHY);
+        assertThat(container().state().reported()).isEqualTo(ContainerState.CONTAINER_UNHEALTHY);
         assertThatThrownBy(() -> pipelines.create(pipeline)).hasMessageContaining("was a member");
         assertThat(volumes.report().getVolumesList())
                 .filteredOn(VolumeReport::getFailed)
@@ -207,7 +207,7 @@ class PipelineLogsTest extends OneMemberPipeline {
 
         start("a");
 
-        assertThat(container().state()).isEqualTo(ContainerState.CONTAINER_UNHEALTHY);
+        assertThat(container().state().reported()).isEqualTo(ContainerState.CONTAINER_UNHEALTHY);
     }
 
     @Test
@@ -305,8 +305,8 @@ class PipelineLogsTest extends OneMemberPipeline {
         start("a");
 
         container().scanned(1);
-        container().change(ReplicaEvent.MEND);
-        assertThat(container().isDamaged()).isTrue();
+        container().change(ReplicaState.Event.REPAIR);
+        assertThat(container().isUnhealthy()).isTrue();
         assertThat(container().report().getDiskFailed()).isTrue();
         assertThat(BlockChanges.delete(container(), new BlockDeletion(List.of(7L), 1, 0), id, 0, null))
                 .isFalse();
@@ -322,7 +322,7 @@ class PipelineLogsTest extends OneMemberPipeline {
     void anOfflineReplicaKeepsItsEntriesWhileItsLogIsNotFinished() throws IOException {
         pipelines.snapshot(id);
         await().until(() -> pipelines.unneededIndex(id) >= pipelines.appliedIndex(id));
-        container().markAwaitingLog();
+        container().change(ReplicaState.Event.LOSE_LOG);
         pipelines.close();
         assertThat(new Detachment(pipelines).detach(container())).isFalse();
     }
@@ -383,7 +383,7 @@ class PipelineLogsTest extends OneMemberPipeline {
         hide(log());
         FileUtils.deleteFully(directory.resolve("pipelines"));
         start("a");
-        container().change(ReplicaEvent.QUASI_CLOSE, Provenance.WITHOUT_LOG);
+        container().change(ReplicaState.Event.QUASI_CLOSE, Provenance.WITHOUT_LOG);
         assertThat(logs().missing()).containsExactly(id);
 
         restartWith(log());
@@ -398,7 +398,7 @@ class PipelineLogsTest extends OneMemberPipeline {
         hide(log());
         Files.delete(directory.resolve("pipelines").resolve(id));
         start("a");
-        container().change(ReplicaEvent.QUASI_CLOSE, Provenance.WITHOUT_LOG);
+        container().change(ReplicaState.Event.QUASI_CLOSE, Provenance.WITHOUT_LOG);
 
         restartWith(log());
         if (snapshot) {
@@ -436,7 +436,7 @@ class PipelineLogsTest extends OneMemberPipeline {
             write(BlockId.newBuilder().setContainerId(++other).setLocalId(1).build(), 10);
         } while (containers.get(other).volume() == container().volume());
         restartWithoutApplying();
-        container().write(10, ByteBuffer.allocate(10));
+        container().writes().write(10, ByteBuffer.allocate(10));
         pipelines.remove(id);
         assertThat(logNames()).containsExactly("waiting-" + id);
         kill();
@@ -504,9 +504,9 @@ class PipelineLogsTest extends OneMemberPipeline {
 
         pipelines.remove(id);
 
-        assertThat(container().state()).isEqualTo(ContainerState.CONTAINER_QUASI_CLOSED);
+        assertThat(container().state()).isEqualTo(ReplicaState.QUASI_CLOSED);
         assertThat(container().provenance().incomplete()).isFalse();
-        assertThat(containers.get(2).isOffline()).isTrue();
+        assertThat(containers.get(2).state().isOffline()).isTrue();
         assertThat(logNames()).containsExactly("waiting-" + id);
         kill();
         Files.delete(broken);
@@ -526,7 +526,7 @@ class PipelineLogsTest extends OneMemberPipeline {
         start("a");
 
         Path record = directory.resolve("pipelines").resolve(id);
-        assertThat(container().isOffline()).isTrue();
+        assertThat(container().state().isOffline()).isTrue();
         assertThat(logNames()).containsExactly("waiting-" + id);
         assertThatThrownBy(() -> pipelines.create(pipeline)).hasMessageContaining("was a member");
         assertThat(volumes.report().getVolumesList())
@@ -537,7 +537,7 @@ class PipelineLogsTest extends OneMemberPipeline {
         if (givenUp) {
             Files.delete(record);
             start("a");
-            assertThat(container().isOffline()).isFalse();
+            assertThat(container().state().isOffline()).isFalse();
             assertThat(logNames()).containsExactly("damaged-" + id);
         } else {
             Files.write(AppliedFile.pathIn(log().resolveSibling("waiting-" + id)), intact);

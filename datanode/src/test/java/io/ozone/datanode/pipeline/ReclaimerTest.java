@@ -10,6 +10,7 @@ import com.google.protobuf.ByteString;
 import io.ozone.datanode.background.Reclaimer;
 import io.ozone.datanode.container.BlockChanges;
 import io.ozone.datanode.container.BlockDeletion;
+import io.ozone.datanode.container.ChunkChanges;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.FreeSpace;
 import io.ozone.datanode.container.IncomingReplica;
@@ -74,14 +75,17 @@ class ReclaimerTest extends OneMemberPipeline {
     void aLargeChunkBehindTheClosingEntryIsFreed() throws IOException {
         pipelines.close(id, 1).join();
         long before = pagesWithData();
-        long position = container().allocateBlocks(LARGE);
-        container().writeInOrder(position, data(LARGE).asReadOnlyByteBuffer()).join();
+        long position = container().writes().allocateBlocks(LARGE);
+        container()
+                .writes()
+                .writeInOrder(position, data(LARGE).asReadOnlyByteBuffer())
+                .join();
         WriteChunk late = WriteChunk.newBuilder()
                 .setBlock(block(7))
                 .setExtent(Extent.newBuilder().setPosition(position).setLength(LARGE))
                 .build();
         long index = pipelines.close(id, 1).join();
-        BlockChanges.addChunks(
+        ChunkChanges.addChunks(
                 container(),
                 List.of(late),
                 id,
@@ -132,7 +136,7 @@ class ReclaimerTest extends OneMemberPipeline {
         write(100);
         delete(LARGE);
         delete(SMALL);
-        container().write(LARGE - 10, data(10).asReadOnlyByteBuffer());
+        container().writes().write(LARGE - 10, data(10).asReadOnlyByteBuffer());
 
         FreeSpace.reclaimPadding(container());
 

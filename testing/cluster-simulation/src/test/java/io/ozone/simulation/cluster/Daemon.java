@@ -5,7 +5,6 @@ import io.ozone.common.settings.Settings;
 import io.ozone.datanode.DatanodeServer;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
-import io.ozone.datanode.container.DeletedBlocks;
 import io.ozone.datanode.volume.RowKey;
 import io.ozone.datanode.volume.VolumeTables;
 import io.ozone.datanode.volume.Volumes;
@@ -120,8 +119,9 @@ final class Daemon {
 
     boolean serves(long container, Path directory) {
         return replica(container)
-                .filter(used ->
-                        directory.equals(Fields.read(used, "directory")) && !used.isOffline() && !used.isLeaving())
+                .filter(used -> directory.equals(Fields.read(used, "directory"))
+                        && !used.state().isOffline()
+                        && !used.isLeaving())
                 .isPresent();
     }
 
@@ -153,7 +153,8 @@ final class Daemon {
 
     boolean hasDeleted(Ledger.BlockName block) {
         return replica(block.container())
-                .filter(used -> !used.isOffline() && DeletedBlocks.contains(used, block.local()))
+                .filter(used ->
+                        !used.state().isOffline() && used.deletedBlocks().contains(block.local()))
                 .isPresent();
     }
 
@@ -163,7 +164,7 @@ final class Daemon {
 
     Optional<Integer> keptIndex(Ledger.BlockName block) {
         return replica(block.container())
-                .filter(used -> !used.isLeaving() && !used.isOffline() && used.hasOrDeleted(block.local()))
+                .filter(used -> !used.isLeaving() && !used.state().isOffline() && used.hasOrDeleted(block.local()))
                 .map(Container::replicaIndex);
     }
 

@@ -30,7 +30,7 @@ public final class SmallLimits {
             Map.entry("io/ozone/common/lane/BufferPool.LONGEST_ON_HEAP", 2_048),
             Map.entry("io/ozone/datanode/DatanodeServer.MEGABYTE", 500),
             Map.entry("io/ozone/datanode/container/CommittedBlocks.ROWS_AT_A_TIME", 2),
-            Map.entry("io/ozone/datanode/container/Containers.OPEN_FILES", 3),
+            Map.entry("io/ozone/datanode/container/ReplicaFiles.OPEN_FILES", 3),
             Map.entry("io/ozone/datanode/container/IncomingReplica.SYNC_BYTES", 16_000),
             Map.entry("io/ozone/datanode/container/NextSegments.MOST_BLOCKS", 1),
             Map.entry("io/ozone/datanode/container/RowCounts.SLOW_NANOS", -1),
