@@ -1,7 +1,6 @@
 package io.ozone.scm.repair;
 
 import io.ozone.common.erasure.Schemes;
-import io.ozone.scm.health.Digests;
 import io.ozone.scm.health.HealthCheck;
 import io.ozone.scm.health.Replica;
 import io.ozone.scm.health.Verdict;
@@ -13,13 +12,11 @@ import io.ozone.wire.Replication;
 import io.ozone.wire.scm.ContainerFinding;
 import io.ozone.wire.scm.ContainerHealth;
 import io.ozone.wire.scm.ContainerRow;
-import io.ozone.wire.scm.NodeHealth;
 import io.ozone.wire.scm.PipelineRow;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Decides whether containers still need a datanode that leaves service.
@@ -30,15 +27,11 @@ import java.util.stream.Stream;
  * that could take another copy. Even then, a datanode is decommissioned only if the container can be read without it.
  */
 final class ReleaseCheck {
-    /**
-     * A datanode on its way out of service.
-     *
-     * @param returns whether it enters maintenance; otherwise it is decommissioned
-     */
-    record Leaver(String uuid, boolean returns, boolean forced) {
+    /** A datanode on its way out of service. */
+    record Leaver(String uuid, LeaveMode mode) {
         /** Whether all that the datanode may hold must be elsewhere. */
         boolean needsProof() {
-            return !returns && !forced;
+            return mode == LeaveMode.DECOMMISSION;
         }
     }
 
@@ -156,31 +149,30 @@ final class ReleaseCheck {
         }
 
         List<Replica> replicas = health.replicas(row.getId());
-        Optional<Replica> own = replicas.stream()
-                .filter(replica -> replica.uuid().equals(leaver.uuid))
-                .findAny();
-        boolean blocked;
-        boolean givenUp = row.getSuppressed() && leaver.forced && verdict.health() == ContainerHealth.CONTAINER_MISSING;
+        boolean givenUp =
+                row.getSuppressed() && leaver.mode.isForced() && verdict.health() == ContainerHealth.CONTAINER_MISSING;
         if (verdict.isAtRisk() && (verdict.missing() == 0 || !Schemes.isStriped(row.getReplication()) || givenUp)) {
-            return findRemains(leaver, row, verdict, own);
-        } else if (verdict.isAtRisk()) {
-            blocked = true;
-        } else if (verdict.health() == ContainerHealth.CONTAINER_UNDER_REPLICATED && verdict.missing() == 0) {
-            // Replicas are being closed or merged.
-            blocked = true;
-        } else if (verdict.health() == ContainerHealth.CONTAINER_EMPTY) {
-            blocked = false;
-        } else {
-            return findShortage(leaver, row, verdict, replicas, own);
+            return findRemains(leaver, row, verdict, replicas);
         }
-        return blocked ? Optional.of(repair.describe(row, verdict)) : Optional.empty();
+        boolean closesOrMerges =
+                verdict.health() == ContainerHealth.CONTAINER_UNDER_REPLICATED && verdict.missing() == 0;
+        if (verdict.isAtRisk() || closesOrMerges) {
+            return Optional.of(repair.describe(row, verdict));
+        }
+        return verdict.health() == ContainerHealth.CONTAINER_EMPTY
+                ? Optional.empty()
+                : findShortage(leaver, row, verdict, replicas);
     }
 
     /** What is left of a lost container is given up only when the operator has suppressed the container. */
     private Optional<ContainerFinding> findRemains(
-            Leaver leaver, ContainerRow row, Verdict verdict, Optional<Replica> own) {
+            Leaver leaver, ContainerRow row, Verdict verdict, List<Replica> replicas) {
+        Optional<Replica> own = replicas.stream()
+                .filter(replica -> replica.uuid().equals(leaver.uuid))
+                .findAny();
         boolean blocked = row.getSuppressed()
-                ? !leaver.forced && own.filter(ReleaseCheck::mayHaveBlocks).isPresent()
+                ? !leaver.mode.isForced()
+                        && own.filter(ReleaseCheck::mayHaveBlocks).isPresent()
                 : isWritable(row) || own.map(ReleaseCheck::mayHaveBlocks).orElse(!reportsAll(leaver));
         return blocked
                 ? finding(
@@ -198,139 +190,68 @@ final class ReleaseCheck {
     }
 
     private Optional<ContainerFinding> findShortage(
-            Leaver leaver, ContainerRow row, Verdict verdict, List<Replica> replicas, Optional<Replica> own) {
-        Replication replication = row.getReplication();
-        boolean closed = row.getState() == ContainerState.CONTAINER_CLOSED;
-        List<Replica> counted = closed ? intact(verdict, replicas) : ofSameOrigin(own, replicas);
-        List<Replica> intact = counted.stream()
-                .filter(replica -> !repair.mayBeDeleted(row.getId(), replica))
-                .filter(replica -> !(replica.serves() && repair.mayObeyEarlierLeader(replica.uuid())))
-                .toList();
-        List<Replica> serving = intact.stream()
-                .filter(replica -> replica.serves() && replica.health() == NodeHealth.HEALTHY)
-                .toList();
-        // A replica that is not intact is deleted only on proof, so its deletion shows that its blocks are elsewhere.
-        boolean unproved = own.filter(replica -> replica.merges()
-                        && replica.hasBlocks()
-                        && verdict.surplus().stream()
-                                .anyMatch(surplus -> surplus.uuid().equals(leaver.uuid)))
-                .isPresent();
-        // Force accepts fewer copies, but not the loss of blocks that a merge can still save.
-        boolean unmerged = closed
-                && own.filter(replica -> replica.merges() && replica.hasBlocks() && !replica.isDamaged())
-                        .filter(replica -> unproved || awaitsMerge(replica, verdict))
-                        .isPresent();
-        if ((leaver.needsProof() && unproved) || (!leaver.returns && unmerged)) {
-            return finding(
-                    row,
-                    verdict.health(),
-                    "this datanode's replica may have blocks that the copies in service lack",
-                    "SCM has it copied or compared; 'ozone admin container report' shows what delays that");
-        }
-        if (leaver.needsProof() && !closed && hasLastOfOrigin(leaver, row, own, serving)) {
-            return finding(
-                    row,
-                    verdict.health(),
-                    "this datanode's replica is damaged or not reported, and may have the container's last writes",
-                    "Start the other members of its pipeline with their disks, so that the container closes. If they"
-                            + " are lost, repeat the command with --force and keep this datanode's disks");
-        }
-        if (!leaver.returns && closed && Digests.differInIndex(verdict.sources())) {
-            return finding(
-                    row,
-                    verdict.health(),
-                    "its copies have different blocks",
-                    "SCM has datanodes merge them; their logs say what delays that");
-        }
-        if (leaver.needsProof()
-                && closed
-                && own.filter(replica -> replica.isReachable()
-                                && (verdict.isHealthy() ? counted : verdict.sources()).contains(replica))
-                        .filter(replica -> Digests.awaitsDeletions(replica, serving))
-                        .isPresent()) {
-            return finding(
-                    row,
-                    verdict.health(),
-                    "its copies can't be compared yet, because they have applied different deletions",
-                    "SCM waits for their next reports. If this lasts, repeat the command with --force and keep this"
-                            + " datanode's disks");
-        }
-        long inService = count(replication, serving.stream());
-        long kept = count(
-                replication, Stream.concat(serving.stream(), intact.stream().filter(Replica::rests)));
-        int needed = closed ? neededInService(replication) : 1;
-        boolean lacks = verdict.missing() > 0 && verdict.health() != ContainerHealth.CONTAINER_MIS_REPLICATED;
-        if (!lacks && inService >= needed && (leaver.returns || !closed || kept >= replication.getFactor())) {
-            return Optional.empty();
-        }
-        if (!leaver.returns && counted.stream().anyMatch(replica -> replica.serves() && !intact.contains(replica))) {
-            // The verdict counts that replica, so it does not show whether another copy can be made.
-            return finding(
-                    row,
-                    verdict.health(),
-                    "one of its copies may be being deleted",
-                    "SCM waits until the deletion has ended or is refused");
-        }
-        boolean readable = inService >= Math.max(1, replication.getCode().getData());
-        boolean forceHelps = (leaver.returns || readable) && (!lacks || isEverywhere(row, closed ? intact : replicas));
-        if (forceHelps && leaver.forced) {
-            return Optional.empty();
-        }
-        return lacks && !forceHelps
-                ? Optional.of(repair.describe(row, verdict))
-                : finding(
+            Leaver leaver, ContainerRow row, Verdict verdict, List<Replica> replicas) {
+        RemainingCopies copies = new RemainingCopies(
+                leaver.uuid,
+                row,
+                verdict,
+                replicas,
+                replica -> repair.mayBeDeleted(row.getId(), replica)
+                        || (replica.serves() && repair.mayObeyEarlierLeader(replica.uuid())));
+        return copies.findObstacle(leaver.mode, neededInService(row.getReplication()), held -> isEverywhere(row, held))
+                .flatMap(obstacle -> describe(obstacle, row, verdict, copies));
+    }
+
+    private Optional<ContainerFinding> describe(
+            Obstacle obstacle, ContainerRow row, Verdict verdict, RemainingCopies copies) {
+        ContainerHealth health = verdict.health();
+        String few = "only " + copies.inService() + " of its copies are on healthy datanodes in service";
+        return switch (obstacle) {
+            case UNMERGED_BLOCKS, UNPROVED_BLOCKS ->
+                finding(
                         row,
-                        verdict.health(),
-                        "only " + inService + " of its copies are on healthy datanodes in service",
-                        "Start, recommission or add datanodes"
-                                + (forceHelps
-                                        ? ", or repeat the command with --force to continue with fewer copies"
-                                        : ""));
-    }
-
-    /** While a container lacks copies, SCM completes a copy that is not whole instead of deleting it. */
-    private static boolean awaitsMerge(Replica replica, Verdict verdict) {
-        return replica.index() == 0
-                && !verdict.isHealthy()
-                && verdict.sources().stream().noneMatch(source -> source.uuid().equals(replica.uuid()));
-    }
-
-    /** A verdict lists the intact replicas only when something is to be repaired. */
-    private static List<Replica> intact(Verdict verdict, List<Replica> replicas) {
-        return verdict.isHealthy()
-                ? replicas.stream()
-                        .filter(replica -> replica.report().getState() == ContainerState.CONTAINER_CLOSED)
-                        .toList()
-                : verdict.whole();
-    }
-
-    /** Each pipeline member's replica of a quasi-closed container may have writes that the others lack. */
-    private static List<Replica> ofSameOrigin(Optional<Replica> own, List<Replica> replicas) {
-        Optional<String> origin = own.filter(replica -> !replica.isDamaged()).map(ReleaseCheck::origin);
-        return replicas.stream()
-                .filter(replica -> !replica.isDamaged()
-                        && origin.map(origin(replica)::equals).orElse(true))
-                .toList();
-    }
-
-    /** Whether the leaver's replica can't be copied, and no intact copy from the same member's log is in service. */
-    private static boolean hasLastOfOrigin(
-            Leaver leaver, ContainerRow row, Optional<Replica> own, List<Replica> serving) {
-        String origin = own.map(ReleaseCheck::origin).orElse(leaver.uuid);
-        return own.map(Replica::isDamaged).orElse(true)
-                && row.getOriginsList().contains(origin)
-                && serving.stream().map(ReleaseCheck::origin).noneMatch(origin::equals);
-    }
-
-    private static String origin(Replica replica) {
-        return replica.report().getOrigin().isEmpty()
-                ? replica.uuid()
-                : replica.report().getOrigin();
-    }
-
-    private static long count(Replication replication, Stream<Replica> replicas) {
-        Stream<Integer> indexes = replicas.map(Replica::index);
-        return (Schemes.isStriped(replication) ? indexes.distinct() : indexes).count();
+                        health,
+                        "this datanode's replica may have blocks that the copies in service lack",
+                        "SCM has it copied or compared; 'ozone admin container report' shows what delays that");
+            case LAST_WRITES ->
+                finding(
+                        row,
+                        health,
+                        "this datanode's replica is damaged or not reported, and may have the container's last writes",
+                        "Start the other members of its pipeline with their disks, so that the container closes. If they"
+                                + " are lost, repeat the command with --force and keep this datanode's disks");
+            case DIFFERENT_COPIES ->
+                finding(
+                        row,
+                        health,
+                        "its copies have different blocks",
+                        "SCM has datanodes merge them; their logs say what delays that");
+            case DIFFERENT_DELETIONS ->
+                finding(
+                        row,
+                        health,
+                        "its copies can't be compared yet, because they have applied different deletions",
+                        "SCM waits for their next reports. If this lasts, repeat the command with --force and keep this"
+                                + " datanode's disks");
+            case COPY_IN_DELETION ->
+                finding(
+                        row,
+                        health,
+                        "one of its copies may be being deleted",
+                        "SCM waits until the deletion has ended or is refused");
+            case COPY_PENDING -> Optional.of(repair.describe(row, verdict));
+            case UNREADABLE ->
+                copies.lacksCopy()
+                        ? Optional.of(repair.describe(row, verdict))
+                        : finding(row, health, few, "Start, recommission or add datanodes");
+            case TOO_FEW_COPIES ->
+                finding(
+                        row,
+                        health,
+                        few,
+                        "Start, recommission or add datanodes, or repeat the command with --force to continue with fewer"
+                                + " copies");
+        };
     }
 
     /** Whether no datanode is left, or is expected soon, that could take another copy. */

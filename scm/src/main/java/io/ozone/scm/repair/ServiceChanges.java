@@ -83,7 +83,7 @@ public final class ServiceChanges {
 
     private void complete(String uuid, OperationalState done, long endMillis) {
         if (release.isReleased(leaver(uuid))) {
-            boolean wasForced = leaver(uuid).forced();
+            boolean wasForced = leaver(uuid).mode().isForced();
             space.setOperationalState(uuid, done, endMillis);
             setForced(uuid, wasForced);
         }
@@ -92,8 +92,9 @@ public final class ServiceChanges {
     private ReleaseCheck.Leaver leaver(String uuid) {
         return new ReleaseCheck.Leaver(
                 uuid,
-                wayOf(space.operationalState(uuid)) == OperationalState.ENTERING_MAINTENANCE,
-                Long.valueOf(changedMillis(uuid)).equals(forced.get(uuid)));
+                LeaveMode.of(
+                        wayOf(space.operationalState(uuid)) == OperationalState.ENTERING_MAINTENANCE,
+                        Long.valueOf(changedMillis(uuid)).equals(forced.get(uuid))));
     }
 
     private void setForced(String uuid, boolean force) {
