@@ -10,6 +10,7 @@ import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
+import io.ozone.om.state.SessionKind;
 import io.ozone.om.tree.TreeReader;
 import io.ozone.wire.om.CommitKeyCommand;
 import io.ozone.wire.om.Key;
@@ -67,8 +68,12 @@ public final class KeptAcls {
         return rows.get(
                         OmTables.OPEN_KEYS,
                         Rows.openKey(commit.getVolume(), commit.getBucket(), commit.getKey(), commit.getSession()))
-                .filter(open -> open.getPartNumber() == 0 && !value(open, ACL).isEmpty())
-                .filter(open -> open.getWriter() == 0 || (command.hasCommitKey() && open.getLease() == 0));
+                .filter(open -> !value(open, ACL).isEmpty())
+                .filter(open -> switch (SessionKind.of(open)) {
+                    case KEY, NEW_FILE, CLAIMED_FILE -> true;
+                    case SYNCED_FILE -> command.hasCommitKey();
+                    case PART, LEASED_FILE -> false;
+                });
     }
 
     private static CommitKeyCommand asCommit(OmCommand command) {

@@ -5,6 +5,7 @@ import io.ozone.kv.Reader;
 import io.ozone.om.command.key.SyncedFiles;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
+import io.ozone.om.state.SessionKind;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.ListOpenFilesQuery;
 import io.ozone.wire.om.OmAnswer;
@@ -51,7 +52,7 @@ final class ListOpenFiles {
                 .setCreatedMillis(session.getCreatedMillis())
                 .setModifiedMillis(session.getModifiedMillis())
                 .setPartNumber(session.getPartNumber())
-                .setSynced(session.getWriter() != 0)
+                .setSynced(SessionKind.of(session).hasSynced())
                 .build();
     }
 }

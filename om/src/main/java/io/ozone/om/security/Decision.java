@@ -11,6 +11,7 @@ import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
+import io.ozone.om.state.SessionKind;
 import io.ozone.om.state.Versions;
 import io.ozone.om.tree.AclPath;
 import io.ozone.om.tree.PathEntry;
@@ -174,9 +175,10 @@ final class Decision {
     /** A part replaces no key, and a session that has synced can replace only its own file, unless it appends. */
     private boolean mayCommit(Bucket bucket, String name, boolean absent) {
         Key open = session(bucket);
+        SessionKind kind = SessionKind.of(open);
         return isUser(open.getOwner())
-                && (open.getPartNumber() > 0
-                        || open.getWriter() != 0 && open.getReopenedId() == 0
+                && (kind == SessionKind.PART
+                        || kind.hasSynced() && open.getReopenedId() == 0
                         || absent && admitAsNew(bucket, name));
     }
 

@@ -10,6 +10,7 @@ import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
+import io.ozone.om.state.SessionKind;
 import io.ozone.om.tree.Directories;
 import io.ozone.om.tree.FileClaims;
 import io.ozone.om.tree.PathEntry;
@@ -155,10 +156,11 @@ final class ModeCheck {
         String path = pathOf(name);
         requireOwner(new PathEntry("", path, session));
         PathEntry replaced = PathEntry.find(rows, bucket, path);
-        if (commits && session.getWriter() == 0 && session.getPartNumber() == 0) {
+        SessionKind kind = SessionKind.of(session);
+        if (commits && !kind.hasSynced() && kind != SessionKind.PART) {
             if (replaced != null) {
                 requireReplaceable(traverse(path), replaced);
-            } else if (session.getDirectoryId() == 0) {
+            } else if (kind == SessionKind.KEY) {
                 requireCreatable(traverse(path), path);
             }
         }

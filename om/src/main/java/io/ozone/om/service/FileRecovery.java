@@ -10,6 +10,7 @@ import io.ozone.om.state.BucketLinks;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
+import io.ozone.om.state.SessionKind;
 import io.ozone.om.tree.Directories;
 import io.ozone.om.tree.FileClaims;
 import io.ozone.om.tree.PathEntry;
@@ -81,7 +82,7 @@ public final class FileRecovery {
 
     /** Whether the session's writer renews a lease. */
     public boolean isAlive(Key session) {
-        return session.getLease() != 0 && !session.getRevoked() && !leases.isExpired(session.getLease());
+        return SessionKind.of(session).hasLease() && !session.getRevoked() && !leases.isExpired(session.getLease());
     }
 
     /** Fences the writer that an admitted command recovers, or a dead writer that is in its way. */
@@ -217,7 +218,7 @@ public final class FileRecovery {
 
     private boolean isDead(String sessionRow) {
         return rows().get(OmTables.OPEN_KEYS, sessionRow)
-                .filter(session -> session.getLease() != 0 && !isAlive(session))
+                .filter(session -> SessionKind.of(session).hasLease() && !isAlive(session))
                 .isPresent();
     }
 

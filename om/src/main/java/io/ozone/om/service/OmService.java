@@ -337,7 +337,7 @@ public final class OmService extends OzoneManagerImplBase {
                     ? barrier.thenApplyAsync(nothing -> answerAtOneMoment(query, subject), listThreads)
                     : barrier.thenApply(nothing -> answer(node.store().reader(), query, subject));
             if (query.hasCheckFile()) {
-                return read.thenApply(answer -> staleWrites.beginFile(query, answer));
+                return read.thenApply(answer -> staleWrites.orders().beginFile(query, answer));
             }
             return read.thenCompose(answer -> blockLocator.complete(query, answer));
         } catch (RuntimeException e) {

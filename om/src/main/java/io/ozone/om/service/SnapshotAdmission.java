@@ -10,7 +10,6 @@ import io.ozone.om.state.Names;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
 import io.ozone.wire.om.OmCommand;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** The leader's checks of commands about snapshots, and of those that name something in a snapshot. */
@@ -79,27 +78,16 @@ final class SnapshotAdmission {
 
     /** {@code apply} would refuse a write only after its upload, and report a deleted key as missing. */
     static void refuseChangesInSnapshots(Reader rows, OmCommand command) {
-        Write write = switch (command.getCommandCase()) {
-            case CREATE_KEY -> {
-                var create = command.getCreateKey();
-                yield new Write(create.getVolume(), create.getBucket(), create.getKey());
-            }
-            case CREATE_MULTIPART_UPLOAD -> {
-                var create = command.getCreateMultipartUpload();
-                yield new Write(create.getVolume(), create.getBucket(), create.getKey());
-            }
-            case COMMIT_KEY, SYNC_FILE, COMPLETE_MULTIPART_UPLOAD -> null;
-            default -> Write.of(rows, command);
-        };
-        if (write == null) {
-            return;
-        }
-        Stream.concat(Stream.of(write.key), write.vacates.stream())
-                .filter(SnapshotPath::isReserved)
-                .findFirst()
-                .filter(name -> Snapshots.summary(rows, Rows.bucket(write.volume, write.bucket))
-                                .getCount()
-                        > 0)
+        // A write that has begun ends under its own name.
+        boolean ends = command.hasCommitKey() || command.hasSyncFile() || command.hasCompleteMultipartUpload();
+        ChangedNames.of(command)
+                .filter(names -> !ends)
+                .flatMap(names -> names.all()
+                        .filter(SnapshotPath::isReserved)
+                        .findFirst()
+                        .filter(name -> Snapshots.summary(rows, Rows.bucket(names.volume(), names.bucket()))
+                                        .getCount()
+                                > 0))
                 .ifPresent(name -> {
                     throw Snapshots.readOnly(name);
                 });

@@ -4,242 +4,128 @@ import io.ozone.kv.Reader;
 import io.ozone.om.command.key.SyncedFiles;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
+import io.ozone.om.state.SessionKind;
 import io.ozone.om.state.WriterOrder;
 import io.ozone.om.tree.Directories;
-import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.CreateKeyCommand;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.OmCommand;
-import io.ozone.wire.om.Upload;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 
-/** The key that a command changes, and what the command was based on. A number that is 0 is not checked. */
-final class Write {
-    final String volume;
-    final String bucket;
-    String key;
-    boolean hasLease;
-    Runnable checkRights = () -> {};
-    /** Where modes count: the first name that the command may create, and whose owner it then decides. */
-    String createdName = "";
+/**
+ * What a command does to which keys, and what it was based on.
+ *
+ * @param baseGeneration the only generation of the key that the command may change; 0 = any
+ */
+@NullMarked
+record Write(ChangedNames names, Action action, long baseGeneration) {
+    sealed interface Action {}
 
-    final String versionId;
+    /** Changes or deletes what has the name now, or stores a part. */
+    record Change() implements Action {}
 
-    long directoryId;
-    long order;
-    long baseGeneration;
-    boolean storesFile;
-    boolean createOnly;
-    boolean opensOnly;
-    /** The files and directories that the command deletes or renames, besides a single key that it deletes. */
-    List<String> vacates = List.of();
+    /** Renames a file to the name, or changes the length of the file that has the name. */
+    record Reshape() implements Action {}
 
-    Write(String volume, String bucket, String key) {
-        this(volume, bucket, key, "");
-    }
+    /** Opens a session. The fields are those of {@link Store}. */
+    record Open(long directoryId, long order) implements Action {}
 
-    Write(String volume, String bucket, String key, String versionId) {
-        this.volume = volume;
-        this.bucket = bucket;
-        this.key = key;
-        this.versionId = versionId;
-    }
-
-    String row() {
-        return Rows.key(volume, bucket, key);
-    }
-
-    Optional<Bucket> findBucket(Reader rows) {
-        return rows.get(OmTables.BUCKETS, Rows.bucket(volume, bucket));
+    /**
+     * Makes written data visible under the name.
+     *
+     * @param directoryId in which the file must be stored; 0 = any, or {@code apply} checks it
+     * @param order the {@link WriterOrder} of the writer; 0 = not known
+     * @param createOnly the writer requires an absent key, and {@code apply} has the error that it expects
+     */
+    record Store(SessionKind kind, long directoryId, long order, boolean createOnly) implements Action {
+        boolean createsFile() {
+            return kind == SessionKind.NEW_FILE || kind == SessionKind.CLAIMED_FILE;
+        }
     }
 
     /** Writers of keys are checked only against files, so they need not wait for each other. */
     boolean isExclusive() {
-        return storesFile || baseGeneration != 0;
+        return baseGeneration != 0
+                || action instanceof Reshape
+                || (action instanceof Store store && store.createsFile());
     }
 
-    /** Null = the command changes no key. */
-    static Write of(Reader rows, OmCommand command) {
-        Write write = switch (command.getCommandCase()) {
-            case CREATE_KEY -> ofCreation(command);
+    /** Whether the rename of a directory above it changes its name. */
+    boolean followsDirectory() {
+        return action instanceof Store store && store.kind.hasLease();
+    }
+
+    /** Empty = the command changes no key. */
+    static Optional<Write> of(Reader rows, OmCommand command) {
+        long base = command.getBaseGeneration();
+        return ChangedNames.of(command).flatMap(names -> switch (command.getCommandCase()) {
+            case CREATE_KEY -> ofCreation(command.getCreateKey(), base).map(action -> new Write(names, action, base));
             case COMMIT_KEY -> {
                 var commit = command.getCommitKey();
-                yield ofSession(
-                        rows, new Write(commit.getVolume(), commit.getBucket(), commit.getKey()), commit.getSession());
+                yield Optional.of(ofSession(
+                        rows, names, commit.getSession(), commit.getCondition().getAbsent(), base));
             }
             case SYNC_FILE -> {
                 var sync = command.getSyncFile();
-                yield ofSession(rows, new Write(sync.getVolume(), sync.getBucket(), sync.getKey()), sync.getSession());
+                yield Optional.of(ofSession(
+                        rows, names, sync.getSession(), sync.getCondition().getAbsent(), base));
             }
-            case COMPLETE_MULTIPART_UPLOAD -> {
-                var complete = command.getCompleteMultipartUpload();
-                yield ofUpload(
-                        rows,
-                        new Write(complete.getVolume(), complete.getBucket(), complete.getKey()),
-                        complete.getUploadId());
-            }
-            default -> ofChange(command);
-        };
-        if (write != null && command.getBaseGeneration() != 0) {
-            write.baseGeneration = command.getBaseGeneration();
-        }
-        if (write != null) {
-            write.createOnly = isCreateOnly(command);
-        }
-        return write;
-    }
-
-    private static Write ofChange(OmCommand command) {
-        return switch (command.getCommandCase()) {
-            case SET_KEY_TAGS -> {
-                var set = command.getSetKeyTags();
-                yield new Write(set.getVolume(), set.getBucket(), set.getKey(), set.getVersionId());
-            }
-            case SET_KEY_METADATA -> {
-                var set = command.getSetKeyMetadata();
-                yield new Write(set.getVolume(), set.getBucket(), set.getKey(), set.getVersionId());
-            }
-            case SET_KEY_LOCK -> {
-                var set = command.getSetKeyLock();
-                yield new Write(set.getVolume(), set.getBucket(), set.getKey(), set.getVersionId());
-            }
-            case DELETE_KEY -> {
-                var delete = command.getDeleteKey();
-                yield new Write(delete.getVolume(), delete.getBucket(), delete.getKey(), delete.getVersionId());
-            }
-            case RENAME_KEY -> {
-                var rename = command.getRenameKey();
-                yield ofRename(
-                        new Write(rename.getVolume(), rename.getBucket(), rename.getToKey()), rename.getFromKey());
-            }
-            case RENAME_PATH -> {
-                var rename = command.getRenamePath();
-                yield ofRename(
-                        new Write(rename.getVolume(), rename.getBucket(), rename.getToPath()), rename.getFromPath());
-            }
-            case APPEND_FILE -> {
-                var append = command.getAppendFile();
-                yield ofReopening(new Write(append.getVolume(), append.getBucket(), append.getPath()), List.of());
-            }
-            case TRUNCATE_FILE -> {
-                var truncate = command.getTruncateFile();
-                yield ofReopening(new Write(truncate.getVolume(), truncate.getBucket(), truncate.getPath()), List.of());
-            }
-            case CONCAT_FILES -> {
-                var concat = command.getConcatFiles();
-                yield ofReopening(
-                        new Write(concat.getVolume(), concat.getBucket(), concat.getPath()),
-                        concat.getSourcePathList());
-            }
-            case DELETE_PATH -> {
-                var delete = command.getDeletePath();
-                yield ofDeletion(delete.getVolume(), delete.getBucket(), List.of(delete.getPath()));
-            }
-            case DELETE_KEYS -> {
-                var delete = command.getDeleteKeys();
-                List<String> keys = new ArrayList<>(delete.getKeysList());
-                delete.getVersionsList().forEach(version -> keys.add(version.getKey()));
-                yield keys.isEmpty() ? null : ofDeletion(delete.getVolume(), delete.getBucket(), keys);
-            }
-            default -> ofMode(command);
-        };
-    }
-
-    /** These commands store no data, but the right to them can depend on which file has the name. */
-    private static Write ofMode(OmCommand command) {
-        return switch (command.getCommandCase()) {
-            case CREATE_DIRECTORY -> {
-                var on = command.getCreateDirectory();
-                yield new Write(on.getVolume(), on.getBucket(), on.getPath());
-            }
-            case SET_ATTRIBUTES -> {
-                var on = command.getSetAttributes();
-                yield new Write(on.getVolume(), on.getBucket(), on.getPath());
-            }
-            case SET_PATH_TIME -> {
-                var on = command.getSetPathTime();
-                yield new Write(on.getVolume(), on.getBucket(), on.getPath());
-            }
-            case RECOVER_LEASE -> {
-                var on = command.getRecoverLease();
-                yield new Write(on.getVolume(), on.getBucket(), on.getPath());
-            }
-            case CHANGE_ACL -> {
-                var on = command.getChangeAcl();
-                yield new Write(on.getVolume(), on.getBucket(), on.getName());
-            }
-            default -> null;
-        };
-    }
-
-    private static Write ofRename(Write target, String from) {
-        return ofReopening(target, List.of(from));
-    }
-
-    private static Write ofReopening(Write target, List<String> sources) {
-        target.storesFile = true;
-        target.vacates = sources;
-        return target;
-    }
-
-    private static Write ofDeletion(String volume, String bucket, List<String> names) {
-        Write write = new Write(volume, bucket, names.get(0));
-        write.vacates = names;
-        return write;
-    }
-
-    private static Write ofCreation(OmCommand command) {
-        CreateKeyCommand create = command.getCreateKey();
-        if (!create.hasCommit() && !create.hasFile() && command.getBaseGeneration() == 0) {
-            return null;
-        }
-        Write write = new Write(create.getVolume(), create.getBucket(), create.getKey());
-        write.directoryId = create.getFile().getDirectoryId();
-        write.order = create.getWriterOrder();
-        write.storesFile = create.hasCommit() && create.hasFile();
-        write.opensOnly = !create.hasCommit();
-        return write;
-    }
-
-    /** A writer that requires an absent key replaces nothing, and {@code apply} has the error that it expects. */
-    private static boolean isCreateOnly(OmCommand command) {
-        return command.getCreateKey().getCommit().getCondition().getAbsent()
-                || command.getCommitKey().getCondition().getAbsent()
-                || command.getSyncFile().getCondition().getAbsent()
-                || command.getCompleteMultipartUpload().getCondition().getAbsent();
-    }
-
-    private static Write ofSession(Reader rows, Write write, long session) {
-        Bucket tree = write.findBucket(rows).filter(Directories::areIn).orElse(null);
-        Key open = tree == null
-                ? null
-                : rows.get(OmTables.OPEN_KEYS, Rows.openKey(write.volume, write.bucket, write.key, session))
-                        .orElse(null);
-        // A part replaces no key.
-        if (open == null || open.getPartNumber() > 0) {
-            return write;
-        }
-        write.hasLease = open.getLease() != 0;
-        write.key = SyncedFiles.currentName(rows, tree, open, write.key);
-        // Apply checks a session that has synced against its own file.
-        if (open.getWriter() == 0) {
-            write.storesFile = open.getDirectoryId() != 0;
-            write.order = WriterOrder.of(open);
-        }
-        return write;
-    }
-
-    private static Write ofUpload(Reader rows, Write write, String uploadId) {
-        Optional<Upload> found =
-                rows.get(OmTables.UPLOADS, Rows.upload(write.volume, write.bucket, write.key, uploadId));
-        found.ifPresent(upload -> {
-            write.order = WriterOrder.ofEntry(upload.getObjectId());
-            write.baseGeneration = upload.getBaseGeneration();
-            write.directoryId = upload.getDirectoryId();
-            write.storesFile = upload.getDirectoryId() != 0;
+            case COMPLETE_MULTIPART_UPLOAD -> Optional.of(ofUpload(rows, names, command));
+            case RENAME_KEY, RENAME_PATH, APPEND_FILE, TRUNCATE_FILE, CONCAT_FILES ->
+                Optional.of(new Write(names, new Reshape(), base));
+            case CREATE_MULTIPART_UPLOAD -> Optional.empty();
+            default -> Optional.of(new Write(names, new Change(), base));
         });
-        return write;
+    }
+
+    private static Optional<Action> ofCreation(CreateKeyCommand create, long base) {
+        long directoryId = create.getFile().getDirectoryId();
+        if (create.hasCommit()) {
+            return Optional.of(new Store(
+                    create.hasFile() ? SessionKind.NEW_FILE : SessionKind.KEY,
+                    directoryId,
+                    create.getWriterOrder(),
+                    create.getCommit().getCondition().getAbsent()));
+        }
+        return create.hasFile() || base != 0
+                ? Optional.of(new Open(directoryId, create.getWriterOrder()))
+                : Optional.empty();
+    }
+
+    private static Write ofSession(Reader rows, ChangedNames opened, long session, boolean createOnly, long base) {
+        String row = Rows.openKey(opened.volume(), opened.bucket(), opened.key(), session);
+        return opened.findBucket(rows)
+                .filter(Directories::areIn)
+                .flatMap(tree -> rows.get(OmTables.OPEN_KEYS, row)
+                        .filter(open -> SessionKind.of(open) != SessionKind.PART)
+                        .map(open -> new Write(
+                                opened.withKey(SyncedFiles.currentName(rows, tree, open, opened.key())),
+                                ofSession(open, createOnly),
+                                base)))
+                .orElseGet(() -> new Write(opened, new Change(), base));
+    }
+
+    private static Store ofSession(Key open, boolean createOnly) {
+        SessionKind kind = SessionKind.of(open);
+        // Apply checks a session that has synced against its own file.
+        return new Store(kind, 0, kind.hasSynced() ? 0 : WriterOrder.of(open), createOnly);
+    }
+
+    private static Write ofUpload(Reader rows, ChangedNames names, OmCommand command) {
+        var complete = command.getCompleteMultipartUpload();
+        long base = command.getBaseGeneration();
+        return rows.get(
+                        OmTables.UPLOADS,
+                        Rows.upload(names.volume(), names.bucket(), names.key(), complete.getUploadId()))
+                .map(upload -> new Write(
+                        names,
+                        new Store(
+                                upload.getDirectoryId() != 0 ? SessionKind.NEW_FILE : SessionKind.KEY,
+                                upload.getDirectoryId(),
+                                WriterOrder.ofEntry(upload.getObjectId()),
+                                complete.getCondition().getAbsent()),
+                        base != 0 ? base : upload.getBaseGeneration()))
+                .orElseGet(() -> new Write(names, new Change(), base));
     }
 }

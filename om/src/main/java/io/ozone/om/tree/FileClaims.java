@@ -7,6 +7,7 @@ import io.ozone.kv.Tx;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
+import io.ozone.om.state.SessionKind;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.FileClaim;
 import io.ozone.wire.om.Key;
@@ -39,7 +40,7 @@ public final class FileClaims {
 
     /** Returns whether the session had a claim. */
     public static boolean remove(Tx stored, String sessionRow, Key session) {
-        if (session.getLease() == 0) {
+        if (!SessionKind.of(session).hasLease()) {
             return false;
         }
         String row = rowOf(sessionRow, session);
@@ -53,7 +54,7 @@ public final class FileClaims {
 
     /** When the file gets its row. */
     public static void redeem(Tx stored, String sessionRow, Key session, String name) {
-        if (session.getLease() != 0 && !remove(stored, sessionRow, session)) {
+        if (SessionKind.of(session).hasLease() && !remove(stored, sessionRow, session)) {
             throw new Refusal(
                     ErrorCode.SESSION_NOT_FOUND,
                     "File '" + name

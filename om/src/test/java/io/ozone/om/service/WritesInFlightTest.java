@@ -243,7 +243,7 @@ class WritesInFlightTest {
                 .setFile(FileCreation.newBuilder()
                         .setReplace(true)
                         .setDirectoryId(find(parent).orElseThrow().getDirectoryId())
-                        .setWriterOrder(writes.nextWriterOrder()))
+                        .setWriterOrder(writes.orders().nextWriterOrder()))
                 .setCommit(Commands.commit(V, B, path, 0)));
     }
 

@@ -6,6 +6,7 @@ import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
+import io.ozone.om.state.SessionKind;
 import io.ozone.raft.Stamp;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.om.AllocateBlockCommand;
@@ -29,7 +30,7 @@ public final class AllocateBlock {
                     "Key " + command.getKey() + " has " + MAX_BLOCKS + " blocks already, as many as a key may");
         }
         if (command.hasReplication() && !command.getReplication().equals(open.getReplication())) {
-            if (open.getBlocksCount() > 0 || open.getWriter() != 0 || open.getPartNumber() > 0) {
+            if (open.getBlocksCount() > 0 || SessionKind.of(open).hasSynced() || open.getPartNumber() > 0) {
                 throw new Refusal(
                         ErrorCode.INVALID_ARGUMENT,
                         "Key " + command.getKey() + " can name its length only for its first block");

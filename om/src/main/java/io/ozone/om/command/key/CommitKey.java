@@ -8,6 +8,7 @@ import io.ozone.om.state.Notifications;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
+import io.ozone.om.state.SessionKind;
 import io.ozone.om.state.Versions;
 import io.ozone.om.tree.FileClaims;
 import io.ozone.om.tree.PathEntry;
@@ -42,31 +43,26 @@ public final class CommitKey {
         Bucket bucket = Namespace.bucket(tx, command.getVolume(), command.getBucket());
         Key open = Namespace.session(tx, bucket, command.getKey(), command.getSession());
         String row = Rows.openKey(command.getVolume(), command.getBucket(), command.getKey(), command.getSession());
-        OmReply reply;
-        if (open.getLease() != 0 && open.getWriter() != 0) {
-            reply = close(tx, stamp, whole.getCaller(), command, bucket, row);
-        } else if (open.getLease() != 0) {
-            String name = SyncedFiles.currentName(TreeTx.of(tx).stored(), bucket, open, command.getKey());
-            FileClaims.redeem(tx, row, open, name);
-            reply = apply(
-                    tx,
-                    stamp,
-                    whole.getCaller(),
-                    command.toBuilder().setKey(name).build(),
-                    bucket,
-                    open);
-        } else {
-            reply = apply(tx, stamp, whole.getCaller(), command, bucket, open);
-        }
+        OmReply reply = switch (SessionKind.of(open)) {
+            case KEY, PART, NEW_FILE -> store(tx, stamp, whole.getCaller(), command, bucket, open);
+            case CLAIMED_FILE -> {
+                String name = SyncedFiles.currentName(TreeTx.of(tx).stored(), bucket, open, command.getKey());
+                FileClaims.redeem(tx, row, open, name);
+                yield store(tx, stamp, whole.getCaller(), named(command, name), bucket, open);
+            }
+            case SYNCED_FILE -> storeAgain(tx, stamp, whole.getCaller(), command, bucket, open);
+            case LEASED_FILE -> close(tx, stamp, whole.getCaller(), command, bucket, row);
+        };
         tx.delete(OmTables.OPEN_KEYS, row);
         return reply;
     }
 
-    /** @param open as its session has it */
-    static OmReply apply(Tx tx, Stamp stamp, Caller caller, CommitKeyCommand command, Bucket bucket, Key open) {
-        if (open.getWriter() != 0) {
-            return applySynced(tx, stamp, caller, command, bucket, open);
-        }
+    private static CommitKeyCommand named(CommitKeyCommand command, String name) {
+        return command.toBuilder().setKey(name).build();
+    }
+
+    /** @param open the row of a session that has not synced */
+    static OmReply store(Tx tx, Stamp stamp, Caller caller, CommitKeyCommand command, Bucket bucket, Key open) {
         if (open.getDirectoryId() != 0) {
             FileWrites.end(tx, bucket, command.getKey(), open);
         }
@@ -126,15 +122,14 @@ public final class CommitKey {
     }
 
     /** Commits a file that can be read already, for a writer without a lease, which names all blocks again. */
-    private static OmReply applySynced(
+    private static OmReply storeAgain(
             Tx tx, Stamp stamp, Caller caller, CommitKeyCommand command, Bucket bucket, Key open) {
         String name = SyncedFiles.nameOf(open, command.getKey());
         String row = Rows.key(command.getVolume(), command.getBucket(), name);
         Key file = SyncedFiles.requireOwn(tx.get(OmTables.KEYS, row).orElse(null), name, open);
         // The session takes the blocks back. So the file that it replaces has none to be freed.
         tx.put(OmTables.KEYS, row, file.toBuilder().clearBlocks().build());
-        CommitKeyCommand now = command.toBuilder().setKey(name).build();
-        return apply(tx, stamp, caller, now, bucket, SyncedFiles.whole(open, file));
+        return store(tx, stamp, caller, named(command, name), bucket, SyncedFiles.whole(open, file));
     }
 
     private static Key committed(Stamp stamp, CommitKeyCommand command, Key open) {

@@ -84,7 +84,7 @@ public final class CreateKey {
             if (command.getLease() != 0) {
                 open.addAllBlocks(BlockLeases.take(tx, whole.getCaller(), command));
             }
-            return CommitKey.apply(tx, stamp, whole.getCaller(), command.getCommit(), bucket, open.build());
+            return CommitKey.store(tx, stamp, whole.getCaller(), command.getCommit(), bucket, open.build());
         }
         String row = Rows.openKey(command.getVolume(), command.getBucket(), command.getKey(), stamp.index());
         if (command.getFile().getLease() != 0) {

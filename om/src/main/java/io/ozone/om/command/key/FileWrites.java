@@ -2,7 +2,6 @@ package io.ozone.om.command.key;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Tx;
-import io.ozone.om.command.path.CreateDirectory;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.tree.FileChecks;
 import io.ozone.om.tree.PathEntry;
@@ -28,7 +27,7 @@ final class FileWrites {
                 .map(FileCreation::getModes)
                 .map(modes -> modes.toBuilder().setOwn(modes.getParents()).build());
         PathEntry parent = command.getFile().getCreateParents()
-                ? CreateDirectory.create(tx, stamp, bucket, PathEntry.parentOf(path), command.getOwner(), parents)
+                ? NewDirectories.create(tx, stamp, bucket, PathEntry.parentOf(path), command.getOwner(), parents)
                 : PathEntry.requireParent(TreeTx.of(tx).stored(), bucket, path);
         return parent.key().getDirectoryId();
     }

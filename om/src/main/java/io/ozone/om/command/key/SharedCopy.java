@@ -29,7 +29,7 @@ final class SharedCopy {
         Bucket bucket = found.toBuilder().setSharesBlocks(true).build();
         tx.put(OmTables.BUCKETS, bucketRow, bucket);
         SharedBlocks.share(tx, bucketRow, source);
-        return CommitKey.apply(
+        return CommitKey.store(
                 tx,
                 stamp,
                 whole.getCaller(),

@@ -9,6 +9,7 @@ import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Quotas;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
+import io.ozone.om.state.SessionKind;
 import io.ozone.om.tree.FileClaims;
 import io.ozone.om.tree.TreeTx;
 import io.ozone.raft.Stamp;
@@ -34,7 +35,8 @@ public final class SyncFile {
     public static OmReply apply(Tx tx, Stamp stamp, SyncFileCommand command) {
         Bucket bucket = Namespace.bucket(tx, command.getVolume(), command.getBucket());
         Key open = Namespace.session(tx, bucket, command.getKey(), command.getSession());
-        if (open.getDirectoryId() == 0) {
+        SessionKind kind = SessionKind.of(open);
+        if (kind == SessionKind.KEY || kind == SessionKind.PART) {
             throw new Refusal(
                     ErrorCode.INVALID_ARGUMENT,
                     "Key " + command.getKey() + " can't be read before it is committed: it is not written as a file");
@@ -45,7 +47,7 @@ public final class SyncFile {
         Key old = tx.get(OmTables.KEYS, Rows.key(command.getVolume(), command.getBucket(), name))
                 .orElse(null);
         Key.Builder file;
-        if (open.getWriter() == 0) {
+        if (!kind.hasSynced()) {
             Conditions.check(stamp, command.getCondition(), command.getVolume(), command.getBucket(), name, old);
             FileClaims.redeem(tx, row, open, name);
             file = newFile(open, command, name);
@@ -76,7 +78,7 @@ public final class SyncFile {
                 .setModifiedMillis(stamp.timeMillis());
         requireLength(file.getLength(), command);
         List<Block> ended = command.getBlocksList();
-        if (open.getLease() != 0 && mayGrow(bucket, file.getReplication(), command, more)) {
+        if (kind.hasLease() && mayGrow(bucket, file.getReplication(), command, more)) {
             file.setGrowing(file.getBlocks(file.getBlocksCount() - 1));
             ended = ended.subList(0, ended.size() - 1);
         }
@@ -106,7 +108,7 @@ public final class SyncFile {
         }
         Key.Builder file =
                 open.toBuilder().clearDirectoryId().clearBlocks().clearPinned().setWriter(command.getSession());
-        return open.getLease() == 0 ? file : file.setLease(1).setOtherName(command.getKey());
+        return SessionKind.of(open).hasLease() ? file.setLease(1).setOtherName(command.getKey()) : file;
     }
 
     /** Counts the growth that OM has allowed earlier, which no quota may refuse now. */

@@ -8,6 +8,7 @@ import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Quotas;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
+import io.ozone.om.state.SessionKind;
 import io.ozone.om.tree.Directories;
 import io.ozone.om.tree.DirectoryLinks;
 import io.ozone.om.tree.PathEntry;
@@ -40,7 +41,7 @@ public final class SyncedFiles {
     /** As {@link #nameOf}, after renames of directories too. */
     public static String currentName(Reader stored, Bucket bucket, Key open, String opened) {
         String name = nameOf(open, opened);
-        return open.getLease() == 0
+        return !SessionKind.of(open).hasLease()
                 ? name
                 : DirectoryLinks.prefixOf(stored, bucket, open.getDirectoryId())
                         .map(prefix -> prefix + Directories.nameOf(name))
@@ -52,7 +53,7 @@ public final class SyncedFiles {
         String bucketRow = Rows.bucketOf(sessionRow);
         String opened = sessionRow.substring(bucketRow.length() + 1, sessionRow.lastIndexOf('/'));
         return stored.get(OmTables.OPEN_KEYS, sessionRow)
-                .filter(open -> open.getWriter() != 0)
+                .filter(open -> SessionKind.of(open).hasSynced())
                 .flatMap(open -> stored.get(OmTables.BUCKETS, bucketRow)
                         .filter(Directories::areIn)
                         .map(bucket -> PathEntry.find(stored, bucket, currentName(stored, bucket, open, opened)))

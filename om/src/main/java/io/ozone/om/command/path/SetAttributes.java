@@ -4,6 +4,7 @@ import io.ozone.common.acl.GatewayMetadata;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Tx;
+import io.ozone.om.command.key.NewDirectories;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Quotas;
@@ -121,7 +122,7 @@ public final class SetAttributes {
 
     private static void shareTrash(Tx tx, Stamp stamp, Bucket bucket) {
         PathEntry trash =
-                CreateDirectory.create(tx, stamp, bucket, Directories.TRASH, bucket.getOwner(), Optional.empty());
+                NewDirectories.create(tx, stamp, bucket, Directories.TRASH, bucket.getOwner(), Optional.empty());
         TreeTx.of(tx).stored().put(OmTables.KEYS, trash.row(), Directories.asSharedTrash(bucket, trash.key()));
     }
 

@@ -11,6 +11,7 @@ import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
+import io.ozone.om.state.SessionKind;
 import io.ozone.om.tree.Directories;
 import io.ozone.om.tree.PathEntry;
 import io.ozone.om.tree.TreeTx;
@@ -79,7 +80,7 @@ public final class RestoreSnapshot {
         List<String> synced = new ArrayList<>();
         try (Cursor<String, Key> sessions = stored.scan(OmTables.OPEN_KEYS, bucketRow + "/", null)) {
             while (sessions.next()) {
-                if (sessions.value().getWriter() != 0) {
+                if (SessionKind.of(sessions.value()).hasSynced()) {
                     synced.add(sessions.key());
                 }
             }
