@@ -74,6 +74,7 @@
     <commons.io.version>2.21.0</commons.io.version>
     <commons.codec.version>1.19.0</commons.codec.version>
     <commons.cli.version>1.9.0</commons.cli.version>
+    <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <progressbar.version>0.10.2</progressbar.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <commons.compress.version>1.28.0</commons.compress.version>
@@ -161,6 +162,7 @@
       <dependency><groupId>com.bucket4j</groupId><artifactId>bucket4j_jdk17-core</artifactId><version>${bucket4j.version}</version></dependency>
       <dependency><groupId>org.roaringbitmap</groupId><artifactId>RoaringBitmap</artifactId><version>${roaringbitmap.version}</version></dependency>
       <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId><version>${jna.version}</version></dependency>
+      <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>${hdrhistogram.version}</version></dependency>
       <dependency><groupId>me.tongfei</groupId><artifactId>progressbar</artifactId><version>${progressbar.version}</version></dependency>
       <dependency><groupId>org.apache.hadoop</groupId><artifactId>hadoop-client-api</artifactId><version>${hadoop.version}</version></dependency>
       <dependency><groupId>org.apache.hadoop</groupId><artifactId>hadoop-client-runtime</artifactId><version>${hadoop.version}</version></dependency>

@@ -3,16 +3,18 @@ package io.ozone.cli.freon;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import org.HdrHistogram.Histogram;
 
 /**
  * The result of a run.
  *
  * @param operations number of successful operations
  * @param bytes of data moved by them
+ * @param latencies in nanoseconds
  * @param firstFailure null when there was none
  */
 record LoadResult(
-        long operations, long failures, long bytes, double seconds, Latencies latencies, Throwable firstFailure) {
+        long operations, long failures, long bytes, double seconds, Histogram latencies, Throwable firstFailure) {
     double operationsPerSecond() {
         return seconds > 0 ? operations / seconds : 0;
     }
@@ -30,11 +32,11 @@ record LoadResult(
         fields.put("seconds", rounded(seconds));
         fields.put("operationsPerSecond", rounded(operationsPerSecond()));
         fields.put("megabytesPerSecond", rounded(megabytesPerSecond()));
-        fields.put("p50Millis", millis(latencies.percentileNanos(0.5)));
-        fields.put("p90Millis", millis(latencies.percentileNanos(0.9)));
-        fields.put("p99Millis", millis(latencies.percentileNanos(0.99)));
-        fields.put("p999Millis", millis(latencies.percentileNanos(0.999)));
-        fields.put("maxMillis", millis(latencies.maxNanos()));
+        fields.put("p50Millis", millis(latencies.getValueAtPercentile(50)));
+        fields.put("p90Millis", millis(latencies.getValueAtPercentile(90)));
+        fields.put("p99Millis", millis(latencies.getValueAtPercentile(99)));
+        fields.put("p999Millis", millis(latencies.getValueAtPercentile(99.9)));
+        fields.put("maxMillis", millis(latencies.getMaxValue()));
         return fields;
     }
 
@@ -47,7 +49,7 @@ record LoadResult(
                 failures,
                 operationsPerSecond(),
                 megabytesPerSecond(),
-                latencies.percentileNanos(0.99) / 1e6);
+                latencies.getValueAtPercentile(99) / 1e6);
     }
 
     private static double millis(long nanos) {

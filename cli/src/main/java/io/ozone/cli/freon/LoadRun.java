@@ -1,19 +1,20 @@
 package io.ozone.cli.freon;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import org.HdrHistogram.Histogram;
+import org.HdrHistogram.Recorder;
 
 /**
  * Runs a workload on many threads and measures its latencies. The threads take the number of their next operation from
  * one counter. Operations that end during the warm-up are not measured.
  */
 final class LoadRun {
+    private static final int LATENCY_DIGITS = 3;
     private static final long PROGRESS_MILLIS = 1_000;
 
     private final Workload workload;
@@ -22,7 +23,8 @@ final class LoadRun {
     private final LongAdder failures = new LongAdder();
     private final LongAdder bytes = new LongAdder();
     private final AtomicReference<Throwable> firstFailure = new AtomicReference<>();
-    private final List<Latencies> latencies = new ArrayList<>();
+    private final Recorder recorder = new Recorder(LATENCY_DIGITS);
+    private final Histogram latencies = new Histogram(LATENCY_DIGITS);
     private long measuredFromNanos;
     private long endNanos;
 
@@ -41,12 +43,10 @@ final class LoadRun {
         CountDownLatch running = new CountDownLatch(plan.threads());
         for (int i = 0; i < plan.threads(); i++) {
             int thread = i;
-            Latencies own = new Latencies();
-            latencies.add(own);
             Thread worker = new Thread(
                     () -> {
                         try {
-                            work(thread, own);
+                            work(thread);
                         } finally {
                             running.countDown();
                         }
@@ -61,7 +61,7 @@ final class LoadRun {
         return result(System.nanoTime());
     }
 
-    private void work(int thread, Latencies own) {
+    private void work(int thread) {
         while (true) {
             long started = System.nanoTime();
             if (plan.duration() != null && started - endNanos >= 0) {
@@ -75,7 +75,7 @@ final class LoadRun {
                 long moved = workload.run(thread, number);
                 long ended = System.nanoTime();
                 if (ended - measuredFromNanos >= 0) {
-                    own.add(ended - started);
+                    recorder.recordValue(ended - started);
                     bytes.add(moved);
                 }
             } catch (Exception | Error e) {
@@ -90,8 +90,9 @@ final class LoadRun {
     }
 
     private LoadResult result(long now) {
-        Latencies all = Latencies.sum(latencies);
+        latencies.add(recorder.getIntervalHistogram());
         double seconds = Math.max(0, now - measuredFromNanos) / 1e9;
-        return new LoadResult(all.count(), failures.sum(), bytes.sum(), seconds, all, firstFailure.get());
+        return new LoadResult(
+                latencies.getTotalCount(), failures.sum(), bytes.sum(), seconds, latencies.copy(), firstFailure.get());
     }
 }

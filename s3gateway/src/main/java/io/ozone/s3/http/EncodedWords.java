@@ -13,6 +13,8 @@ import java.util.regex.Pattern;
 /**
  * Text beyond ASCII in a header, as RFC 2047 has it: {@code =?UTF-8?Q?Gr=C3=BC=C3=9Fe?=}. S3 takes and answers metadata
  * so.
+ *
+ * <p>Rejected: mime4j, which folds words at 75 characters, as mail requires and S3 does not.
  */
 public final class EncodedWords {
     private static final Pattern WORD = Pattern.compile("=\\?([^?*\\s]+)(?:\\*[^?\\s]*)?\\?([bBqQ])\\?([^?\\s]*)\\?=");

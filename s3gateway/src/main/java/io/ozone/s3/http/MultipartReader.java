@@ -9,6 +9,9 @@ import java.nio.charset.StandardCharsets;
 /**
  * Takes a multipart body apart while it arrives. It holds one window of the body and no more, so that a
  * part may be of any size.
+ *
+ * <p>Rejected: Jetty's {@code MultiPart.Parser}. In 12.1.14 it puts a line feed before a file that begins with a dash,
+ * if a packet ends behind that dash.
  */
 final class MultipartReader {
     private static final int WINDOW_BYTES = 64 << 10;

@@ -14,7 +14,12 @@ import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 
-/** OpenID Connect's authorization code flow with PKCE. Keeps nothing between its two steps. */
+/**
+ * OpenID Connect's authorization code flow with PKCE. Keeps nothing between its two steps.
+ *
+ * <p>Rejected: Nimbus' OAuth SDK. It would only build the two requests. The limits on waiting threads and on replies,
+ * here and in {@link ProviderCache}, would stay.
+ */
 public final class CodeFlow {
     private final ClientRegistration client;
     private final WebIdentities identities;

@@ -4,7 +4,10 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.regex.Pattern;
 
-/** A range of addresses. */
+/**
+ * A range of addresses. Rejected: a library such as ipaddress, whose many notations would have to be switched off one by
+ * one, so that stored policies keep their meaning.
+ */
 record Cidr(byte[] address, int bits) {
     private static final Pattern FOUR = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
     private static final Pattern SIX = Pattern.compile("(?=.*:)[0-9A-Fa-f:]+(\\d{1,3}(\\.\\d{1,3}){3})?");

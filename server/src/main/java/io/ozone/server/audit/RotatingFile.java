@@ -19,6 +19,8 @@ import java.util.Locale;
 /**
  * A file of lines. When it is full or old it becomes {@code NAME.1}, the one before {@code NAME.2}, and so on; the last
  * one is deleted. Not safe for several threads.
+ *
+ * <p>Rejected: Logback's appenders. They drop lines after a failed write, and don't tell their caller.
  */
 final class RotatingFile {
     /** The time at the start of each line, in the host's time zone as in the daemons' other logs. */
