@@ -40,19 +40,19 @@ public final class BucketFiles {
     private static final int RECOVERY_ATTEMPTS = 10;
 
     private final OmCalls om;
-    private final Datanodes datanodes;
+    private final SharedState shared;
     private final String volume;
     private final String bucket;
     private final Optional<Modes> modes;
 
-    BucketFiles(OmCalls om, Datanodes datanodes, String volume, String bucket) {
-        this(om, datanodes, volume, bucket, Optional.empty());
+    BucketFiles(OmCalls om, SharedState shared, String volume, String bucket) {
+        this(om, shared, volume, bucket, Optional.empty());
     }
 
-    private BucketFiles(OmCalls om, Datanodes datanodes, String volume, String bucket, Optional<Modes> modes) {
+    private BucketFiles(OmCalls om, SharedState shared, String volume, String bucket, Optional<Modes> modes) {
         this.modes = modes;
         this.om = om;
-        this.datanodes = datanodes;
+        this.shared = shared;
         this.volume = volume;
         this.bucket = bucket;
     }
@@ -71,7 +71,7 @@ public final class BucketFiles {
     public BucketFiles withModes(int own, int parents) {
         return new BucketFiles(
                 om,
-                datanodes,
+                shared,
                 volume,
                 bucket,
                 Optional.of(Modes.newBuilder().setOwn(own).setParents(parents).build()));
@@ -161,11 +161,11 @@ public final class BucketFiles {
      * @throws io.ozone.common.error.OzoneException also NOT_A_FILE when it is a directory, NOT_A_DIRECTORY
      */
     public KeyOutputStream create(String path, PutOptions options, boolean createParents, boolean replace) {
-        PutOptions chosen = datanodes.writeOptions().replication().apply(options, om, volume, bucket);
-        if (!datanodes.fileLeases().isSupported(om)) {
+        PutOptions chosen = shared.replication().apply(options, om, volume, bucket);
+        if (!shared.fileLeases().isSupported(om)) {
             return new KeyOutputStream(
                     KeySession.openFile(om, volume, bucket, path, chosen, begin(path, createParents, replace)),
-                    datanodes);
+                    shared.datanodes());
         }
         FileCreation.Builder file =
                 FileCreation.newBuilder().setCreateParents(createParents).setReplace(replace);
@@ -180,7 +180,7 @@ public final class BucketFiles {
      * @throws OzoneException KEY_NOT_FOUND; INVALID_STATE while it has a live writer
      */
     public KeyOutputStream append(String path) {
-        if (!datanodes.fileLeases().isSupported(om)) {
+        if (!shared.fileLeases().isSupported(om)) {
             ClusterVersion.requireActive("An append", ClusterVersion.FILE_LEASES, ClusterVersion.OLDEST);
         }
         return withLease(lease -> KeySession.append(
@@ -194,12 +194,12 @@ public final class BucketFiles {
     }
 
     private KeyOutputStream withLease(LongFunction<KeySession> open) {
-        LeaseRenewer leases = datanodes.fileLeases();
+        LeaseRenewer leases = shared.fileLeases();
         long lease = leases.acquire(om);
         try {
             KeySession session = open.apply(lease);
             leases.watch(lease, session);
-            return new KeyOutputStream(session, datanodes);
+            return new KeyOutputStream(session, shared.datanodes());
         } catch (RuntimeException | Error e) {
             leases.release(lease);
             throw e;
@@ -232,7 +232,7 @@ public final class BucketFiles {
      */
     public BegunUpload createUpload(String path, UploadOptions options) {
         long directoryId = begin(path, true, true).getDirectoryId();
-        return new MultipartUploads(om, datanodes, volume, bucket).create(path, options, directoryId, modes);
+        return new MultipartUploads(om, shared, volume, bucket).create(path, options, directoryId, modes);
     }
 
     private FileCreation begin(String path, boolean createParents, boolean replace) {

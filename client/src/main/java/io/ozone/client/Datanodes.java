@@ -62,8 +62,6 @@ final class Datanodes {
     private final ReadOptions readOptions;
     private final WriteMemory memory;
     private final StripeLoans loans;
-    private final LeasedBlocks leased;
-    private final LeaseRenewer fileLeases = new LeaseRenewer();
 
     /** Address of the leader by pipeline id. */
     private final Cache<String, String> leaders =
@@ -95,7 +93,6 @@ final class Datanodes {
         this.notices = notices;
         this.nearness = nearness;
         this.readsNearest = settings.get(ClientSettings.READ_NEAREST);
-        this.leased = new LeasedBlocks(settings.get(ClientSettings.LEASED_BLOCKS));
         this.writeOptions = WriteOptions.from(settings);
         this.readOptions = ReadOptions.from(settings);
         long writeBytes = Math.min(
@@ -119,14 +116,6 @@ final class Datanodes {
 
     ReadOptions readOptions() {
         return readOptions;
-    }
-
-    LeaseRenewer fileLeases() {
-        return fileLeases;
-    }
-
-    LeasedBlocks leased() {
-        return leased;
     }
 
     StripeLoans loans() {
@@ -352,7 +341,6 @@ final class Datanodes {
 
     /** Closes the connections to the lanes. The channels belong to the caller. */
     void close() {
-        fileLeases.close();
         lanes.close();
     }
 }

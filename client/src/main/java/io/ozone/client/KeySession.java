@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * A write session at OM. It allocates blocks, excludes pipelines and containers that failed, and commits the key. Used
  * by one thread at a time.
  */
-final class KeySession {
+final class KeySession implements BlockSupply {
     private static final Logger LOG = LoggerFactory.getLogger(KeySession.class);
 
     private final OmCalls om;
@@ -253,7 +253,8 @@ final class KeySession {
         checksum = value;
     }
 
-    String key() {
+    @Override
+    public String key() {
         return key;
     }
 
@@ -271,8 +272,8 @@ final class KeySession {
         return opened != null && opened.getBlocksGrow();
     }
 
-    /** What all chunks of the segment have in common. */
-    WriteRequest.Builder request(Segment segment) {
+    @Override
+    public WriteRequest.Builder request(Segment segment) {
         BlockLocation block = segment.location();
         return WriteRequest.newBuilder()
                 .setPipelineId(block.getPipeline().getId())
@@ -300,13 +301,8 @@ final class KeySession {
         return nextBlock(true, () -> false);
     }
 
-    /**
-     * An unused block outside the pipelines and containers that failed.
-     *
-     * @param reuseFailed whether to allow those again when OM has no other block
-     * @param recovered ends the wait for another block early
-     */
-    BlockLocation nextBlock(boolean reuseFailed, BooleanSupplier recovered) {
+    @Override
+    public BlockLocation nextBlock(boolean reuseFailed, BooleanSupplier recovered) {
         BlockLocation block = anyBlock(reuseFailed, recovered);
         tookBlock = true;
         // The reply to a repeated call names the replicas that there are by then.
@@ -349,15 +345,18 @@ final class KeySession {
         }
     }
 
-    void excludePipeline(String pipelineId) {
+    @Override
+    public void excludePipeline(String pipelineId) {
         failedPipelines.add(pipelineId);
     }
 
-    void excludeDatanode(String uuid) {
+    @Override
+    public void excludeDatanode(String uuid) {
         failedDatanodes.add(uuid);
     }
 
-    void excludeContainer(long containerId) {
+    @Override
+    public void excludeContainer(long containerId) {
         failedContainers.add(containerId);
     }
 

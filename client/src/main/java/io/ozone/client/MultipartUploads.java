@@ -25,13 +25,13 @@ final class MultipartUploads {
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private final OmCalls om;
-    private final Datanodes datanodes;
+    private final SharedState shared;
     private final String volume;
     private final String bucket;
 
-    MultipartUploads(OmCalls om, Datanodes datanodes, String volume, String bucket) {
+    MultipartUploads(OmCalls om, SharedState shared, String volume, String bucket) {
         this.om = om;
-        this.datanodes = datanodes;
+        this.shared = shared;
         this.volume = volume;
         this.bucket = bucket;
     }
@@ -47,8 +47,7 @@ final class MultipartUploads {
                 .addAllTags(Rows.pairs(options.tags()))
                 .setChecksumAlgorithm(options.checksumAlgorithm())
                 .setChecksumType(options.checksumType());
-        Replication replication =
-                datanodes.writeOptions().replication().choose(options.replication(), om, volume, bucket);
+        Replication replication = shared.replication().choose(options.replication(), om, volume, bucket);
         if (replication != null) {
             command.setReplication(replication);
         }
@@ -70,7 +69,7 @@ final class MultipartUploads {
     KeyOutputStream putPart(String key, String uploadId, int partNumber, long expectedLength, ByteString nonce) {
         PutOptions options = partOptions(nonce).withExpectedLength(expectedLength);
         return new KeyOutputStream(
-                KeySession.openPart(om, volume, bucket, key, uploadId, partNumber, options, false), datanodes);
+                KeySession.openPart(om, volume, bucket, key, uploadId, partNumber, options, false), shared.datanodes());
     }
 
     KeyInfo putPart(
@@ -85,7 +84,7 @@ final class MultipartUploads {
         KeySession session =
                 KeySession.openPart(om, volume, bucket, key, uploadId, partNumber, options, data.isEmpty());
         session.setChecksum(checksum);
-        return KeyOutputStream.writeWhole(session, datanodes, data, () -> etag);
+        return KeyOutputStream.writeWhole(session, shared.datanodes(), data, () -> etag);
     }
 
     KeyInfo complete(String key, String uploadId, List<UploadedPart> parts, CompleteOptions options) {

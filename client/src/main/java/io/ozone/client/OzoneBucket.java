@@ -39,24 +39,24 @@ public final class OzoneBucket {
     private static final long ANY_SNAPSHOT = -1;
 
     private final OmCalls om;
-    private final Datanodes datanodes;
+    private final SharedState shared;
     private final String volume;
     private final String bucket;
     private final MultipartUploads uploads;
     /** 0 or {@link #ANY_SNAPSHOT}. */
     private final long expectedSnapshot;
 
-    OzoneBucket(OmCalls om, Datanodes datanodes, String volume, String bucket) {
-        this(om, datanodes, volume, bucket, 0);
+    OzoneBucket(OmCalls om, SharedState shared, String volume, String bucket) {
+        this(om, shared, volume, bucket, 0);
     }
 
-    private OzoneBucket(OmCalls om, Datanodes datanodes, String volume, String bucket, long expectedSnapshot) {
+    private OzoneBucket(OmCalls om, SharedState shared, String volume, String bucket, long expectedSnapshot) {
         this.expectedSnapshot = expectedSnapshot;
         this.om = om;
-        this.datanodes = datanodes;
+        this.shared = shared;
         this.volume = volume;
         this.bucket = bucket;
-        this.uploads = new MultipartUploads(om, datanodes, volume, bucket);
+        this.uploads = new MultipartUploads(om, shared, volume, bucket);
     }
 
     public String volume() {
@@ -69,7 +69,7 @@ public final class OzoneBucket {
 
     /** The files and directories of a bucket with the layout FILE_SYSTEM_OPTIMIZED. */
     public BucketFiles files() {
-        return new BucketFiles(om, datanodes, volume, bucket);
+        return new BucketFiles(om, shared, volume, bucket);
     }
 
     /** Takes, compares and deletes snapshots of this bucket. */
@@ -82,7 +82,7 @@ public final class OzoneBucket {
      * snapshots only in this way, and thereby states that it has authorized the original names.
      */
     public OzoneBucket expectingSnapshots() {
-        return new OzoneBucket(om, datanodes, volume, bucket, ANY_SNAPSHOT);
+        return new OzoneBucket(om, shared, volume, bucket, ANY_SNAPSHOT);
     }
 
     /** As {@link #write(String, PutOptions, KeyWriter)}, with the bucket's defaults. */
@@ -115,8 +115,8 @@ public final class OzoneBucket {
      * leaves a try-with-resources. {@link #write(String, PutOptions, KeyWriter)} commits nothing after an exception.
      */
     public KeyOutputStream put(String key, PutOptions options) {
-        PutOptions chosen = datanodes.writeOptions().replication().apply(options, om, volume, bucket);
-        return new KeyOutputStream(KeySession.open(om, volume, bucket, key, chosen, false), datanodes);
+        PutOptions chosen = shared.replication().apply(options, om, volume, bucket);
+        return new KeyOutputStream(KeySession.open(om, volume, bucket, key, chosen, false), shared.datanodes());
     }
 
     /**
@@ -138,9 +138,8 @@ public final class OzoneBucket {
      * @param etag is called in this thread before the commit, and again if the write is repeated
      */
     public KeyInfo put(String key, ByteString data, PutOptions options, Supplier<String> etag) {
-        PutOptions chosen = datanodes.writeOptions().replication().apply(options, om, volume, bucket);
-        return new WholeKey(om, datanodes, volume, bucket, key, chosen.withExpectedLength(data.size()), etag)
-                .write(data);
+        PutOptions chosen = shared.replication().apply(options, om, volume, bucket);
+        return new WholeKey(om, shared, volume, bucket, key, chosen.withExpectedLength(data.size()), etag).write(data);
     }
 
     /**
@@ -190,7 +189,11 @@ public final class OzoneBucket {
                     length, offset, key.name(), key.length());
         }
         return new KeyInputStream(
-                lookupOf(key.name(), key.versionId()), datanodes, key, offset, Math.min(length, key.length() - offset));
+                lookupOf(key.name(), key.versionId()),
+                shared.datanodes(),
+                key,
+                offset,
+                Math.min(length, key.length() - offset));
     }
 
     /** The key without its block locations. */
@@ -243,7 +246,7 @@ public final class OzoneBucket {
         }
         try (KeyInputStream content = getStored(key, 0, key.length())) {
             return key.locations().stream()
-                    .flatMap(block -> new BlockChecksums(datanodes, block, content::relocate).read().stream())
+                    .flatMap(block -> new BlockChecksums(shared.datanodes(), block, content::relocate).read().stream())
                     .collect(Collectors.toCollection(ArrayList::new));
         }
     }

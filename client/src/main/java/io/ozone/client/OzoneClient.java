@@ -84,7 +84,7 @@ public final class OzoneClient implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OzoneClient.class);
 
     private final OmCalls om;
-    private final Datanodes datanodes;
+    private final SharedState shared;
     private final Channels channels;
     private final List<String> omAddresses;
     /** Null = calls are made for the user that they name. */
@@ -94,13 +94,13 @@ public final class OzoneClient implements AutoCloseable {
 
     private OzoneClient(
             OmCalls om,
-            Datanodes datanodes,
+            SharedState shared,
             Channels channels,
             List<String> omAddresses,
             UserLogin login,
             boolean root) {
         this.om = om;
-        this.datanodes = datanodes;
+        this.shared = shared;
         this.channels = channels;
         this.omAddresses = omAddresses;
         this.login = login;
@@ -202,7 +202,13 @@ public final class OzoneClient implements AutoCloseable {
         }
         OmCalls om = new OmCalls(peers, briefPeers, anyPeer, user, new SecureRandom());
         UserLogin login = credentials == null ? null : credentials.login().orElse(null);
-        return new OzoneClient(om, new Datanodes(channels, settings, notices), channels, omAddresses, login, true);
+        return new OzoneClient(
+                om,
+                new SharedState(new Datanodes(channels, settings, notices), settings),
+                channels,
+                omAddresses,
+                login,
+                true);
     }
 
     private static RetryPolicy retryPolicy(Settings settings, Setting<Duration> timeout) {
@@ -215,14 +221,14 @@ public final class OzoneClient implements AutoCloseable {
      * the returned one does nothing.
      */
     public OzoneClient as(String user) {
-        return new OzoneClient(om.as(user), datanodes, channels, omAddresses, login, false);
+        return new OzoneClient(om.as(user), shared, channels, omAddresses, login, false);
     }
 
     /**
      * The same client for one request at a gateway. OM passes the request's origin on with the events that it causes.
      */
     public OzoneClient madeFor(RequestOrigin request) {
-        return new OzoneClient(om.madeFor(request), datanodes, channels, omAddresses, login, false);
+        return new OzoneClient(om.madeFor(request), shared, channels, omAddresses, login, false);
     }
 
     /**
@@ -233,7 +239,7 @@ public final class OzoneClient implements AutoCloseable {
      * @param generation {@link KeyInfo#generation}; negative = the key did not exist; 0 = no condition
      */
     public OzoneClient basedOn(long generation) {
-        return new OzoneClient(om.basedOn(generation), datanodes, channels, omAddresses, login, false);
+        return new OzoneClient(om.basedOn(generation), shared, channels, omAddresses, login, false);
     }
 
     /**
@@ -244,7 +250,7 @@ public final class OzoneClient implements AutoCloseable {
      * @param bucketId from {@link #bucketAccess}; 0 = no condition
      */
     public OzoneClient boundTo(long bucketId) {
-        return new OzoneClient(om.boundTo(bucketId), datanodes, channels, omAddresses, login, false);
+        return new OzoneClient(om.boundTo(bucketId), shared, channels, omAddresses, login, false);
     }
 
     /**
@@ -252,7 +258,7 @@ public final class OzoneClient implements AutoCloseable {
      * Closing either closes both.
      */
     public OzoneClient asGateway() {
-        return new OzoneClient(om.ofGateway(), datanodes, channels, omAddresses, login, root);
+        return new OzoneClient(om.ofGateway(), shared, channels, omAddresses, login, root);
     }
 
     /** Whether the cluster knows the user by a login, and not by the name that the client gives. */
@@ -468,7 +474,7 @@ public final class OzoneClient implements AutoCloseable {
 
     /** Gives access to a bucket's keys. Makes no call to OM, so a missing bucket shows only at the first use. */
     public OzoneBucket bucket(String volume, String bucket) {
-        return new OzoneBucket(om, datanodes, volume, bucket);
+        return new OzoneBucket(om, shared, volume, bucket);
     }
 
     // ------------------------------------------------------------ ACLs
@@ -691,7 +697,7 @@ public final class OzoneClient implements AutoCloseable {
 
     /** The replication of a new key if neither its write nor its bucket names one. */
     public Replication defaultReplication() {
-        Replication configured = datanodes.writeOptions().replication().configured();
+        Replication configured = shared.replication().configured();
         return configured != null
                 ? configured
                 : om.query(OmQuery.newBuilder().setServiceList(ServiceListQuery.getDefaultInstance()))
@@ -709,7 +715,7 @@ public final class OzoneClient implements AutoCloseable {
     @Override
     public void close() {
         if (root) {
-            datanodes.close();
+            shared.close();
             channels.close();
         }
     }

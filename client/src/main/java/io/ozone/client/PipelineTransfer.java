@@ -23,7 +23,7 @@ import java.util.List;
  * means that the block has other bytes, so the data is written to another block.
  */
 final class PipelineTransfer implements SegmentTransfer {
-    private final KeySession session;
+    private final BlockSupply session;
     private final Datanodes datanodes;
     private final WriteOptions options;
     private final Segment segment;
@@ -42,7 +42,8 @@ final class PipelineTransfer implements SegmentTransfer {
 
     private long bcsid;
 
-    PipelineTransfer(KeySession session, Datanodes datanodes, Segment segment, boolean mayMove, Departures departures) {
+    PipelineTransfer(
+            BlockSupply session, Datanodes datanodes, Segment segment, boolean mayMove, Departures departures) {
         this.session = session;
         this.datanodes = datanodes;
         this.options = datanodes.writeOptions();

@@ -31,7 +31,7 @@ final class SegmentWriter {
 
     private static final long LONGEST_PAUSE_MILLIS = 2_000;
 
-    private final KeySession session;
+    private final BlockSupply session;
     private final Datanodes datanodes;
     private final Departures departures;
     private final WriteOptions options;
@@ -44,7 +44,7 @@ final class SegmentWriter {
     private long length;
     private long stuckSinceNanos;
 
-    SegmentWriter(KeySession session, Datanodes datanodes, Segment segment) {
+    SegmentWriter(BlockSupply session, Datanodes datanodes, Segment segment) {
         this.session = session;
         this.datanodes = datanodes;
         this.departures = new Departures(datanodes::liveness);

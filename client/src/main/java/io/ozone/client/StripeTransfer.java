@@ -37,7 +37,7 @@ final class StripeTransfer implements SegmentTransfer {
     /** The shards have a log each, and none lags behind an acknowledged block. */
     private static final long BCSID = 1;
 
-    private final KeySession session;
+    private final BlockSupply session;
     private final Datanodes datanodes;
     private final WriteOptions options;
     private final Segment segment;
@@ -70,7 +70,7 @@ final class StripeTransfer implements SegmentTransfer {
         }
     }
 
-    StripeTransfer(KeySession session, Datanodes datanodes, Segment segment, boolean mayMove, Departures departures) {
+    StripeTransfer(BlockSupply session, Datanodes datanodes, Segment segment, boolean mayMove, Departures departures) {
         this.session = session;
         this.datanodes = datanodes;
         this.options = datanodes.writeOptions();

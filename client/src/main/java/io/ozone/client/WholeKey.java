@@ -11,19 +11,19 @@ import java.util.function.Supplier;
  */
 record WholeKey(
         OmCalls om,
-        Datanodes datanodes,
+        SharedState shared,
         String volume,
         String bucket,
         String key,
         PutOptions options,
         Supplier<String> etag) {
     KeyInfo write(ByteString data) {
-        WriteOptions limits = datanodes.writeOptions();
+        WriteOptions limits = shared.datanodes().writeOptions();
         // OM checks the rights of other clients, and should do so before they write.
         if (!om.isGateway() || data.isEmpty() || data.size() > Math.min(limits.chunkSize(), limits.segmentLimit())) {
             return inSession(data);
         }
-        LeasedBlocks.Stock stock = datanodes.leased().of(volume, bucket, options.replication());
+        LeasedBlocks.Stock stock = shared.leased().of(volume, bucket, options.replication());
         Optional<LeasedBlocks.Leased> block =
                 stock.take(om, data.size()).filter(leased -> data.size() <= leased.size());
         if (block.isEmpty()) {
@@ -32,7 +32,7 @@ record WholeKey(
         KeySession session = KeySession.open(om, volume, bucket, key, options, true);
         session.beginWith(block.get(), stock::discard);
         try {
-            return KeyOutputStream.writeWhole(session, datanodes, data, etag);
+            return KeyOutputStream.writeWhole(session, shared.datanodes(), data, etag);
         } catch (OzoneException e) {
             if (e.code() != ErrorCode.SESSION_NOT_FOUND) {
                 throw e;
@@ -44,6 +44,6 @@ record WholeKey(
 
     private KeyInfo inSession(ByteString data) {
         return KeyOutputStream.writeWhole(
-                KeySession.open(om, volume, bucket, key, options, data.isEmpty()), datanodes, data, etag);
+                KeySession.open(om, volume, bucket, key, options, data.isEmpty()), shared.datanodes(), data, etag);
     }
 }

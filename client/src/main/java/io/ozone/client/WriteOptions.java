@@ -28,8 +28,7 @@ record WriteOptions(
         Duration leaderTimeout,
         int maxRetries,
         int maxStripeRetries,
-        Duration retryInterval,
-        KeyReplication replication) {
+        Duration retryInterval) {
     /** Bytes; below the largest gRPC message, which also holds the chunk's other fields. */
     private static final long LONGEST_CHUNK = 16 << 20;
 
@@ -48,8 +47,7 @@ record WriteOptions(
                 settings.get(ClientSettings.PIPELINE_PATIENCE),
                 settings.get(ClientSettings.MAX_RETRIES),
                 settings.get(ClientSettings.MAX_STRIPE_RETRIES),
-                settings.get(ClientSettings.RETRY_INTERVAL),
-                KeyReplication.from(settings));
+                settings.get(ClientSettings.RETRY_INTERVAL));
     }
 
     private static long clamp(long value, long least, long most) {

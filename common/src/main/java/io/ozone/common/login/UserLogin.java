@@ -1,7 +1,8 @@
 package io.ozone.common.login;
 
 import com.google.protobuf.ByteString;
-import io.ozone.common.rpc.Rpc;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
 import io.ozone.wire.security.UserAccess;
 import java.util.List;
@@ -113,7 +114,9 @@ public final class UserLogin {
         try {
             return held != null ? held.access : renew(false).join().access;
         } catch (CompletionException e) {
-            throw Rpc.fromStatus(e);
+            throw e.getCause() instanceof OzoneException known
+                    ? known
+                    : new OzoneException(ErrorCode.INTERNAL_ERROR, "The login has failed: " + e.getCause(), e);
         }
     }
 

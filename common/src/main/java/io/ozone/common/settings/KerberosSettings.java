@@ -1,6 +1,5 @@
 package io.ozone.common.settings;
 
-import io.ozone.common.tls.Role;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -36,19 +35,20 @@ public final class KerberosSettings {
             "",
             "This keytab file holds the keys of ozone.client.kerberos.principal.");
 
-    private static final Map<Role, Setting<String>> PRINCIPALS = Map.of(
-            Role.OM, OM_PRINCIPAL,
-            Role.SCM, principal("hdds.scm", "scm"),
-            Role.DATANODE, principal("hdds.datanode", "dn"),
-            Role.S3_GATEWAY, principal("ozone.s3g", "s3g"),
-            Role.RECON, principal("ozone.recon", "recon"));
+    /** By the label of the daemons' role. */
+    private static final Map<String, Setting<String>> PRINCIPALS = Map.of(
+            "om", OM_PRINCIPAL,
+            "scm", principal("hdds.scm", "scm"),
+            "datanode", principal("hdds.datanode", "dn"),
+            "s3g", principal("ozone.s3g", "s3g"),
+            "recon", principal("ozone.recon", "recon"));
 
-    private static final Map<Role, Setting<List<Path>>> KEYTABS = Map.of(
-            Role.OM, OM_KEYTAB,
-            Role.SCM, keytab("hdds.scm"),
-            Role.DATANODE, keytab("hdds.datanode"),
-            Role.S3_GATEWAY, keytab("ozone.s3g"),
-            Role.RECON, keytab("ozone.recon"));
+    private static final Map<String, Setting<List<Path>>> KEYTABS = Map.of(
+            "om", OM_KEYTAB,
+            "scm", keytab("hdds.scm"),
+            "datanode", keytab("hdds.datanode"),
+            "s3g", keytab("ozone.s3g"),
+            "recon", keytab("ozone.recon"));
 
     /** Those of daemons. SCM knows by them which principals may get certificates. */
     public static final List<Setting<?>> OF_DAEMONS = Stream.concat(
@@ -77,12 +77,12 @@ public final class KerberosSettings {
                         + ".kerberos.principal. If empty, the daemon needs a join secret to get its certificate.");
     }
 
-    /** Principal of the daemons of a role. An SCM's authority is the SCM's. */
-    public static Setting<String> principalOf(Role role) {
-        return PRINCIPALS.get(role == Role.AUTHORITY ? Role.SCM : role);
+    /** @param role the label of a daemon's role, such as "om" */
+    public static Setting<String> principalOf(String role) {
+        return PRINCIPALS.get(role);
     }
 
-    public static Setting<List<Path>> keytabOf(Role role) {
-        return KEYTABS.get(role == Role.AUTHORITY ? Role.SCM : role);
+    public static Setting<List<Path>> keytabOf(String role) {
+        return KEYTABS.get(role);
     }
 }

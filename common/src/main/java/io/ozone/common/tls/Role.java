@@ -1,6 +1,10 @@
 package io.ozone.common.tls;
 
+import io.ozone.common.settings.KerberosSettings;
+import io.ozone.common.settings.Setting;
+import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -39,6 +43,19 @@ public enum Role {
     /** As it stands in certificates, commands and messages. */
     public String label() {
         return label;
+    }
+
+    public Setting<String> principal() {
+        return KerberosSettings.principalOf(daemon().label);
+    }
+
+    public Setting<List<Path>> keytab() {
+        return KerberosSettings.keytabOf(daemon().label);
+    }
+
+    /** An authority is part of an SCM. */
+    private Role daemon() {
+        return this == AUTHORITY ? SCM : this;
     }
 
     public static Optional<Role> of(String label) {

@@ -5,7 +5,6 @@ import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.kerberos.KerberosAcceptor;
 import io.ozone.common.kerberos.KerberosLogin;
-import io.ozone.common.settings.KerberosSettings;
 import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.Settings;
@@ -76,9 +75,9 @@ public final class SecurityService extends ScmSecurityImplBase {
             Settings settings,
             Clock clock) {
         this.settings = settings;
-        Optional<KerberosLogin> login = settings.get(KerberosSettings.keytabOf(Role.SCM)).stream()
+        Optional<KerberosLogin> login = settings.get(Role.SCM.keytab()).stream()
                 .findFirst()
-                .map(keytab -> KerberosLogin.fromKeytab(settings.get(KerberosSettings.principalOf(Role.SCM)), keytab));
+                .map(keytab -> KerberosLogin.fromKeytab(settings.get(Role.SCM.principal()), keytab));
         this.kerberos = login.map(KerberosAcceptor::new);
         this.realm = login.map(scm -> realm(scm.principal())).orElse("");
         this.clusterSecret = ClusterSecret.find(settings);
@@ -148,12 +147,12 @@ public final class SecurityService extends ScmSecurityImplBase {
     private SignReply signForPrincipal(SignRequest request) {
         KerberosAcceptor.Accepted client = kerberos.orElseThrow(() -> ErrorCode.PERMISSION_DENIED.failure(
                         "This SCM has no keytab: set %s, or use a join secret",
-                        KerberosSettings.keytabOf(Role.SCM).name()))
+                        Role.SCM.keytab().name()))
                 .accept(
                         request.getKerberos().toByteArray(),
                         request.toBuilder().clearKerberos().build().toByteArray());
         String expected = Role.of(request.getRole())
-                .map(role -> service(settings.get(KerberosSettings.principalOf(role))))
+                .map(role -> service(settings.get(role.principal())))
                 .orElse("");
         if (!service(client.principal()).equals(expected)
                 || !realm(client.principal()).equals(realm)) {

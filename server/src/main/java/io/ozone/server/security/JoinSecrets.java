@@ -4,7 +4,6 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.settings.Environment;
-import io.ozone.common.settings.KerberosSettings;
 import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.Settings;
@@ -82,7 +81,7 @@ public final class JoinSecrets {
                 VARIABLE,
                 SecuritySettings.JOIN_SECRET_FILE.name(),
                 ClusterSecret.VARIABLE,
-                KerberosSettings.keytabOf(certificate.role()).name());
+                certificate.role().keytab().name());
     }
 
     /**

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import io.ozone.common.kerberos.KerberosClient;
 import io.ozone.common.kerberos.KerberosLogin;
 import io.ozone.common.kerberos.ServicePrincipal;
-import io.ozone.common.settings.KerberosSettings;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.Units;
 import io.ozone.common.tls.Credentials;
@@ -22,9 +21,8 @@ final class KerberosJoin {
     /** @param shown of the calls: takes the root that SCM shows, which SCM's answer must confirm */
     KerberosJoin(Settings settings, Role role, SecurityCalls calls, Credentials shown) {
         this.login = KerberosLogin.fromKeytab(
-                settings.get(KerberosSettings.principalOf(role)),
-                settings.get(KerberosSettings.keytabOf(role)).get(0));
-        this.scmPrincipal = settings.get(KerberosSettings.principalOf(Role.SCM));
+                settings.get(role.principal()), settings.get(role.keytab()).get(0));
+        this.scmPrincipal = settings.get(Role.SCM.principal());
         this.calls = calls;
         this.shown = shown;
     }

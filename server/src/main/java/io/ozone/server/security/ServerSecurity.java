@@ -7,7 +7,6 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;
-import io.ozone.common.settings.KerberosSettings;
 import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.Settings;
@@ -135,7 +134,7 @@ public final class ServerSecurity implements AutoCloseable {
         Optional<ClusterSecret> shared = secret.isPresent() ? Optional.empty() : ClusterSecret.find(settings);
         if (secret.isEmpty()
                 && shared.isEmpty()
-                && settings.get(KerberosSettings.keytabOf(certificate.role())).isEmpty()) {
+                && settings.get(certificate.role().keytab()).isEmpty()) {
             throw JoinSecrets.missing(certificate);
         }
         Credentials known = secret.map(
