@@ -231,7 +231,8 @@ class ParseSegmentTest {
         byte[] valid = Files.readAllBytes(file("whole"));
         Fuzz.run(300, 2 << 20, mutator -> {
             byte[] bytes = mutator.mutate(valid);
-            try (RaftSegment segment = RaftSegment.open(Files.write(file("log_0-3"), bytes))) {
+            try {
+RaftSegment segment = RaftSegment.open(Files.write(file("log_0-3"), bytes));
                 while (segment.next().isPresent()) {
                     assertThat(segment.read()).isLessThanOrEqualTo(entries.size());
                 }
