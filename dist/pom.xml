@@ -138,7 +138,7 @@
             <phase>prepare-package</phase>
             <goals><goal>java</goal></goals>
             <configuration>
-              <mainClass>io.ozone.cli.Completion</mainClass>
+              <mainClass>io.ozone.cli.main.Completion</mainClass>
               <arguments><argument>${ozone.home}/share/bash-completion/completions/ozone</argument></arguments>
             </configuration>
           </execution>

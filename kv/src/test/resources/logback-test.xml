@@ -4,5 +4,5 @@
   </appender>
   <root level="WARN"><appender-ref ref="console"/></root>
   <!-- Tests break stores on purpose, hundreds of times. -->
-  <logger name="io.ozone.kv.Failure" level="OFF"/>
+  <logger name="io.ozone.kv.buffer.Failure" level="OFF"/>
 </configuration>

@@ -12,7 +12,7 @@ import io.ozone.common.settings.OmEndpoints;
 import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.Units;
-import io.ozone.common.tls.ClientCredentials;
+import io.ozone.common.signin.ClientCredentials;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.datanode.DatanodeCopiesGrpc;

@@ -63,7 +63,7 @@ public final class ErrorReport implements IExecutionExceptionHandler, IParameter
     }
 
     /** Whether a command line that can't be parsed has {@code --json}. */
-    static boolean wantsJson(String... arguments) {
+    public static boolean wantsJson(String... arguments) {
         return Arrays.stream(arguments).takeWhile(word -> !word.equals("--")).anyMatch("--json"::equals);
     }
 

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
             "  ozone genconf --datanodes 1 etc/hadoop      one of each daemon, on this host",
             "  ozone genconf --security etc/hadoop         with TLS, tokens and permissions"
         })
-final class GenConf extends Action {
+public final class GenConf extends Action {
     private static final String JOINING =
             " Start SCM first. Each other daemon needs the output of 'ozone scm --join-secret --role ROLE' in OZONE_JOIN_SECRET for its first start.";
 

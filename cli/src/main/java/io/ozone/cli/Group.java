@@ -33,16 +33,16 @@ public final class Group {
     }
 
     /** The subcommands that the help lists. */
-    List<Word> visible() {
+    public List<Word> visible() {
         return words.stream().filter(Word::visible).toList();
     }
 
-    Optional<Word> find(String name) {
+    public Optional<Word> find(String name) {
         return words.stream().filter(word -> word.names().contains(name)).findFirst();
     }
 
     /** The subcommand that the user may have meant. */
-    Optional<String> nearest(String typed) {
+    public Optional<String> nearest(String typed) {
         return words.stream()
                 .flatMap(word -> word.names().stream())
                 .filter(name -> UnknownNames.distance(typed, name) <= Math.max(1, typed.length() / 3)
@@ -50,7 +50,7 @@ public final class Group {
                 .min(Comparator.comparingInt(name -> UnknownNames.distance(typed, name)));
     }
 
-    void printHelp(String path, PrintStream out) {
+    public void printHelp(String path, PrintStream out) {
         out.printf("Usage: %s COMMAND [OPTIONS]%n%n%s%n%nCommands:%n", path, summary);
         int width = words.stream()
                 .filter(Word::visible)

@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The names of all settings. Those of the daemons come from the distribution's ozone-default.xml. */
-final class SettingNames {
+public final class SettingNames {
     private SettingNames() {}
 
     /** Every setting with its default; empty outside of a distribution. */
-    static Optional<Settings> documented() {
+    public static Optional<Settings> documented() {
         Path file = Path.of(System.getProperty("ozone.home", "."), "share", "ozone", "ozone-default.xml");
         return Files.exists(file) ? Optional.of(Settings.loadFile(file, Map.of())) : Optional.empty();
     }

@@ -55,7 +55,7 @@ public final class Terminal {
     }
 
     /** The error to report when a part of the standard output could not be written. */
-    Optional<OzoneException> lostOutput() {
+    public Optional<OzoneException> lostOutput() {
         return CheckedOutput.failureOf(givenOut);
     }
 

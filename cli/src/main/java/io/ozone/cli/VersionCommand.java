@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 
 /** Shows the version of this build. */
 @Command(description = "Show the version of Ozone and of the JVM.")
-final class VersionCommand extends Action {
+public final class VersionCommand extends Action {
     @Override
     protected void run() {
         Map<String, Object> fields = new LinkedHashMap<>();
@@ -23,7 +23,7 @@ final class VersionCommand extends Action {
         output().done(line(), fields);
     }
 
-    static String line() {
+    public static String line() {
         return "Ozone " + version() + " (Java " + System.getProperty("java.version") + "), cluster versions "
                 + clusterVersions();
     }

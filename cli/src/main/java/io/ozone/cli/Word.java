@@ -27,7 +27,7 @@ public record Word(List<String> names, String summary, Supplier<?> target) {
                 .toList();
     }
 
-    String name() {
+    public String name() {
         return names.get(0);
     }
 

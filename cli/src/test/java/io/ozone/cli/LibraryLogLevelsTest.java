@@ -2,6 +2,7 @@ package io.ozone.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ozone.cli.main.OzoneCommand;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Properties;

@@ -2,6 +2,7 @@ package io.ozone.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ozone.cli.main.OzoneCommand;
 import io.ozone.common.error.CheckedOutput;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

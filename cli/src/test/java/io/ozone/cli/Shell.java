@@ -1,5 +1,6 @@
 package io.ozone.cli;
 
+import io.ozone.cli.main.OzoneCommand;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

@@ -1,6 +1,10 @@
 package io.ozone.client;
 
 import io.grpc.StatusRuntimeException;
+import io.ozone.client.datanode.Datanodes;
+import io.ozone.client.read.BlockReader;
+import io.ozone.client.read.ReadRetries;
+import io.ozone.client.read.ReplicaReader;
 import io.ozone.common.checksum.Checksums;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.erasure.StripeLayout;

@@ -8,7 +8,7 @@ public final class DatanodeException extends OzoneException {
 
     private final String address;
 
-    DatanodeException(String address, OzoneException failure) {
+    public DatanodeException(String address, OzoneException failure) {
         super(failure.code(), message(address, String.valueOf(failure.getMessage())), failure);
         this.address = address;
     }

@@ -1,5 +1,9 @@
 package io.ozone.client;
 
+import io.ozone.client.datanode.Datanodes;
+import io.ozone.client.datanode.WriteMemory;
+import io.ozone.client.write.Segment;
+import io.ozone.client.write.SegmentWriter;
 import io.ozone.common.lane.SharedBuffer;
 import io.ozone.wire.Block;
 import io.ozone.wire.BlockId;

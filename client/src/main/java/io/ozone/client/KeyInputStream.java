@@ -1,5 +1,8 @@
 package io.ozone.client;
 
+import io.ozone.client.datanode.Datanodes;
+import io.ozone.client.read.BlockReader;
+import io.ozone.client.read.ReadRetries;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.wire.Block;

@@ -1,6 +1,12 @@
 package io.ozone.client;
 
 import com.google.protobuf.ByteString;
+import io.ozone.client.datanode.Datanodes;
+import io.ozone.client.datanode.StripeLoans;
+import io.ozone.client.datanode.WriteMemory;
+import io.ozone.client.datanode.WriteOptions;
+import io.ozone.client.write.Segment;
+import io.ozone.client.write.SegmentWriter;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.SharedBuffer;

@@ -1,5 +1,7 @@
 package io.ozone.client;
 
+import io.ozone.client.write.BlockSupply;
+import io.ozone.client.write.Segment;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;

@@ -2,8 +2,8 @@ package io.ozone.client;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.ozone.common.batch.CallBatcher;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.rpc.CallBatcher;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.Replication;
 import io.ozone.wire.om.LeaseBlocksCommand;

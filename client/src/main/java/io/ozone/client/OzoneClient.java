@@ -1,8 +1,8 @@
 package io.ozone.client;
 
+import io.ozone.client.datanode.Datanodes;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.login.DelegationToken;
-import io.ozone.common.login.Logins;
 import io.ozone.common.login.UserLogin;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.LeaderCalls;
@@ -11,7 +11,8 @@ import io.ozone.common.rpc.WaitNotices;
 import io.ozone.common.settings.OmEndpoints;
 import io.ozone.common.settings.Setting;
 import io.ozone.common.settings.Settings;
-import io.ozone.common.tls.ClientCredentials;
+import io.ozone.common.signin.ClientCredentials;
+import io.ozone.common.signin.Logins;
 import io.ozone.common.tls.Credentials;
 import io.ozone.wire.ClusterSpace;
 import io.ozone.wire.KeyValue;

@@ -1,5 +1,6 @@
 package io.ozone.client;
 
+import io.ozone.client.datanode.Datanodes;
 import io.ozone.common.settings.Settings;
 import org.jspecify.annotations.NullMarked;
 

@@ -1,6 +1,7 @@
 package io.ozone.client;
 
 import com.google.protobuf.ByteString;
+import io.ozone.client.datanode.WriteOptions;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package io.ozone.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ozone.client.datanode.StripeLoans;
 import io.ozone.common.block.Segments;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Settings;

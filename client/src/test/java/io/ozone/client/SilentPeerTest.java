@@ -3,6 +3,8 @@ package io.ozone.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ozone.client.datanode.Datanodes;
+import io.ozone.client.write.PipelineRoute;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;

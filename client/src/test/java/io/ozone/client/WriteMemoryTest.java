@@ -2,6 +2,8 @@ package io.ozone.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ozone.client.datanode.Datanodes;
+import io.ozone.client.datanode.WriteMemory;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.LeaderCalls;

@@ -15,7 +15,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Environment;
 import io.ozone.common.settings.Settings;
 import io.ozone.om.state.DeletionHolds;
-import io.ozone.server.Ages;
+import io.ozone.server.console.Ages;
 import io.ozone.wire.backup.BackupInfo;
 import io.ozone.wire.om.BackupStatus;
 import io.ozone.wire.om.DeletionHold;

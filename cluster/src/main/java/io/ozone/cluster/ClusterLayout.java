@@ -2,7 +2,7 @@ package io.ozone.cluster;
 
 import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.Settings;
-import io.ozone.common.tls.ClientCredentials;
+import io.ozone.common.signin.ClientCredentials;
 import io.ozone.common.tls.Role;
 import io.ozone.server.HttpPolicy;
 import io.ozone.server.ServerSettings;

@@ -7,7 +7,7 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.Settings;
-import io.ozone.common.tls.ClientCredentials;
+import io.ozone.common.signin.ClientCredentials;
 import io.ozone.datanode.DatanodeServer;
 import io.ozone.om.OmServer;
 import io.ozone.recon.Recon;

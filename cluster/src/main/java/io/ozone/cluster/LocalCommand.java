@@ -12,7 +12,7 @@ import io.ozone.common.settings.Environment;
 import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.Units;
-import io.ozone.common.tls.ClientCredentials;
+import io.ozone.common.signin.ClientCredentials;
 import io.ozone.s3.S3Settings;
 import io.ozone.s3.store.ObjectStore;
 import io.ozone.s3.store.OzoneObjectStore;

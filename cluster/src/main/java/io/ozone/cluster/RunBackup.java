@@ -9,7 +9,7 @@ import io.ozone.cli.Terminal;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Environment;
 import io.ozone.common.settings.Settings;
-import io.ozone.server.Ages;
+import io.ozone.server.console.Ages;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.ozone.cluster.node.Peers;
 import io.ozone.common.settings.Environment;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.text.PrintableText;
-import io.ozone.raft.GroupMembers;
+import io.ozone.raft.admin.GroupMembers;
 import io.ozone.server.ServerSettings;
 import io.ozone.server.security.ClusterSecret;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.ozone.cluster;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
-import io.ozone.raft.StoreFiles;
+import io.ozone.raft.storage.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import com.google.protobuf.ByteString;
 import io.ozone.common.checksum.Checksums;
-import io.ozone.raft.PausingAppender;
+import io.ozone.raft.ratis.PausingAppender;
 import io.ozone.wire.Block;
 import io.ozone.wire.Checksum;
 import io.ozone.wire.ChecksumType;

@@ -5,7 +5,7 @@ import io.grpc.stub.StreamObserver;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.server.DaemonThreads;
-import io.ozone.server.GrpcServer;
+import io.ozone.server.rpc.GrpcServer;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.scm.ContainerReport;
 import io.ozone.wire.scm.DatanodeCommand;

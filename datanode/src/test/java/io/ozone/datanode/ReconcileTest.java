@@ -10,7 +10,7 @@ import io.ozone.datanode.volume.SpaceGuard;
 import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.VolumeTables;
 import io.ozone.datanode.volume.Volumes;
-import io.ozone.kv.Batch;
+import io.ozone.kv.rocks.Batch;
 import io.ozone.wire.Block;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.Pipeline;

@@ -1,7 +1,7 @@
 package io.ozone.kv;
 
 /**
- * Rows that are the effect of a log's entries up to a position. Services use {@link ReplicatedStore}; a simulation
+ * Rows that are the effect of a log's entries up to a position. Services use {@code ReplicatedStore}; a simulation
  * keeps its rows on the heap.
  */
 public interface AppliedStore {

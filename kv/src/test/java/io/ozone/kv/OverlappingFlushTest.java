@@ -2,6 +2,11 @@ package io.ozone.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ozone.kv.rocks.Batch;
+import io.ozone.kv.rocks.Rocks;
+import io.ozone.kv.rocks.RocksOpening;
+import io.ozone.kv.rocks.Store;
+import io.ozone.kv.rocks.StoreOptions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.FutureTask;

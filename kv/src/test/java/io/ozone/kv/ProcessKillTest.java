@@ -5,6 +5,8 @@ import static io.ozone.kv.TestTables.NAMES;
 import static io.ozone.kv.TestTables.SCHEMA;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ozone.kv.buffer.ReplicatedStore;
+import io.ozone.kv.buffer.ReplicatedStoreOptions;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -4,6 +4,8 @@ import static io.ozone.kv.TestTables.NAMES;
 import static io.ozone.kv.TestTables.SCHEMA;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ozone.kv.buffer.ReplicatedStore;
+import io.ozone.kv.buffer.ReplicatedStoreOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.ozone.common.settings.Units;
 import io.ozone.common.time.Clock;
 import io.ozone.common.tls.Role;
 import io.ozone.om.block.ScmCalls;
-import io.ozone.raft.GroupFiles;
+import io.ozone.raft.storage.GroupFiles;
 import io.ozone.server.ServerSettings;
 import io.ozone.server.VersionFile;
 import io.ozone.server.VersionFile.Entry;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.ozone.om.state.Rows;
-import io.ozone.raft.OfflineReplica;
+import io.ozone.raft.state.OfflineReplica;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.raft.SetVersionCommand;

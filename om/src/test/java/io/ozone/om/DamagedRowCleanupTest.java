@@ -3,9 +3,9 @@ package io.ozone.om;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.common.time.Clock;
-import io.ozone.kv.Batch;
-import io.ozone.kv.Store;
-import io.ozone.kv.StoreOptions;
+import io.ozone.kv.rocks.Batch;
+import io.ozone.kv.rocks.Store;
+import io.ozone.kv.rocks.StoreOptions;
 import io.ozone.om.background.GroupTime;
 import io.ozone.om.background.Proposals;
 import io.ozone.om.background.TaskRuns;

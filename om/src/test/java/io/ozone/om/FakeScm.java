@@ -5,7 +5,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.common.version.ClusterVersion;
-import io.ozone.server.GrpcServer;
+import io.ozone.server.rpc.GrpcServer;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.ClusterSpace;

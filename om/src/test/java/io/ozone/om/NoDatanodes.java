@@ -1,12 +1,12 @@
 package io.ozone.om;
 
 import io.ozone.common.rpc.Channels;
+import io.ozone.om.block.BlockTokens;
 import io.ozone.om.block.ContainerLocations;
 import io.ozone.om.block.ScmCalls;
-import io.ozone.om.service.BlockEnds;
-import io.ozone.om.service.BlockTokens;
-import io.ozone.om.service.FileLeases;
-import io.ozone.om.service.FileRecovery;
+import io.ozone.om.openfile.BlockEnds;
+import io.ozone.om.openfile.FileLeases;
+import io.ozone.om.openfile.FileRecovery;
 import io.ozone.raft.CommandLog;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;

@@ -2,8 +2,8 @@ package io.ozone.om;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ozone.om.check.Invariants;
 import io.ozone.om.command.OmStateMachine;
-import io.ozone.om.state.Invariants;
 import io.ozone.om.state.OmTables;
 import io.ozone.raft.LeaderListener;
 import io.ozone.simulation.Nemesis;

@@ -8,7 +8,7 @@ import io.ozone.kv.Snapshot;
 import io.ozone.om.background.GroupTime;
 import io.ozone.om.background.Proposals;
 import io.ozone.om.background.TaskRuns;
-import io.ozone.om.state.Invariants;
+import io.ozone.om.check.Invariants;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;

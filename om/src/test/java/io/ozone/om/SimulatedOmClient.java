@@ -8,7 +8,7 @@ import io.ozone.common.rpc.RetryPolicy;
 import io.ozone.om.owner.OwnerView;
 import io.ozone.om.state.Rows;
 import io.ozone.om.state.Versions;
-import io.ozone.raft.CallId;
+import io.ozone.raft.state.CallId;
 import io.ozone.simulation.Reference;
 import io.ozone.simulation.SimulatedCaller;
 import io.ozone.simulation.SimulatedNetwork;

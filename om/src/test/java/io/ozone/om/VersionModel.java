@@ -10,7 +10,7 @@ import io.ozone.om.snapshot.BeforeRestore;
 import io.ozone.om.snapshot.Snapshots;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.Block;
 import io.ozone.wire.KeyValue;
 import io.ozone.wire.om.Bucket;

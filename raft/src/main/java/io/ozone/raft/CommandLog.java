@@ -54,7 +54,7 @@ public interface CommandLog<C extends MessageLite, R extends MessageLite> {
      */
     AppliedStore store();
 
-    /** See {@link Replica#lastNumber}. The default fits a log with one command in each entry. */
+    /** See {@code Replica.lastNumber}. The default fits a log with one command in each entry. */
     default long lastNumber() {
         return store().applied().index();
     }

@@ -1,5 +1,7 @@
 package io.ozone.raft;
 
+import io.ozone.raft.state.LogEntry;
+import io.ozone.raft.state.Submitted;
 import java.util.List;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Every command needs a stamp, so this clock always has a time. While no majority answers, it advances from the last
  * agreed time by the monotonic clock; before the first agreement that is the host's time. This is not enough to delete
- * data by its age: such work must ask {@link GroupCalls#majorityConfirmsTime} and do nothing without a majority.
+ * data by its age: such work must ask {@code GroupCalls.majorityConfirmsTime} and do nothing without a majority.
  */
 public final class GroupClock implements Clock {
     private static final Logger LOG = LoggerFactory.getLogger(GroupClock.class);

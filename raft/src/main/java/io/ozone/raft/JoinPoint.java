@@ -19,9 +19,9 @@ import org.jspecify.annotations.NullMarked;
  * that ends before this point may list a former member with that id, whose votes and entries are lost.
  */
 @NullMarked
-final class JoinPoint {
+public final class JoinPoint {
     /** No log ends before this point. */
-    static final TermIndex NONE = TermIndex.valueOf(0, -1);
+    public static final TermIndex NONE = TermIndex.valueOf(0, -1);
 
     private static final Pattern CONTENT = Pattern.compile("(\\d{1,18}) (-1|\\d{1,18})\n");
 

@@ -3,6 +3,8 @@ package io.ozone.raft;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
+import io.ozone.raft.ratis.PeerAddresses;
+import io.ozone.raft.ratis.RatisErrors;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -35,7 +37,7 @@ import org.apache.ratis.util.IOUtils;
  *
  * <p>Changes of members run one at a time: Ratis compares only ids, so one change could undo another's new address.
  */
-final class Membership {
+public final class Membership {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final long APPEND_INTERVAL_MILLIS = 500;
 
@@ -53,7 +55,7 @@ final class Membership {
         this.client = client;
     }
 
-    static RaftPeer toRatis(Peer peer) {
+    public static RaftPeer toRatis(Peer peer) {
         return RaftPeer.newBuilder().setId(peer.id()).setAddress(peer.address()).build();
     }
 
@@ -119,12 +121,12 @@ final class Membership {
     }
 
     /** Whether the configuration has the peer with this address, and no change of an address is half done. */
-    boolean isRecorded(Peer peer) {
+    public boolean isRecorded(Peer peer) {
         return peers().contains(peer) && voters().stream().allMatch(member -> member.getPriority() == 0);
     }
 
     /** Calls a member at this address from now on, whatever the configuration says. */
-    void redirect(Peer member) {
+    public void redirect(Peer member) {
         PeerAddresses.update(division.getRaftServer(), List.of(toRatis(member)));
     }
 
@@ -188,7 +190,7 @@ final class Membership {
     }
 
     /** Begins to end this peer's leadership, and does not wait. The group then holds an election. */
-    void stepDown() {
+    public void stepDown() {
         try {
             var unused = server.transferLeadershipAsync(new TransferLeadershipRequest(
                     client, server.getId(), group(), calls.incrementAndGet(), null, TIMEOUT.toMillis()));
@@ -198,7 +200,7 @@ final class Membership {
     }
 
     /** Whether a follower has not answered for longer than the election timeout. */
-    boolean isSilent(String peerId) {
+    public boolean isSilent(String peerId) {
         return division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
                 .filter(follower -> follower.getId().getId().toStringUtf8().equals(peerId))
                 .anyMatch(follower -> follower.getLastRpcElapsedTimeMs()

@@ -1,5 +1,10 @@
 package io.ozone.raft;
 
+import io.ozone.raft.ratis.DurableReplies;
+import io.ozone.raft.ratis.FollowerAppends;
+import io.ozone.raft.ratis.LogPins;
+import io.ozone.raft.snapshot.SnapshotTransfers;
+import io.ozone.raft.snapshot.TableFiles;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.lang.reflect.Method;
@@ -165,7 +170,7 @@ final class PeerReplies extends DurableReplies {
     }
 
     @Override
-    RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
+    public RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
         RequestVoteReplyProto reply = staging.vote(division, appendsOf(division), () -> super.vote(request));
         if (!request.getPreVote() && reply.getServerReply().getSuccess()) {
             waitOutLease(request.getServerRequest().getRequestorId());

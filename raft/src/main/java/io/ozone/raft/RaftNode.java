@@ -6,9 +6,22 @@ import com.google.protobuf.Parser;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.version.ClusterVersion;
-import io.ozone.kv.ReplicatedStore;
-import io.ozone.kv.ReplicatedStoreOptions;
 import io.ozone.kv.Schema;
+import io.ozone.kv.buffer.ReplicatedStore;
+import io.ozone.kv.buffer.ReplicatedStoreOptions;
+import io.ozone.raft.ratis.ClosingWatch;
+import io.ozone.raft.ratis.MovedHosts;
+import io.ozone.raft.ratis.RatisErrors;
+import io.ozone.raft.ratis.ReadLease;
+import io.ozone.raft.ratis.ReplyMessage;
+import io.ozone.raft.state.CallId;
+import io.ozone.raft.state.Epochs;
+import io.ozone.raft.state.Replica;
+import io.ozone.raft.state.ReplicatedState;
+import io.ozone.raft.state.StateDigest;
+import io.ozone.raft.state.Submitted;
+import io.ozone.raft.storage.LogMarker;
+import io.ozone.raft.storage.ShutdownState;
 import io.ozone.wire.raft.Epoch;
 import io.ozone.wire.raft.GroupStatus;
 import java.io.IOException;
@@ -313,7 +326,7 @@ public final class RaftNode<C extends MessageLite, R extends MessageLite> implem
      * would ask the others, but accepts an old answer for the same commit index, however long ago it came ({@code
      * ReadIndexHeartbeats.ackedCommitIndex}).
      */
-    CompletableFuture<Void> commitEmptyEntry() {
+    public CompletableFuture<Void> commitEmptyEntry() {
         return outcome(appendEmptyEntry(), response -> null);
     }
 
@@ -374,7 +387,7 @@ public final class RaftNode<C extends MessageLite, R extends MessageLite> implem
     }
 
     /** The time of the latest applied command, or an earlier time. */
-    long appliedMillis() {
+    public long appliedMillis() {
         return replica.lastTimeMillis();
     }
 
@@ -462,7 +475,7 @@ public final class RaftNode<C extends MessageLite, R extends MessageLite> implem
         membership.add(peer, empty);
     }
 
-    void requireNotRefused() {
+    public void requireNotRefused() {
         Optional<OzoneException> refused = refusal.get();
         if (refused.isPresent() && isLeader()) {
             throw refused.get();
@@ -498,11 +511,11 @@ public final class RaftNode<C extends MessageLite, R extends MessageLite> implem
         return StateDigest.of(store().reader(), replica.schema());
     }
 
-    RaftServer.Division division() {
+    public RaftServer.Division division() {
         return division;
     }
 
-    Membership membership() {
+    public Membership membership() {
         return membership;
     }
 
@@ -510,7 +523,7 @@ public final class RaftNode<C extends MessageLite, R extends MessageLite> implem
         return replies.senders();
     }
 
-    Staging staging() {
+    public Staging staging() {
         return replies.staging();
     }
 
@@ -519,7 +532,7 @@ public final class RaftNode<C extends MessageLite, R extends MessageLite> implem
     }
 
     /** Stops this replica as after a failure. */
-    void halt(OzoneException reason) {
+    public void halt(OzoneException reason) {
         shutdown.fail(reason.getMessage(), reason);
     }
 

@@ -6,8 +6,14 @@ import io.ozone.common.error.IoReason;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.raftlog.SyncedMark;
 import io.ozone.common.storage.PrivateDirectories;
-import io.ozone.kv.ReplicatedStore;
-import io.ozone.kv.ReplicatedStoreOptions;
+import io.ozone.kv.buffer.ReplicatedStore;
+import io.ozone.kv.buffer.ReplicatedStoreOptions;
+import io.ozone.raft.snapshot.StoreSnapshots;
+import io.ozone.raft.state.Replica;
+import io.ozone.raft.storage.LogLength;
+import io.ozone.raft.storage.LogMarker;
+import io.ozone.raft.storage.ShutdownState;
+import io.ozone.raft.storage.StoreFiles;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -25,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Starts a {@link RaftNode}. */
-final class RaftStart {
+public final class RaftStart {
     /** Much longer than a transfer of leadership takes, much shorter than callers' timeouts. */
     private static final Duration LEADER_CHANGE_WAIT = Duration.ofMillis(500);
 
@@ -183,7 +189,7 @@ final class RaftStart {
     }
 
     /** Whether there is a log file, or the configuration that comes with a snapshot. */
-    static boolean hasLog(Path raftDirectory, UUID group) {
+    public static boolean hasLog(Path raftDirectory, UUID group) {
         Path files = raftDirectory.resolve(group.toString()).resolve("current");
         try {
             return StoreFiles.children(files).stream()

@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.ozone.common.raftlog.RaftLogFiles;
 import io.ozone.common.settings.Units;
+import io.ozone.raft.ratis.DurableReplies;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +19,7 @@ import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
 /** All of Ratis' properties that differ from their defaults, each with the reason. */
-final class RatisProperties {
+public final class RatisProperties {
     /**
      * Largest log entry, and largest payload of a message to a follower. Each log keeps a direct buffer of this size,
      * so it also bounds memory. The largest known command completes a multipart upload with 10,000 parts.
@@ -38,7 +39,7 @@ final class RatisProperties {
 
     private RatisProperties() {}
 
-    static RaftProperties of(RaftOptions options) {
+    public static RaftProperties of(RaftOptions options) {
         RaftProperties properties = new RaftProperties();
         storage(properties, options);
         log(properties, options);

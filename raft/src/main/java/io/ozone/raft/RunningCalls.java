@@ -1,6 +1,7 @@
 package io.ozone.raft;
 
 import io.ozone.common.rpc.Rpc;
+import io.ozone.raft.state.CallId;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;

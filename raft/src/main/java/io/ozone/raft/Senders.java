@@ -1,6 +1,9 @@
 package io.ozone.raft;
 
 import com.google.common.collect.Iterables;
+import io.ozone.raft.ratis.LogPins;
+import io.ozone.raft.ratis.PausingAppender;
+import io.ozone.raft.snapshot.SnapshotRequests;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.ozone.raft;
 
+import io.ozone.raft.ratis.FollowerAppends;
+import io.ozone.raft.ratis.RatisInternals;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -30,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * leader.
  */
 @NullMarked
-final class Staging {
+public final class Staging {
     private static final Logger LOG = LoggerFactory.getLogger(Staging.class);
     private static final Method START = RatisInternals.method("server.impl.RaftServerImpl", "start");
     private static final Method START_AS_MEMBER =
@@ -77,17 +79,17 @@ final class Staging {
     }
 
     /** @param point the position of a leader that has no member with this peer's id */
-    void allow(TermIndex point) {
+    public void allow(TermIndex point) {
         stored.write(point);
         joinPoint = point;
     }
 
-    boolean isAllowed() {
+    public boolean isAllowed() {
         return joinPoint != null;
     }
 
     /** Refuses a request of a leader or candidate that may mean a former member with this peer's id. */
-    void admit(Object request) throws IOException {
+    public void admit(Object request) throws IOException {
         TermIndex point = joinPoint;
         if (point == null) {
             throw new IOException(
@@ -121,7 +123,7 @@ final class Staging {
      *
      * @param appends the lock of votes, which is taken first so that no election timer runs during the wait for it
      */
-    <T> T vote(RaftServer.Division division, FollowerAppends appends, CheckedSupplier<T, IOException> vote)
+    public <T> T vote(RaftServer.Division division, FollowerAppends appends, CheckedSupplier<T, IOException> vote)
             throws IOException {
         if (!isStaged(division)) {
             return vote.get();
@@ -171,7 +173,7 @@ final class Staging {
                         .anyMatch(member -> member.getId().equals(division.getId()));
     }
 
-    boolean hasReachedJoinPoint(RaftServer.Division division) {
+    public boolean hasReachedJoinPoint(RaftServer.Division division) {
         TermIndex point = joinPoint;
         if (JoinPoint.NONE.equals(point)) {
             return true;

@@ -4,7 +4,19 @@ import com.google.protobuf.MessageLite;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
 import io.ozone.kv.Applied;
-import io.ozone.kv.ReplicatedStore;
+import io.ozone.kv.buffer.ReplicatedStore;
+import io.ozone.raft.ratis.CacheEviction;
+import io.ozone.raft.ratis.DurableVotes;
+import io.ozone.raft.ratis.RatisErrors;
+import io.ozone.raft.ratis.ReplyMessage;
+import io.ozone.raft.snapshot.StoreSnapshots;
+import io.ozone.raft.state.CallId;
+import io.ozone.raft.state.Epochs;
+import io.ozone.raft.state.LogEntry;
+import io.ozone.raft.state.Replica;
+import io.ozone.raft.state.Submitted;
+import io.ozone.raft.storage.LogMarker;
+import io.ozone.raft.storage.ShutdownState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -45,7 +57,7 @@ import org.apache.ratis.util.LifeCycle;
  *
  * <p><b>Failure.</b> An exception from the replica stops it: no further entry is applied ({@link
  * ShutdownState#halted}), and the node closes. The exception is not thrown to Ratis. When Ratis' updater fails while
- * another thread closes the server, the updater spins until a {@link ClosingWatch} releases it. An application
+ * another thread closes the server, the updater spins until a {@code ClosingWatch} releases it. An application
  * error is a reply, not an exception.
  */
 final class StoreStateMachine<C extends MessageLite, R extends MessageLite> extends BaseStateMachine {

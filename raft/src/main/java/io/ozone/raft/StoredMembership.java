@@ -2,6 +2,7 @@ package io.ozone.raft;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.raftlog.RaftLogFiles;
+import io.ozone.raft.storage.MemberMark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,8 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.StringValue;
 import io.ozone.kv.Applied;
-import io.ozone.kv.ReplicatedStore;
-import io.ozone.kv.ReplicatedStoreOptions;
+import io.ozone.kv.buffer.ReplicatedStore;
+import io.ozone.kv.buffer.ReplicatedStoreOptions;
+import io.ozone.raft.snapshot.Checkpoint;
+import io.ozone.raft.snapshot.StoreSnapshots;
+import io.ozone.raft.state.CallId;
+import io.ozone.raft.state.LogEntry;
+import io.ozone.raft.state.Replica;
+import io.ozone.raft.state.StateDigest;
+import io.ozone.raft.storage.StoreFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.StringValue;
+import io.ozone.raft.snapshot.OfferedFiles;
+import io.ozone.raft.snapshot.SnapshotRequests;
+import io.ozone.raft.snapshot.TableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,14 +7,14 @@ import ch.qos.logback.core.UnsynchronizedAppenderBase;
 import org.slf4j.LoggerFactory;
 
 /** Notes whether a line is logged. */
-final class LogLine extends UnsynchronizedAppenderBase<ILoggingEvent> implements AutoCloseable {
+public final class LogLine extends UnsynchronizedAppenderBase<ILoggingEvent> implements AutoCloseable {
     private final Logger logger;
     private final String pattern;
     private final Level before;
     private final Runnable onFirst;
-    volatile boolean logged;
+    public volatile boolean logged;
 
-    LogLine(String name, String pattern) {
+    public LogLine(String name, String pattern) {
         this(name, pattern, () -> {});
     }
 

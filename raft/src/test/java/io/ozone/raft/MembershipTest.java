@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Applied;
+import io.ozone.raft.snapshot.Checkpoint;
+import io.ozone.raft.storage.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,6 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.ozone.common.raftlog.SyncedMark;
 import io.ozone.common.rpc.FreePort;
+import io.ozone.raft.ratis.DurableVotes;
+import io.ozone.raft.storage.LogMarker;
+import io.ozone.raft.storage.ShutdownState;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

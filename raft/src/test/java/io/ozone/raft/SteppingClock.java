@@ -3,9 +3,9 @@ package io.ozone.raft;
 import io.ozone.common.time.Clock;
 
 /** A clock that tests set. */
-final class SteppingClock implements Clock {
-    volatile long millis;
-    volatile long nanos;
+public final class SteppingClock implements Clock {
+    public volatile long millis;
+    public volatile long nanos;
 
     @Override
     public long millis() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.THROWABLE;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.StringValue;
+import io.ozone.raft.storage.MemberMark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,8 @@ import com.google.protobuf.StringValue;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.FreePort;
 import io.ozone.kv.Applied;
-import io.ozone.kv.ReplicatedStoreOptions;
+import io.ozone.kv.buffer.ReplicatedStoreOptions;
+import io.ozone.raft.storage.StoreFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -30,11 +31,11 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /** Peers of one group in this process, on real sockets and disks. */
-final class TestGroup implements AutoCloseable {
-    static final Duration TIMEOUT = Duration.ofMinutes(1);
+public final class TestGroup implements AutoCloseable {
+    public static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final Path root;
-    final UUID groupId = UUID.randomUUID();
+    public final UUID groupId = UUID.randomUUID();
     private final UnaryOperator<RaftOptions> tuning;
     private final Map<String, Peer> peers = new LinkedHashMap<>();
     private final Map<String, RaftNode<StringValue, StringValue>> running =
@@ -42,10 +43,10 @@ final class TestGroup implements AutoCloseable {
     private final AtomicLong calls = new AtomicLong();
     final Map<String, WordState> states = new LinkedHashMap<>();
     final List<String> leaderCalls = new CopyOnWriteArrayList<>();
-    final List<Throwable> failures = new CopyOnWriteArrayList<>();
+    public final List<Throwable> failures = new CopyOnWriteArrayList<>();
     ReplicatedStoreOptions storeOptions = ReplicatedStoreOptions.defaults();
 
-    TestGroup(Path root, int size, UnaryOperator<RaftOptions> tuning) {
+    public TestGroup(Path root, int size, UnaryOperator<RaftOptions> tuning) {
         this.root = root;
         this.tuning = tuning;
         for (int i = 1; i <= size; i++) {
@@ -53,7 +54,7 @@ final class TestGroup implements AutoCloseable {
         }
     }
 
-    static TestGroup started(Path root, int size, UnaryOperator<RaftOptions> tuning) {
+    public static TestGroup started(Path root, int size, UnaryOperator<RaftOptions> tuning) {
         TestGroup group = new TestGroup(root, size, tuning);
         group.startAll();
         // A peer with an empty log does not count in an election, because it may have lost its log. Until a leader
@@ -65,7 +66,7 @@ final class TestGroup implements AutoCloseable {
         return group;
     }
 
-    static TestGroup started(Path root, int size) {
+    public static TestGroup started(Path root, int size) {
         return started(root, size, options -> options);
     }
 
@@ -74,18 +75,18 @@ final class TestGroup implements AutoCloseable {
         return options.withSnapshotThreshold(1_000_000, 0).withSegmentBytes(64 << 10);
     }
 
-    Peer define(String id) {
+    public Peer define(String id) {
         return define(id, "127.0.0.1:" + FreePort.on("127.0.0.1"));
     }
 
-    Peer define(String id, String address) {
+    public Peer define(String id, String address) {
         Peer peer = new Peer(id, address);
         peers.put(id, peer);
         states.put(id, new WordState());
         return peer;
     }
 
-    List<Peer> allPeers() {
+    public List<Peer> allPeers() {
         return List.copyOf(peers.values());
     }
 
@@ -93,12 +94,12 @@ final class TestGroup implements AutoCloseable {
         peers.keySet().forEach(this::start);
     }
 
-    RaftNode<StringValue, StringValue> start(String id) {
+    public RaftNode<StringValue, StringValue> start(String id) {
         return start(id, List.copyOf(peers.values()));
     }
 
     /** For tests that add peers themselves, so that the peer need not ask for its removal. */
-    RaftNode<StringValue, StringValue> start(String id, List<Peer> members) {
+    public RaftNode<StringValue, StringValue> start(String id, List<Peer> members) {
         RaftNode<StringValue, StringValue> node = startAsDaemon(id, members);
         if (!node.staging().isAllowed()) {
             node.staging().allow(JoinPoint.NONE);
@@ -106,7 +107,7 @@ final class TestGroup implements AutoCloseable {
         return node;
     }
 
-    RaftNode<StringValue, StringValue> startAsDaemon(String id, List<Peer> members) {
+    public RaftNode<StringValue, StringValue> startAsDaemon(String id, List<Peer> members) {
         RaftOptions options = RaftOptions.of(groupId, peers.get(id), members, raftDirectory(id), storeDirectory(id))
                 .withElectionTimeout(Duration.ofMillis(1200))
                 .withFailureListener(failures::add);
@@ -122,7 +123,7 @@ final class TestGroup implements AutoCloseable {
         return node;
     }
 
-    Path raftDirectory(String id) {
+    public Path raftDirectory(String id) {
         return root.resolve(id).resolve("raft");
     }
 
@@ -130,24 +131,24 @@ final class TestGroup implements AutoCloseable {
         return root.resolve(id).resolve("db");
     }
 
-    Peer peer(String id) {
+    public Peer peer(String id) {
         return peers.get(id);
     }
 
-    RaftNode<StringValue, StringValue> node(String id) {
+    public RaftNode<StringValue, StringValue> node(String id) {
         return running.get(id);
     }
 
-    List<RaftNode<StringValue, StringValue>> nodes() {
+    public List<RaftNode<StringValue, StringValue>> nodes() {
         return List.copyOf(running.values());
     }
 
-    void kill(String id) {
+    public void kill(String id) {
         running.remove(id).kill();
     }
 
     /** Deletes the directories of a stopped peer, as a replaced disk does. */
-    void wipe(String id) {
+    public void wipe(String id) {
         try {
             StoreFiles.delete(raftDirectory(id));
             StoreFiles.delete(storeDirectory(id));
@@ -156,13 +157,13 @@ final class TestGroup implements AutoCloseable {
         }
     }
 
-    void killAll() {
+    public void killAll() {
         List<RaftNode<StringValue, StringValue>> all = nodes();
         running.clear();
         all.parallelStream().forEach(RaftNode::kill);
     }
 
-    RaftNode<StringValue, StringValue> leader() {
+    public RaftNode<StringValue, StringValue> leader() {
         Optional<RaftNode<StringValue, StringValue>> known = findLeader();
         if (known.isPresent()) {
             return known.get();
@@ -177,7 +178,7 @@ final class TestGroup implements AutoCloseable {
         return nodes().stream().filter(RaftNode::isLeader).max((a, b) -> Long.compare(a.term(), b.term()));
     }
 
-    String follower() {
+    public String follower() {
         String leader = leader().self().id();
         return nodes().stream()
                 .map(node -> node.self().id())
@@ -192,7 +193,7 @@ final class TestGroup implements AutoCloseable {
     }
 
     /** Repeats a call with one id until a leader answers, as clients do. */
-    String ask(String command) {
+    public String ask(String command) {
         return ask(client(1), calls.incrementAndGet(), command);
     }
 
@@ -226,7 +227,7 @@ final class TestGroup implements AutoCloseable {
         return answers.get(0);
     }
 
-    Optional<String> read(String key) {
+    public Optional<String> read(String key) {
         return onLeader(leader -> {
             leader.readBarrier().join();
             return leader.store().reader().get(WordState.WORDS, key);
@@ -234,7 +235,7 @@ final class TestGroup implements AutoCloseable {
     }
 
     /** Waits until all running peers have applied the leader's last entry, and checks that their rows are the same. */
-    void awaitSameRows() {
+    public void awaitSameRows() {
         await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(10)).until(() -> {
             Applied applied = leader().store().applied();
             return nodes().stream().allMatch(node -> node.store().applied().index() >= applied.index())

@@ -6,6 +6,8 @@ import io.ozone.kv.Codec;
 import io.ozone.kv.Schema;
 import io.ozone.kv.Table;
 import io.ozone.kv.Tx;
+import io.ozone.raft.state.ReplicatedState;
+import io.ozone.raft.state.Stamp;
 import java.util.List;
 
 /**
@@ -13,9 +15,9 @@ import java.util.List;
  * {@code stamp k} (stores index and time), {@code refuse k} (writes, then fails), {@code demand k} (reads, and fails
  * when there is none), {@code crash}, {@code finalize}, {@code long n} (replies with n letters).
  */
-final class WordState implements ReplicatedState<StringValue, StringValue> {
+public final class WordState implements ReplicatedState<StringValue, StringValue> {
     static final Table<String, String> WORDS = new Table<>("words", Codec.TEXT, Codec.TEXT);
-    static final Schema SCHEMA = new Schema("words", List.of(WORDS));
+    public static final Schema SCHEMA = new Schema("words", List.of(WORDS));
 
     /** Makes {@code crash} harmless, as a corrected release would. */
     volatile boolean corrected;

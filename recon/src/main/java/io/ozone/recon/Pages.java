@@ -2,9 +2,9 @@ package io.ozone.recon;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.recon.api.Api;
-import io.ozone.server.ConsoleResponse;
-import io.ozone.server.HttpConsole;
-import io.ozone.server.WebFiles;
+import io.ozone.server.console.ConsoleResponse;
+import io.ozone.server.console.HttpConsole;
+import io.ozone.server.console.WebFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;

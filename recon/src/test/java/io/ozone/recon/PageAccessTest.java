@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.common.settings.Settings;
-import io.ozone.server.HttpConsole;
+import io.ozone.server.console.HttpConsole;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

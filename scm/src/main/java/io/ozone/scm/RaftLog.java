@@ -2,8 +2,8 @@ package io.ozone.scm;
 
 import com.google.protobuf.ByteString;
 import io.ozone.kv.Reader;
-import io.ozone.raft.GroupCalls;
 import io.ozone.raft.RaftNode;
+import io.ozone.raft.admin.GroupCalls;
 import io.ozone.scm.state.ScmLog;
 import io.ozone.wire.scm.ScmCommand;
 import io.ozone.wire.scm.ScmReply;

@@ -1,7 +1,7 @@
 package io.ozone.scm;
 
-import static io.ozone.server.ConsoleTable.marked;
-import static io.ozone.server.ConsoleTable.text;
+import static io.ozone.server.console.ConsoleTable.marked;
+import static io.ozone.server.console.ConsoleTable.text;
 
 import io.ozone.common.settings.Units;
 import io.ozone.common.storage.Space;
@@ -10,10 +10,10 @@ import io.ozone.scm.node.Nodes;
 import io.ozone.scm.safemode.SafeMode;
 import io.ozone.scm.service.AdminService;
 import io.ozone.scm.service.LeaderGate;
-import io.ozone.server.Ages;
-import io.ozone.server.ConsoleTable;
-import io.ozone.server.ConsoleTable.Tone;
-import io.ozone.server.HttpConsole;
+import io.ozone.server.console.Ages;
+import io.ozone.server.console.ConsoleTable;
+import io.ozone.server.console.ConsoleTable.Tone;
+import io.ozone.server.console.HttpConsole;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.Pipeline;
 import io.ozone.wire.PipelineState;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.settings.Settings;
-import io.ozone.server.GrpcServer;
+import io.ozone.server.rpc.GrpcServer;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.scm.ContainerReport;
 import io.ozone.wire.scm.Heartbeat;

@@ -11,7 +11,7 @@ import java.util.List;
  * @param calls running ones, including those that wait for a thread
  */
 public record GrpcLimits(int connections, int calls) {
-    static final Setting<Integer> CONNECTIONS = Setting.integer(
+    public static final Setting<Integer> CONNECTIONS = Setting.integer(
             "ozone.grpc.server.connections.max",
             32_768,
             1,
@@ -19,7 +19,7 @@ public record GrpcLimits(int connections, int calls) {
             "Each gRPC port of a daemon accepts at most this many connections. The daemon closes further"
                     + " connections immediately.");
 
-    static final Setting<Integer> CALLS = Setting.integer(
+    public static final Setting<Integer> CALLS = Setting.integer(
             "ozone.grpc.server.calls.max",
             32_768,
             2,
@@ -34,7 +34,7 @@ public record GrpcLimits(int connections, int calls) {
     }
 
     /** One client can't take all calls. HTTP/2 tells it this limit, and its further calls wait in its own memory. */
-    int callsPerConnection() {
+    public int callsPerConnection() {
         return calls / 2;
     }
 }

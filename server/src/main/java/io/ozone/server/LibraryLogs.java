@@ -14,7 +14,7 @@ import org.slf4j.Marker;
  * names no library, so it also applies to a new one.
  */
 public final class LibraryLogs extends TurboFilter {
-    static final Level FINEST = Level.INFO;
+    public static final Level FINEST = Level.INFO;
 
     private static final String OWN = "io.ozone";
 
@@ -30,7 +30,7 @@ public final class LibraryLogs extends TurboFilter {
         }
     }
 
-    static boolean hides(Logger logger, Level level) {
+    public static boolean hides(Logger logger, Level level) {
         return !level.isGreaterOrEqual(FINEST) && isLibrary(logger.getName());
     }
 

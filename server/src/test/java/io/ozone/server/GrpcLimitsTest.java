@@ -10,6 +10,7 @@ import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.common.settings.Settings;
+import io.ozone.server.rpc.GrpcServer;
 import io.ozone.server.security.ServerSecurity;
 import io.ozone.wire.raft.GroupRequest;
 import io.ozone.wire.raft.GroupStatus;

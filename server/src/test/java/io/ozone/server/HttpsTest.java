@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ozone.common.settings.Settings;
+import io.ozone.server.console.HttpConsole;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;

@@ -12,7 +12,7 @@ import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.TokenSettings;
-import io.ozone.common.tls.ClientCredentials;
+import io.ozone.common.signin.ClientCredentials;
 import io.ozone.common.tls.Pem;
 import io.ozone.common.tls.Role;
 import io.ozone.wire.security.CertificateRow;

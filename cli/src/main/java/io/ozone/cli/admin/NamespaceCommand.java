@@ -11,7 +11,7 @@ import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.common.settings.ReconEndpoint;
 import io.ozone.common.settings.Units;
-import io.ozone.common.tls.ClientCredentials;
+import io.ozone.common.signin.ClientCredentials;
 import io.ozone.wire.recon.ApiRequest;
 import io.ozone.wire.recon.ReconGrpc;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.ozone.cli.admin;
 
-import io.ozone.cli.MemberReply;
 import io.ozone.cli.Output;
+import io.ozone.cli.group.MemberReply;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.wire.scm.SafeModeRequest;

@@ -1,7 +1,7 @@
 package io.ozone.cli.debug;
 
 import io.ozone.cli.Output;
-import io.ozone.kv.Store;
+import io.ozone.kv.rocks.Store;
 import picocli.CommandLine.Command;
 
 @Command(

@@ -10,8 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 
 /** The entries of one file of a Raft log. After the last intact entry, it reports what is wrong with the rest. */
+@NullMarked
 final class RaftSegment {
     private final Path file;
     private final LogFile content;

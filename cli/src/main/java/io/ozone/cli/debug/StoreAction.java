@@ -2,7 +2,7 @@ package io.ozone.cli.debug;
 
 import io.ozone.cli.Action;
 import io.ozone.common.error.ErrorCode;
-import io.ozone.kv.Store;
+import io.ozone.kv.rocks.Store;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;

@@ -1,7 +1,7 @@
 package io.ozone.cli.debug;
 
 import io.ozone.common.error.ErrorCode;
-import io.ozone.kv.Store;
+import io.ozone.kv.rocks.Store;
 import java.util.List;
 import picocli.CommandLine.Option;
 

@@ -4,7 +4,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.ozone.common.error.ErrorCode;
-import io.ozone.kv.Store;
+import io.ozone.kv.rocks.Store;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;

@@ -4,7 +4,7 @@ import io.ozone.cli.Action;
 import io.ozone.cli.CliSettings;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.settings.Settings;
-import io.ozone.common.tls.ClientCredentials;
+import io.ozone.common.signin.ClientCredentials;
 import picocli.CommandLine.Mixin;
 
 /** A command on the Raft group of OM or SCM. */

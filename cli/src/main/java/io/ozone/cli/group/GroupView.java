@@ -1,6 +1,5 @@
 package io.ozone.cli.group;
 
-import io.ozone.cli.MemberReply;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;

@@ -3,12 +3,11 @@ package io.ozone.cli.sh;
 import io.ozone.cli.Action;
 import io.ozone.cli.Connection;
 import io.ozone.cli.Output;
-import io.ozone.cli.sh.transfer.OutputFile;
 import io.ozone.client.OzoneClient;
 import io.ozone.client.TokenInfo;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.login.DelegationToken;
-import io.ozone.common.tls.ClientCredentials;
+import io.ozone.common.signin.ClientCredentials;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** A command on delegation tokens. */
-abstract class TokenCommand extends Action {
+public abstract class TokenCommand extends Action {
     final OzoneClient connect() {
         return Connection.open(settings(), "", reason -> note("Waiting: %s", reason));
     }
@@ -54,7 +53,7 @@ abstract class TokenCommand extends Action {
                 "  ozone sh token get --user alice -t alice.token",
                 "  OZONE_TOKEN_FILE=alice.token ozone sh volume list"
             })
-    static final class Get extends TokenCommand {
+    public static final class Get extends TokenCommand {
         @Option(
                 names = {"-t", "--token"},
                 paramLabel = "FILE",
@@ -137,7 +136,7 @@ abstract class TokenCommand extends Action {
             },
             footerHeading = "%nExample:%n",
             footer = "  ozone sh token renew -t my.token")
-    static final class Renew extends OfFile {
+    public static final class Renew extends OfFile {
         @Override
         void run(DelegationToken token) {
             try (OzoneClient client = OzoneClient.connectToCluster(settings(), token)) {
@@ -157,7 +156,7 @@ abstract class TokenCommand extends Action {
             },
             footerHeading = "%nExample:%n",
             footer = "  ozone sh token list --user alice")
-    static final class ListAll extends TokenCommand {
+    public static final class ListAll extends TokenCommand {
         @Option(
                 names = {"-u", "--user"},
                 paramLabel = "USER",
@@ -192,7 +191,7 @@ abstract class TokenCommand extends Action {
                 "  ozone sh token cancel --user alice",
                 "  ozone sh token cancel --id 3f2a9c0d5e7b1a4c6d8e0f12"
             })
-    static final class Cancel extends OfFile {
+    public static final class Cancel extends OfFile {
         @Option(
                 names = {"-u", "--user"},
                 paramLabel = "USER",
@@ -245,7 +244,7 @@ abstract class TokenCommand extends Action {
                     "Show the properties of a token, without its secret. The command does not contact the cluster.",
             footerHeading = "%nExample:%n",
             footer = "  ozone sh token print -t my.token --json")
-    static final class Print extends OfFile {
+    public static final class Print extends OfFile {
         @Override
         void run(DelegationToken token) {
             output().record(fields(token));

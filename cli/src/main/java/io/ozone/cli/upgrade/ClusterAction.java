@@ -8,7 +8,7 @@ import io.ozone.cli.group.Endpoints;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.LeaderCalls;
 import io.ozone.common.rpc.RetryPolicy;
-import io.ozone.common.tls.ClientCredentials;
+import io.ozone.common.signin.ClientCredentials;
 import io.ozone.wire.scm.ScmAdminGrpc;
 import io.ozone.wire.scm.ScmAdminGrpc.ScmAdminBlockingStub;
 import java.time.Duration;

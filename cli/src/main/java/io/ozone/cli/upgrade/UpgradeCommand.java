@@ -4,9 +4,9 @@ import static io.ozone.cli.Word.word;
 
 import io.grpc.StatusRuntimeException;
 import io.ozone.cli.Group;
-import io.ozone.cli.MemberReply;
 import io.ozone.cli.Word;
 import io.ozone.cli.group.Endpoint;
+import io.ozone.cli.group.MemberReply;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;

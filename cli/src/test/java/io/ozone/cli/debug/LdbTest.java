@@ -3,12 +3,12 @@ package io.ozone.cli.debug;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.cli.Shell;
-import io.ozone.kv.Batch;
 import io.ozone.kv.Codec;
 import io.ozone.kv.Schema;
-import io.ozone.kv.Store;
-import io.ozone.kv.StoreOptions;
 import io.ozone.kv.Table;
+import io.ozone.kv.rocks.Batch;
+import io.ozone.kv.rocks.Store;
+import io.ozone.kv.rocks.StoreOptions;
 import io.ozone.wire.Block;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.ContainerState;

@@ -1,7 +1,7 @@
 package io.ozone.cluster.node;
 
 import io.ozone.common.settings.Settings;
-import io.ozone.common.tls.ClientCredentials;
+import io.ozone.common.signin.ClientCredentials;
 import io.ozone.common.tls.Pem;
 import io.ozone.server.DurableFiles;
 import java.io.IOException;

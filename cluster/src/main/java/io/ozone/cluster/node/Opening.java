@@ -8,7 +8,7 @@ import io.ozone.common.rpc.LeaderCalls;
 import io.ozone.common.rpc.RetryPolicy;
 import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.common.settings.Settings;
-import io.ozone.common.tls.ClientCredentials;
+import io.ozone.common.signin.ClientCredentials;
 import io.ozone.om.OmSettings;
 import io.ozone.wire.PipelineState;
 import io.ozone.wire.scm.ListPipelinesRequest;

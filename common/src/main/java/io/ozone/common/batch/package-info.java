@@ -1,4 +1,4 @@
-/** Lets concurrent calls share messages. Start with {@link io.ozone.common.batch.CallBatcher}. */
+/** The messages that concurrent calls share. {@code rpc.CallBatcher} fills them. */
 @NullMarked
 package io.ozone.common.batch;
 

@@ -1,6 +1,5 @@
 /**
- * How users sign in to a secure cluster. {@link io.ozone.common.login.UserLogin} holds a user's access and renews it;
- * {@link io.ozone.common.login.DelegationToken} is what a user can take along where there is nothing else to sign in
- * with.
+ * What a user of a secure cluster holds. {@link io.ozone.common.login.UserLogin} has the user's access and renews it. A
+ * {@link io.ozone.common.login.DelegationToken} is for places where there is nothing else to sign in with.
  */
 package io.ozone.common.login;

@@ -111,7 +111,7 @@ public final class Credentials {
     }
 
     /** @param check runs before each new connection, and may {@link #renew} the key */
-    Credentials checkedBy(Runnable check) {
+    public Credentials checkedBy(Runnable check) {
         beforeUse = check;
         return this;
     }

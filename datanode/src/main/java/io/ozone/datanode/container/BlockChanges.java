@@ -3,7 +3,7 @@ package io.ozone.datanode.container;
 import io.ozone.common.block.Segments;
 import io.ozone.datanode.volume.RowKey;
 import io.ozone.datanode.volume.VolumeTables;
-import io.ozone.kv.Batch;
+import io.ozone.kv.rocks.Batch;
 import io.ozone.wire.datanode.AppliedIndex;
 import io.ozone.wire.datanode.BlockRow;
 import io.ozone.wire.datanode.ChunkRow;

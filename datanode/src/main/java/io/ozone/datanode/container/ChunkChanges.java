@@ -5,7 +5,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.datanode.volume.RowKey;
 import io.ozone.datanode.volume.VolumeTables;
-import io.ozone.kv.Batch;
+import io.ozone.kv.rocks.Batch;
 import io.ozone.wire.datanode.AppliedIndex;
 import io.ozone.wire.datanode.BlockRow;
 import io.ozone.wire.datanode.ChunkRow;

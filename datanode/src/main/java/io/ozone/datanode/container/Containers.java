@@ -3,6 +3,8 @@ package io.ozone.datanode.container;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
+import io.ozone.datanode.file.DataFile;
+import io.ozone.datanode.file.FileSync;
 import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.Volumes;
 import io.ozone.server.DurableFiles;

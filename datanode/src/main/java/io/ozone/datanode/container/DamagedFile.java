@@ -2,6 +2,7 @@ package io.ozone.datanode.container;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.datanode.file.DataFile;
 import io.ozone.datanode.volume.RowKey;
 import io.ozone.datanode.volume.VolumeTables;
 import io.ozone.kv.Cursor;

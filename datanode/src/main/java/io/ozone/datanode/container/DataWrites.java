@@ -1,5 +1,6 @@
 package io.ozone.datanode.container;
 
+import io.ozone.datanode.file.DataFile;
 import io.ozone.datanode.volume.Volume;
 import java.io.IOException;
 import java.nio.ByteBuffer;

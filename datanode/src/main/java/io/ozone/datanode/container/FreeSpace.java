@@ -2,12 +2,13 @@ package io.ozone.datanode.container;
 
 import com.google.common.base.Suppliers;
 import io.ozone.common.error.OzoneException;
+import io.ozone.datanode.file.DataFile;
 import io.ozone.datanode.volume.RowKey;
 import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.VolumeTables;
-import io.ozone.kv.Batch;
 import io.ozone.kv.Cursor;
-import io.ozone.kv.Store;
+import io.ozone.kv.rocks.Batch;
+import io.ozone.kv.rocks.Store;
 import io.ozone.wire.datanode.BlockRow;
 import io.ozone.wire.datanode.ChunkRow;
 import io.ozone.wire.datanode.Extent;

@@ -2,9 +2,9 @@ package io.ozone.datanode.container;
 
 import io.ozone.datanode.volume.RowKey;
 import io.ozone.datanode.volume.VolumeTables;
-import io.ozone.kv.Batch;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
+import io.ozone.kv.rocks.Batch;
 import io.ozone.wire.datanode.ChunkRow;
 import java.util.Collection;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.ozone.common.time.Clock;
 import io.ozone.datanode.volume.RowKey;
 import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.VolumeTables;
-import io.ozone.kv.Batch;
+import io.ozone.kv.rocks.Batch;
 import io.ozone.server.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;

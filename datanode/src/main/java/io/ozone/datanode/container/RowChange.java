@@ -2,7 +2,7 @@ package io.ozone.datanode.container;
 
 import io.ozone.datanode.volume.RowKey;
 import io.ozone.datanode.volume.VolumeTables;
-import io.ozone.kv.Batch;
+import io.ozone.kv.rocks.Batch;
 import io.ozone.wire.datanode.ChunkRow;
 import io.ozone.wire.datanode.ContainerStats;
 import io.ozone.wire.datanode.Extent;

@@ -5,7 +5,7 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.datanode.container.SegmentRows.Segment;
 import io.ozone.datanode.volume.RowKey;
 import io.ozone.datanode.volume.VolumeTables;
-import io.ozone.kv.Batch;
+import io.ozone.kv.rocks.Batch;
 import io.ozone.wire.Block;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.datanode.Extent;

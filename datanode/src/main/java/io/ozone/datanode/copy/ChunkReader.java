@@ -5,7 +5,7 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.datanode.container.ChunkRun;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
-import io.ozone.datanode.container.DataFile;
+import io.ozone.datanode.file.DataFile;
 import io.ozone.wire.datanode.ChunkRow;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -8,7 +8,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.SharedBuffer;
 import io.ozone.common.rpc.Rpc;
-import io.ozone.raft.DurableReplies;
+import io.ozone.raft.ratis.DurableReplies;
 import io.ozone.server.lane.CallData;
 import io.ozone.wire.datanode.AppendReply;
 import io.ozone.wire.datanode.AppendRequest;

@@ -4,7 +4,7 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.IdleTimeout;
 import io.ozone.common.lane.LaneCall;
 import io.ozone.common.lane.Lanes;
-import io.ozone.raft.PausingAppender;
+import io.ozone.raft.ratis.PausingAppender;
 import io.ozone.server.DaemonThreads;
 import io.ozone.wire.datanode.AppendReply;
 import io.ozone.wire.datanode.AppendRequest;

@@ -3,7 +3,7 @@ package io.ozone.datanode.pipeline;
 import io.ozone.common.raftlog.RaftLogFiles;
 import io.ozone.common.settings.Settings;
 import io.ozone.datanode.DatanodeSettings;
-import io.ozone.raft.ManualPurge;
+import io.ozone.raft.ratis.ManualPurge;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

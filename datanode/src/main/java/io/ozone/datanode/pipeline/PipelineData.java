@@ -6,8 +6,8 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.RawBytes;
 import io.ozone.common.lane.SharedBuffer;
 import io.ozone.datanode.container.Container;
-import io.ozone.datanode.container.DataFile;
 import io.ozone.datanode.container.ReplicaState;
+import io.ozone.datanode.file.DataFile;
 import io.ozone.wire.ChecksumType;
 import io.ozone.wire.datanode.LogEntry;
 import io.ozone.wire.datanode.WriteChunk;
@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Followers get the bytes by {@link #bytesOf} or, from Ratis, by {@link #read}: from memory while they keep up, and
  * else from the file. Entries that a new leader discards need no undo: later chunks overwrite
- * their extents, and {@link Container#writeInOrder} keeps those writes in order.
+ * their extents, and {@code DataWrites} keeps those writes in order.
  */
 final class PipelineData implements StateMachine.DataApi {
     private static final Logger LOG = LoggerFactory.getLogger(PipelineData.class);

@@ -5,7 +5,7 @@ import io.ozone.common.error.IoReason;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.raftlog.RaftLogFiles;
 import io.ozone.common.storage.PrivateDirectories;
-import io.ozone.datanode.container.DataFile;
+import io.ozone.datanode.file.DataFile;
 import io.ozone.datanode.volume.Inventory;
 import io.ozone.datanode.volume.Volumes;
 import io.ozone.server.DurableFiles;

@@ -1,8 +1,8 @@
 package io.ozone.datanode.pipeline;
 
 import io.ozone.common.lane.Lanes;
-import io.ozone.raft.DurableReplies;
-import io.ozone.raft.FollowerAppends;
+import io.ozone.raft.ratis.DurableReplies;
+import io.ozone.raft.ratis.FollowerAppends;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;

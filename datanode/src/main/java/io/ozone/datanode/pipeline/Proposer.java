@@ -5,7 +5,7 @@ import io.ozone.common.version.ClusterVersion;
 import io.ozone.datanode.container.ChunkResult;
 import io.ozone.raft.EntryQueue;
 import io.ozone.raft.OnDemandThread;
-import io.ozone.raft.ReplyMessage;
+import io.ozone.raft.ratis.ReplyMessage;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;

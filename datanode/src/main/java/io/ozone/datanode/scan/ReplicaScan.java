@@ -4,7 +4,7 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.datanode.container.ChunkRun;
 import io.ozone.datanode.container.CommittedBlocks;
 import io.ozone.datanode.container.Container;
-import io.ozone.datanode.container.DataFile;
+import io.ozone.datanode.file.DataFile;
 import io.ozone.datanode.volume.DiskPace;
 import io.ozone.datanode.volume.RowKey;
 import io.ozone.datanode.volume.VolumeTables;

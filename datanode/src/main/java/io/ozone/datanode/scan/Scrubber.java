@@ -11,7 +11,7 @@ import io.ozone.datanode.container.ReplicaState;
 import io.ozone.datanode.volume.ClientDelay;
 import io.ozone.datanode.volume.DiskPace;
 import io.ozone.datanode.volume.Volume;
-import io.ozone.kv.Store;
+import io.ozone.kv.rocks.Store;
 import io.ozone.server.DaemonThreads;
 import java.io.IOException;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.ozone.datanode.service;
 
 import io.ozone.common.lane.FileRange;
 import io.ozone.datanode.container.Container;
-import io.ozone.datanode.container.DataFile;
+import io.ozone.datanode.file.DataFile;
 import java.io.IOException;
 import java.nio.channels.WritableByteChannel;
 import java.util.function.LongConsumer;

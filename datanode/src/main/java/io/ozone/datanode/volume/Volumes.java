@@ -4,7 +4,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
 import io.ozone.common.version.ClusterVersion;
-import io.ozone.kv.StoreOptions;
+import io.ozone.kv.rocks.StoreOptions;
 import io.ozone.server.VersionFile;
 import io.ozone.wire.scm.NodeReport;
 import io.ozone.wire.scm.VolumeReport;

@@ -9,7 +9,7 @@ import io.ozone.datanode.volume.RowKey;
 import io.ozone.datanode.volume.SpaceGuard;
 import io.ozone.datanode.volume.VolumeTables;
 import io.ozone.datanode.volume.Volumes;
-import io.ozone.kv.Batch;
+import io.ozone.kv.rocks.Batch;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.ChecksumType;
 import io.ozone.wire.datanode.AppliedIndex;

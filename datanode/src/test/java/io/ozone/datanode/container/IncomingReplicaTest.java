@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ozone.common.checksum.Checksums;
 import io.ozone.common.time.Clock;
+import io.ozone.datanode.file.DataFile;
 import io.ozone.datanode.volume.SpaceGuard;
 import io.ozone.datanode.volume.Volumes;
 import io.ozone.wire.BlockId;

@@ -27,7 +27,7 @@ import io.ozone.datanode.volume.SpaceGuard;
 import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.VolumeTables;
 import io.ozone.datanode.volume.Volumes;
-import io.ozone.kv.Batch;
+import io.ozone.kv.rocks.Batch;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.ChecksumType;
 import io.ozone.wire.ContainerState;

@@ -21,7 +21,7 @@ import io.ozone.datanode.volume.KnownDisks;
 import io.ozone.datanode.volume.MountPoints;
 import io.ozone.datanode.volume.SpaceGuard;
 import io.ozone.datanode.volume.Volumes;
-import io.ozone.kv.StoreOptions;
+import io.ozone.kv.rocks.StoreOptions;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.ChecksumType;
 import io.ozone.wire.Datanode;

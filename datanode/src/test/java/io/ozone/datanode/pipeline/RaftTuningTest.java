@@ -3,7 +3,7 @@ package io.ozone.datanode.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.common.settings.Settings;
-import io.ozone.raft.DurableReplies;
+import io.ozone.raft.ratis.DurableReplies;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -19,7 +19,7 @@ import io.ozone.common.rpc.Rpc;
 import io.ozone.common.time.Clock;
 import io.ozone.common.token.Purpose;
 import io.ozone.common.token.SecretKeys;
-import io.ozone.server.GrpcServer;
+import io.ozone.server.rpc.GrpcServer;
 import io.ozone.wire.BatchedCall;
 import io.ozone.wire.Block;
 import io.ozone.wire.BlockId;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ozone.common.time.Clock;
 import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.scan.DiskCheck;
-import io.ozone.kv.StoreOptions;
+import io.ozone.kv.rocks.StoreOptions;
 import io.ozone.wire.scm.VolumeReport;
 import java.io.IOException;
 import java.nio.file.Files;

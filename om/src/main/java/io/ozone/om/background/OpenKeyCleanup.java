@@ -1,7 +1,7 @@
 package io.ozone.om.background;
 
 import io.ozone.kv.Snapshot;
-import io.ozone.om.service.FileRecovery;
+import io.ozone.om.openfile.FileRecovery;
 import io.ozone.om.state.OmTables;
 import io.ozone.server.PeriodicTasks;
 import io.ozone.wire.om.DeleteOpenKeysCommand;

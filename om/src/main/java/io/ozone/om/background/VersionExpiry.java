@@ -2,9 +2,9 @@ package io.ozone.om.background;
 
 import io.ozone.kv.Snapshot;
 import io.ozone.om.state.KeyLocks;
-import io.ozone.om.state.Lifecycles;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
+import io.ozone.om.tree.Lifecycles;
 import io.ozone.wire.om.BucketConfiguration;
 import io.ozone.wire.om.ExpireVersionsCommand;
 import io.ozone.wire.om.ExpiredVersion;

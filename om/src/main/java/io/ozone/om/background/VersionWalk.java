@@ -6,7 +6,7 @@ import io.ozone.kv.Snapshot;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
 import io.ozone.om.state.Versions;
-import io.ozone.om.state.WriteTimes;
+import io.ozone.om.tree.WriteTimes;
 import io.ozone.wire.om.Key;
 
 /**

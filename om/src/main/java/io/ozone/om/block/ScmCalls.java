@@ -115,7 +115,7 @@ public final class ScmCalls implements AutoCloseable {
     }
 
     /** Blocks until SCM answers. */
-    ClusterVersionReply clusterVersion() {
+    public ClusterVersionReply clusterVersion() {
         try {
             return call(stub -> stub.getClusterVersion(ClusterVersionRequest.getDefaultInstance()));
         } catch (OzoneException e) {

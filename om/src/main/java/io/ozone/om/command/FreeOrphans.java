@@ -3,7 +3,7 @@ package io.ozone.om.command;
 import io.ozone.kv.Tx;
 import io.ozone.om.snapshot.SharedBlocks;
 import io.ozone.om.state.FreedBlocks;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.Block;
 import io.ozone.wire.Replication;
 import io.ozone.wire.om.FreeOrphansCommand;

@@ -5,7 +5,7 @@ import io.ozone.kv.Tx;
 import io.ozone.om.state.DeletionHolds;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.DeletionHold;
 import io.ozone.wire.om.HoldDeletionsCommand;
 import io.ozone.wire.om.LimitHoldsCommand;

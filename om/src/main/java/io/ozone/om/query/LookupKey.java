@@ -1,11 +1,11 @@
 package io.ozone.om.query;
 
 import io.ozone.kv.Reader;
-import io.ozone.om.state.Lifecycles;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
 import io.ozone.om.state.Versions;
+import io.ozone.om.tree.Lifecycles;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.KeyInfo;

@@ -2,6 +2,8 @@ package io.ozone.om.service;
 
 import io.ozone.common.erasure.Schemes;
 import io.ozone.om.block.ContainerLocations;
+import io.ozone.om.openfile.BlockEnds;
+import io.ozone.om.openfile.GrowingLengths;
 import io.ozone.wire.Block;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.Pipeline;

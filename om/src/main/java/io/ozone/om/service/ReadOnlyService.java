@@ -4,6 +4,7 @@ import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.kv.Reader;
+import io.ozone.om.block.BlockTokens;
 import io.ozone.om.query.OmQueries;
 import io.ozone.om.state.Refusal;
 import io.ozone.wire.om.OmAnswer;

@@ -1,7 +1,7 @@
 /**
- * The gRPC service that clients call ({@link io.ozone.om.service.OmService}), the leader's checks before a command
- * enters the log ({@link io.ozone.om.service.Admission}), and the locations of blocks that it adds to replies ({@link
- * io.ozone.om.service.BlockLocator}). Nothing here blocks a thread; a call continues on the thread that completes its
+ * The gRPC services of OM. Start with {@link io.ozone.om.service.OmService}: a command passes the packages
+ * {@code admission} and {@code write} on its way to the log, and {@link io.ozone.om.service.BlockLocator} adds the
+ * locations of blocks to replies. Nothing here blocks a thread; a call continues on the thread that completes its
  * previous step.
  */
 package io.ozone.om.service;

@@ -38,7 +38,7 @@ public record RowName(String bucketRow, boolean isVersion, String rest) {
             return Snapshots.row(name.bucketRow, snapshot) + "/" + (isPurged ? PURGED : name.letter()) + name.rest;
         }
 
-        String savedRow() {
+        public String savedRow() {
             return name.saved(snapshot);
         }
     }

@@ -6,7 +6,7 @@ import io.ozone.kv.Tx;
 import io.ozone.om.snapshot.RowName.Indexed;
 import io.ozone.om.state.FreedBlocks;
 import io.ozone.om.state.OmTables;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.Key;
 import java.util.Optional;
 

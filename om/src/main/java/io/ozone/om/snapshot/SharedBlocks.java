@@ -23,7 +23,7 @@ public final class SharedBlocks {
     private SharedBlocks() {}
 
     /** The same for all segments of a block. */
-    static String row(BlockId id) {
+    public static String row(BlockId id) {
         return id.getContainerId() + "/" + Segments.blockOf(id.getLocalId());
     }
 

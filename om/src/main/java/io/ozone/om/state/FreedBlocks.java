@@ -1,7 +1,7 @@
 package io.ozone.om.state;
 
 import io.ozone.kv.Tx;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.Block;
 import io.ozone.wire.Replication;
 import io.ozone.wire.om.DeletedBlocks;

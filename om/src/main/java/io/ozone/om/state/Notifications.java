@@ -3,7 +3,7 @@ package io.ozone.om.state;
 import io.ozone.common.checksum.KeyEtags;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.Tx;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.Caller;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.BucketConfiguration;

@@ -173,8 +173,8 @@ public final class OmTables {
      */
     public static final String LEFT_HISTORY = "#LEFT_HISTORY";
 
-    /** Prefix of the rows of {@link #META} that {@link VacatedNames} keeps. */
-    static final String VACATED = "#VACATED/";
+    /** Prefix of the rows of {@link #META} that {@code VacatedNames} keeps. */
+    public static final String VACATED = "#VACATED/";
 
     public static final Schema SCHEMA = new Schema(
             "om",

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.om.Replica;
 import io.ozone.om.state.OmTables;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.CreateDelegationTokenCommand;
 import io.ozone.wire.om.DelegationTokenRow;
 import io.ozone.wire.om.DeleteDelegationTokensCommand;

@@ -11,7 +11,7 @@ import io.ozone.kv.Tx;
 import io.ozone.om.Replica;
 import io.ozone.om.query.OmQueries;
 import io.ozone.om.state.OmTables;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.Caller;
 import io.ozone.wire.om.ChangeIdentitiesCommand;
 import io.ozone.wire.om.GetS3SecretQuery;

@@ -13,7 +13,7 @@ import io.ozone.om.Commands;
 import io.ozone.om.Replica;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.BucketName;
 import io.ozone.wire.om.OmCommand;

@@ -3,10 +3,10 @@ package io.ozone.om.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.kv.Applied;
-import io.ozone.kv.ReplicatedStore;
-import io.ozone.kv.ReplicatedStoreOptions;
-import io.ozone.kv.StoreOptions;
 import io.ozone.kv.Tx;
+import io.ozone.kv.buffer.ReplicatedStore;
+import io.ozone.kv.buffer.ReplicatedStoreOptions;
+import io.ozone.kv.rocks.StoreOptions;
 import io.ozone.om.state.OmTables;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -15,6 +15,7 @@ import io.ozone.om.command.snapshot.ContinueRestore;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
 import io.ozone.om.tree.Directories;
+import io.ozone.om.write.StaleWrites;
 import io.ozone.wire.om.AclChange;
 import io.ozone.wire.om.AclObject;
 import io.ozone.wire.om.OmCommand;

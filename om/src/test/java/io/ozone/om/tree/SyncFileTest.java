@@ -6,7 +6,7 @@ import io.ozone.common.block.Segments;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.om.Commands;
 import io.ozone.om.Replica;
-import io.ozone.om.state.Invariants;
+import io.ozone.om.check.Invariants;
 import io.ozone.om.state.OmTables;
 import io.ozone.wire.Block;
 import io.ozone.wire.om.BucketLayout;

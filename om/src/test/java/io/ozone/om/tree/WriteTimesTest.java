@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.om.Commands;
 import io.ozone.om.Replica;
-import io.ozone.om.state.Lifecycles;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.BucketLayout;
 import io.ozone.wire.om.FileCreation;
 import io.ozone.wire.om.Key;

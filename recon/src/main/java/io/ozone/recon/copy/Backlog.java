@@ -3,7 +3,7 @@ package io.ozone.recon.copy;
 import io.ozone.common.storage.PrivateDirectories;
 import io.ozone.common.time.Clock;
 import io.ozone.kv.Applied;
-import io.ozone.raft.StoreFiles;
+import io.ozone.raft.storage.StoreFiles;
 import io.ozone.wire.raft.CommittedEntry;
 import io.ozone.wire.raft.Updates;
 import java.io.IOException;

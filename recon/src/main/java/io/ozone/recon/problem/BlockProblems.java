@@ -3,7 +3,7 @@ package io.ozone.recon.problem;
 import io.ozone.common.settings.Units;
 import io.ozone.recon.problem.Problem.Kind;
 import io.ozone.recon.watch.VanishedContainers;
-import io.ozone.server.Ages;
+import io.ozone.server.console.Ages;
 import io.ozone.wire.recon.Amount;
 import io.ozone.wire.scm.ContainerFinding;
 import io.ozone.wire.scm.ContainerHealthCount;

@@ -7,7 +7,7 @@ import io.ozone.recon.watch.DaemonVersions;
 import io.ozone.recon.watch.GroupWatch;
 import io.ozone.recon.watch.GroupWatch.Member;
 import io.ozone.recon.watch.GroupWatch.State;
-import io.ozone.server.Ages;
+import io.ozone.server.console.Ages;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

@@ -8,7 +8,7 @@ import io.ozone.recon.watch.CapacityHistory;
 import io.ozone.recon.watch.DaemonVersions;
 import io.ozone.recon.watch.GroupWatch;
 import io.ozone.recon.watch.ScmWatch;
-import io.ozone.server.Ages;
+import io.ozone.server.console.Ages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -7,7 +7,7 @@ import io.ozone.om.state.OmTables;
 import io.ozone.recon.problem.Problem.Kind;
 import io.ozone.recon.sums.NamespaceView;
 import io.ozone.recon.sums.Source;
-import io.ozone.server.Ages;
+import io.ozone.server.console.Ages;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.Volume;
 import io.ozone.wire.scm.ScmOverview;

@@ -2,13 +2,13 @@ package io.ozone.recon.watch;
 
 import io.ozone.common.storage.Space;
 import io.ozone.common.time.Clock;
-import io.ozone.kv.Batch;
 import io.ozone.kv.Codec;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Schema;
-import io.ozone.kv.Store;
-import io.ozone.kv.StoreOptions;
 import io.ozone.kv.Table;
+import io.ozone.kv.rocks.Batch;
+import io.ozone.kv.rocks.Store;
+import io.ozone.kv.rocks.StoreOptions;
 import io.ozone.wire.recon.CapacitySample;
 import java.nio.file.Path;
 import java.time.Duration;

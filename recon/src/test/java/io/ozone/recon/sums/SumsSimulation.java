@@ -18,7 +18,7 @@ import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Quotas;
 import io.ozone.om.tree.Directories;
 import io.ozone.om.tree.TreeReader;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.simulation.MemoryStore;
 import io.ozone.wire.om.AclChange;
 import io.ozone.wire.om.AclObject;

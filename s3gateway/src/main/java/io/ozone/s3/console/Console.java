@@ -5,7 +5,7 @@ import io.ozone.s3.error.S3Error;
 import io.ozone.s3.error.S3Exception;
 import io.ozone.s3.http.Api;
 import io.ozone.s3.http.ForwardedRequest;
-import io.ozone.server.WebFiles;
+import io.ozone.server.console.WebFiles;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;

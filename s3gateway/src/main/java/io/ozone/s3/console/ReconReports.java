@@ -7,7 +7,7 @@ import io.ozone.common.settings.ReconEndpoint;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.Units;
 import io.ozone.s3.policy.Json;
-import io.ozone.server.OtherConsoles;
+import io.ozone.server.console.OtherConsoles;
 import io.ozone.wire.recon.ApiRequest;
 import io.ozone.wire.recon.ReconGrpc;
 import java.time.Duration;

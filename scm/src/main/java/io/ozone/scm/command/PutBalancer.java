@@ -1,7 +1,7 @@
 package io.ozone.scm.command;
 
 import io.ozone.kv.Tx;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.scm.state.ScmTables;
 import io.ozone.wire.scm.BalancerRow;
 import io.ozone.wire.scm.ScmReply;

@@ -2,9 +2,9 @@ package io.ozone.scm.command;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Tx;
-import io.ozone.raft.CommandRegistry;
-import io.ozone.raft.ReplicatedState;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.CommandRegistry;
+import io.ozone.raft.state.ReplicatedState;
+import io.ozone.raft.state.Stamp;
 import io.ozone.scm.state.ScmTables;
 import io.ozone.wire.scm.ScmCommand;
 import io.ozone.wire.scm.ScmCommand.CommandCase;

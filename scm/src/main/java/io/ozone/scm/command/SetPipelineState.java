@@ -4,7 +4,7 @@ import static io.ozone.scm.command.ScmStateMachine.refuse;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Tx;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.scm.state.PipelineTransitions;
 import io.ozone.scm.state.ScmTables;
 import io.ozone.wire.scm.PipelineRow;

@@ -13,8 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 
 /** The copies of one readable container, as they would remain without a datanode that leaves. */
+@NullMarked
 final class RemainingCopies {
     private final String leaver;
     private final ContainerRow row;

@@ -21,7 +21,7 @@ import io.ozone.common.tls.Pem;
 import io.ozone.common.tls.Role;
 import io.ozone.common.tls.Trust;
 import io.ozone.common.token.Purpose;
-import io.ozone.server.GrpcServer;
+import io.ozone.server.rpc.GrpcServer;
 import io.ozone.server.security.OwnCertificate;
 import io.ozone.server.security.ServerSecurity;
 import io.ozone.wire.BatchedCall;

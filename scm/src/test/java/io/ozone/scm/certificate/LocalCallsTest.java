@@ -23,7 +23,7 @@ import io.ozone.common.tls.Member;
 import io.ozone.common.tls.Pem;
 import io.ozone.common.tls.Role;
 import io.ozone.common.tls.Trust;
-import io.ozone.server.GrpcServer;
+import io.ozone.server.rpc.GrpcServer;
 import io.ozone.server.security.Identity;
 import io.ozone.server.security.OwnCertificate;
 import io.ozone.server.security.ServerSecurity;

@@ -13,7 +13,7 @@ import io.ozone.common.lane.TlsLink;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.server.DaemonThreads;
 import io.ozone.server.Metrics;
-import io.ozone.server.ServedBatch;
+import io.ozone.server.rpc.ServedBatch;
 import io.ozone.server.security.ServerSecurity;
 import io.ozone.wire.Block;
 import io.ozone.wire.datanode.FindLaneRequest;
@@ -115,7 +115,7 @@ public final class LaneServer extends LaneGrpc.LaneImplBase implements AutoClose
         }
     }
 
-    /** @param interceptors as for {@link io.ozone.server.GrpcServer} */
+    /** @param interceptors as for {@link io.ozone.server.rpc.GrpcServer} */
     public void serve(BindableService service, List<? extends ServerInterceptor> interceptors) {
         // A connection carries one batch at a time, so the limit of connections also bounds the calls.
         ServedBatch.bind(service, security, interceptors, count -> true)

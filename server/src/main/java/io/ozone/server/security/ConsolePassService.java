@@ -2,8 +2,8 @@ package io.ozone.server.security;
 
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
-import io.ozone.common.login.ConsolePasses;
 import io.ozone.common.rpc.Rpc;
+import io.ozone.common.signin.ConsolePasses;
 import io.ozone.wire.security.ConsolePass;
 import io.ozone.wire.security.ConsoleRequest;
 import io.ozone.wire.security.ConsolesGrpc;

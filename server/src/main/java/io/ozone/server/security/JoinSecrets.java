@@ -8,7 +8,7 @@ import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.TokenSettings;
-import io.ozone.common.tls.ClientCredentials;
+import io.ozone.common.signin.ClientCredentials;
 import io.ozone.common.tls.Credentials;
 import io.ozone.wire.security.JoinGrant;
 import io.ozone.wire.security.JoinSecret;

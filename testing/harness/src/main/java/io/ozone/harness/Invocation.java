@@ -3,8 +3,8 @@ package io.ozone.harness;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ozone.cli.OzoneCommand;
 import io.ozone.cli.Terminal;
+import io.ozone.cli.main.OzoneCommand;
 import io.ozone.common.settings.Settings;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;

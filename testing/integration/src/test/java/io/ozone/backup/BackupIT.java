@@ -30,8 +30,8 @@ import io.ozone.om.state.DeletionHolds;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
 import io.ozone.om.tree.TreeReader;
-import io.ozone.raft.OfflineReplica;
 import io.ozone.raft.RaftNode;
+import io.ozone.raft.state.OfflineReplica;
 import io.ozone.scm.certificate.AuthorityFiles;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.backup.BackupInfo;
@@ -151,7 +151,7 @@ final class BackupIT {
         try (OfflineReplica<OmCommand, OmReply> om = new Replay(archive, Group.OM, millis, force, steps)
                 .into(directory.resolve("replayed"), OmRestore::open)
                 .replica()) {
-            assertThat(io.ozone.om.state.Invariants.violations(om.store().reader()))
+            assertThat(io.ozone.om.check.Invariants.violations(om.store().reader()))
                     .isEmpty();
             return names(new TreeReader(om.store().reader()));
         }

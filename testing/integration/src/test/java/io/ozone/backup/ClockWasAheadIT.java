@@ -20,7 +20,7 @@ import io.ozone.om.OmServer;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
 import io.ozone.raft.GroupClock;
-import io.ozone.raft.OfflineReplica;
+import io.ozone.raft.state.OfflineReplica;
 import io.ozone.wire.om.BucketConfigurationKind;
 import io.ozone.wire.om.BucketLayout;
 import io.ozone.wire.om.KeyLock;

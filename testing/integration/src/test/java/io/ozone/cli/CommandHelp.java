@@ -1,5 +1,6 @@
 package io.ozone.cli;
 
+import io.ozone.cli.main.OzoneCommand;
 import io.ozone.common.error.OzoneException;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

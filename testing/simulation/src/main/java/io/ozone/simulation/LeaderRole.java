@@ -2,7 +2,7 @@ package io.ozone.simulation;
 
 import com.google.protobuf.MessageLite;
 import io.ozone.common.error.OzoneException;
-import io.ozone.raft.CallId;
+import io.ozone.raft.state.CallId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

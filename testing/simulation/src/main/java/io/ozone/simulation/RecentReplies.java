@@ -1,6 +1,6 @@
 package io.ozone.simulation;
 
-import io.ozone.raft.CallId;
+import io.ozone.raft.state.CallId;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

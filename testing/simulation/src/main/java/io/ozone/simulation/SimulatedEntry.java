@@ -1,7 +1,7 @@
 package io.ozone.simulation;
 
 import com.google.protobuf.MessageLite;
-import io.ozone.raft.CallId;
+import io.ozone.raft.state.CallId;
 
 /**
  * An entry of the log.

@@ -9,7 +9,7 @@ import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.LeaderCalls;
 import io.ozone.common.rpc.RetryPolicy;
 import io.ozone.common.settings.Settings;
-import io.ozone.common.tls.ClientCredentials;
+import io.ozone.common.signin.ClientCredentials;
 import io.ozone.wire.Replication;
 import io.ozone.wire.scm.DatanodeInfo;
 import io.ozone.wire.scm.ListDatanodesRequest;

@@ -2,11 +2,11 @@ package io.ozone.cli.sh.key;
 
 import io.ozone.cli.Size;
 import io.ozone.cli.sh.Address;
+import io.ozone.cli.sh.OutputFile;
 import io.ozone.cli.sh.ShellAction;
 import io.ozone.cli.sh.transfer.DirectoryDownload;
 import io.ozone.cli.sh.transfer.Download;
 import io.ozone.cli.sh.transfer.LocalFiles;
-import io.ozone.cli.sh.transfer.OutputFile;
 import io.ozone.cli.sh.transfer.Progress;
 import io.ozone.cli.sh.transfer.TransferOptions;
 import io.ozone.cli.sh.transfer.Transfers;

@@ -1,5 +1,6 @@
 package io.ozone.cli.sh.transfer;
 
+import io.ozone.cli.sh.OutputFile;
 import io.ozone.common.error.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -10,7 +10,7 @@ import io.ozone.om.state.Rows;
 import io.ozone.om.tree.Directories;
 import io.ozone.om.tree.PathEntry;
 import io.ozone.om.tree.TreeTx;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.AclChange;
 import io.ozone.wire.om.AclEntry;
 import io.ozone.wire.om.AclList;

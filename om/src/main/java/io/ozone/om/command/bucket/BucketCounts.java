@@ -4,7 +4,7 @@ import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.Tx;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.Volume;
 
 /** Counters of buckets that are not in the buckets' own rows: those of their volume, and the number of all buckets. */

@@ -9,7 +9,7 @@ import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
 import io.ozone.om.tree.DeletedDirectories;
 import io.ozone.om.tree.TreeTx;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.BucketConfigurationKind;
 import io.ozone.wire.om.BucketLayout;

@@ -11,7 +11,7 @@ import io.ozone.om.state.Versions;
 import io.ozone.om.tree.DeletedDirectories;
 import io.ozone.om.tree.Directories;
 import io.ozone.om.tree.TreeTx;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.DeleteBucketCommand;
 import io.ozone.wire.om.Key;

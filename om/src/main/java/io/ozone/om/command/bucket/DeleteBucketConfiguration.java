@@ -6,7 +6,7 @@ import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.BucketConfigurationKind;
 import io.ozone.wire.om.DeleteBucketConfigurationCommand;

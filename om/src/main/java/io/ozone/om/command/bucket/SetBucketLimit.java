@@ -5,7 +5,7 @@ import io.ozone.kv.Tx;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.SetBucketLimitCommand;

@@ -6,7 +6,7 @@ import io.ozone.kv.Cursor;
 import io.ozone.kv.Tx;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.ChangeIdentitiesCommand;
 import io.ozone.wire.om.IdentityRevision;
 import io.ozone.wire.om.IdentityRow;

@@ -7,7 +7,7 @@ import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
 import io.ozone.om.state.SessionKind;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.om.AllocateBlockCommand;
 import io.ozone.wire.om.Bucket;

@@ -7,7 +7,7 @@ import io.ozone.om.state.Rows;
 import io.ozone.om.tree.DirectoryLinks;
 import io.ozone.om.tree.PathEntry;
 import io.ozone.om.tree.TreeTx;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.AppendFileCommand;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.Key;

@@ -6,7 +6,7 @@ import io.ozone.om.state.FreedBlocks;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.Block;
 import io.ozone.wire.Caller;
 import io.ozone.wire.om.BlockLease;

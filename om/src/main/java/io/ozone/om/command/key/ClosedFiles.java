@@ -8,7 +8,7 @@ import io.ozone.om.state.Refusal;
 import io.ozone.om.state.WriterOrder;
 import io.ozone.om.tree.PathEntry;
 import io.ozone.om.tree.TreeTx;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.Block;
 import io.ozone.wire.Caller;
 import io.ozone.wire.om.Bucket;

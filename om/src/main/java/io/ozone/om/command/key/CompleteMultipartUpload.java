@@ -2,7 +2,6 @@ package io.ozone.om.command.key;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Tx;
-import io.ozone.om.state.Lifecycles;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.Notifications;
 import io.ozone.om.state.OmTables;
@@ -10,7 +9,8 @@ import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
 import io.ozone.om.state.Versions;
 import io.ozone.om.state.WriterOrder;
-import io.ozone.raft.Stamp;
+import io.ozone.om.tree.Lifecycles;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.KeyValue;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.CompleteMultipartUploadCommand;

@@ -5,7 +5,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.Refusal;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.Condition;
 import io.ozone.wire.om.Key;
 import java.util.function.Supplier;

@@ -14,7 +14,7 @@ import io.ozone.om.state.Versions;
 import io.ozone.om.tree.DirectoryLinks;
 import io.ozone.om.tree.FileClaims;
 import io.ozone.om.tree.TreeTx;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.Block;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.Replication;

@@ -4,7 +4,7 @@ import io.ozone.kv.Tx;
 import io.ozone.om.state.FreedBlocks;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.tree.TreeTx;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.Block;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.om.DeleteOpenKeysCommand;

@@ -1,12 +1,12 @@
 package io.ozone.om.command.key;
 
 import io.ozone.kv.Tx;
-import io.ozone.om.state.Lifecycles;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
 import io.ozone.om.state.Versions;
-import io.ozone.raft.Stamp;
+import io.ozone.om.tree.Lifecycles;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.ExpireVersionsCommand;
 import io.ozone.wire.om.ExpiredVersion;

@@ -8,13 +8,15 @@ import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
 import io.ozone.om.tree.PathEntry;
 import io.ozone.om.tree.TreeTx;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.Modes;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 
 /** Creates a directory and the missing ones above it, for CreateDirectory and for a new file. */
+@NullMarked
 public final class NewDirectories {
     private NewDirectories() {}
 

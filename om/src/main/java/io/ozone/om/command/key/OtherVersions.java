@@ -4,7 +4,7 @@ import io.ozone.kv.Tx;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
 import io.ozone.om.state.Versions;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.AclEntry;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.Key;

@@ -9,7 +9,7 @@ import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Quotas;
 import io.ozone.om.state.Rows;
 import io.ozone.om.state.Versions;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.Caller;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.Key;

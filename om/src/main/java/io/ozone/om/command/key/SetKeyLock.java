@@ -4,7 +4,7 @@ import io.ozone.kv.Tx;
 import io.ozone.om.state.KeyLocks;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.Versions;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.OmReply;

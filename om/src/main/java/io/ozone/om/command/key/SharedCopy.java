@@ -8,7 +8,7 @@ import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
 import io.ozone.om.state.Versions;
 import io.ozone.om.tree.Directories;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.CreateKeyCommand;
 import io.ozone.wire.om.Key;

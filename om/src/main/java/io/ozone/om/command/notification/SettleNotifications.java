@@ -3,7 +3,7 @@ package io.ozone.om.command.notification;
 import io.ozone.kv.Tx;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.NotificationTarget;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.SettleNotificationsCommand;

@@ -3,7 +3,7 @@ package io.ozone.om.command.path;
 import io.ozone.kv.Tx;
 import io.ozone.om.tree.DeletedDirectories;
 import io.ozone.om.tree.TreeTx;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.PurgeDirectoriesCommand;
 

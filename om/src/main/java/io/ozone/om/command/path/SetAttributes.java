@@ -14,7 +14,7 @@ import io.ozone.om.tree.Directories;
 import io.ozone.om.tree.FileClaims;
 import io.ozone.om.tree.PathEntry;
 import io.ozone.om.tree.TreeTx;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.KeyValue;
 import io.ozone.wire.om.AttributeChange;
 import io.ozone.wire.om.Bucket;

@@ -3,7 +3,7 @@ package io.ozone.om.command.secret;
 import com.google.protobuf.ByteString;
 import io.ozone.kv.Tx;
 import io.ozone.om.state.OmTables;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.S3Secret;
 import io.ozone.wire.om.SealSecretsCommand;

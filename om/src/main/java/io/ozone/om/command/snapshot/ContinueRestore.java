@@ -14,7 +14,7 @@ import io.ozone.om.state.Quotas;
 import io.ozone.om.tree.DeletedDirectories;
 import io.ozone.om.tree.Directories;
 import io.ozone.om.tree.TreeTx;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.ContinueRestoreCommand;
 import io.ozone.wire.om.Key;

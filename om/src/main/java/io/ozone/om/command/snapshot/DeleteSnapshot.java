@@ -6,7 +6,7 @@ import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
 import io.ozone.om.tree.TreeTx;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.DeleteSnapshotCommand;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.SnapshotRow;

@@ -15,7 +15,7 @@ import io.ozone.om.state.SessionKind;
 import io.ozone.om.tree.Directories;
 import io.ozone.om.tree.PathEntry;
 import io.ozone.om.tree.TreeTx;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.Block;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.CreateSnapshotCommand;

@@ -2,7 +2,7 @@ package io.ozone.om.command.token;
 
 import io.ozone.kv.Tx;
 import io.ozone.om.state.OmTables;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.DeleteDelegationTokensCommand;
 import io.ozone.wire.om.OmReply;
 

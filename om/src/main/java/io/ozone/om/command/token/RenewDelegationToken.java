@@ -4,7 +4,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Tx;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.DelegationTokenRow;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.RenewDelegationTokenCommand;

@@ -18,7 +18,7 @@ import io.ozone.datanode.volume.Inventory;
 import io.ozone.datanode.volume.SpaceGuard;
 import io.ozone.datanode.volume.Volumes;
 import io.ozone.server.DaemonThreads;
-import io.ozone.server.GrpcServer;
+import io.ozone.server.rpc.GrpcServer;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.ChecksumType;
 import io.ozone.wire.Datanode;

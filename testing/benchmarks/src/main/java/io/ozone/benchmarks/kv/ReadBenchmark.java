@@ -2,10 +2,10 @@ package io.ozone.benchmarks.kv;
 
 import io.ozone.kv.Applied;
 import io.ozone.kv.Cursor;
-import io.ozone.kv.ReplicatedStore;
-import io.ozone.kv.ReplicatedStoreOptions;
 import io.ozone.kv.Snapshot;
 import io.ozone.kv.Tx;
+import io.ozone.kv.buffer.ReplicatedStore;
+import io.ozone.kv.buffer.ReplicatedStoreOptions;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.SplittableRandom;

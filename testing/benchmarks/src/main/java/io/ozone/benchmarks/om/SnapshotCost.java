@@ -2,15 +2,15 @@ package io.ozone.benchmarks.om;
 
 import io.ozone.common.snapshot.SnapshotDiff;
 import io.ozone.kv.Applied;
-import io.ozone.kv.ReplicatedStore;
-import io.ozone.kv.ReplicatedStoreOptions;
 import io.ozone.kv.Snapshot;
 import io.ozone.kv.Tx;
+import io.ozone.kv.buffer.ReplicatedStore;
+import io.ozone.kv.buffer.ReplicatedStoreOptions;
 import io.ozone.om.command.OmStateMachine;
 import io.ozone.om.query.OmQueries;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
-import io.ozone.raft.Stamp;
+import io.ozone.raft.state.Stamp;
 import io.ozone.wire.Block;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.Replication;

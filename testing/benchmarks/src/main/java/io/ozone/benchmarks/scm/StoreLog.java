@@ -2,10 +2,10 @@ package io.ozone.benchmarks.scm;
 
 import io.ozone.kv.Applied;
 import io.ozone.kv.Reader;
-import io.ozone.kv.ReplicatedStore;
-import io.ozone.kv.ReplicatedStoreOptions;
 import io.ozone.kv.Tx;
-import io.ozone.raft.Stamp;
+import io.ozone.kv.buffer.ReplicatedStore;
+import io.ozone.kv.buffer.ReplicatedStoreOptions;
+import io.ozone.raft.state.Stamp;
 import io.ozone.scm.command.ScmStateMachine;
 import io.ozone.scm.state.ScmLog;
 import io.ozone.scm.state.ScmTables;

@@ -130,7 +130,7 @@ final class DaemonRewriter extends ClassVisitor implements Opcodes {
                 // The JVM's metrics are slow to set up, and their listeners would outlive the process.
                 super.visitInsn(POP2);
             }
-            if (owner.equals("io/ozone/kv/RocksOpening") && name.equals("open") && opcode == INVOKESTATIC) {
+            if (owner.equals("io/ozone/kv/rocks/RocksOpening") && name.equals("open") && opcode == INVOKESTATIC) {
                 super.visitInsn(DUP);
                 call("StoreCalls", "opened", OF_OBJECT);
             }

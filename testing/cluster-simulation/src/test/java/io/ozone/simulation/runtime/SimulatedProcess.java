@@ -1,6 +1,6 @@
 package io.ozone.simulation.runtime;
 
-import io.ozone.kv.Store;
+import io.ozone.kv.rocks.Store;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

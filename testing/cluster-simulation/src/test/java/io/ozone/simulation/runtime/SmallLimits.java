@@ -24,7 +24,7 @@ public final class SmallLimits {
     static final Map<String, Integer> COPIED = Map.of(
             "io/ozone/om/background/SnapshotDeletion.BATCH", PurgeSnapshot.BATCH,
             "io/ozone/om/background/SnapshotRestores.BATCH", ContinueRestore.BATCH,
-            "io/ozone/om/service/SnapshotAdmission.BATCH", PurgeSnapshot.BATCH);
+            "io/ozone/om/admission/SnapshotAdmission.BATCH", PurgeSnapshot.BATCH);
 
     private static final Map<String, Integer> SMALL = new TreeMap<>(Map.ofEntries(
             Map.entry("io/ozone/common/lane/BufferPool.LONGEST_ON_HEAP", 2_048),
@@ -51,7 +51,7 @@ public final class SmallLimits {
             Map.entry("io/ozone/om/background/SnapshotDeletion.BATCH", 2),
             Map.entry("io/ozone/om/background/SnapshotRestores.BATCH", 2),
             Map.entry("io/ozone/om/query/KeyWindow.PAGE_BLOCKS", 2),
-            Map.entry("io/ozone/om/service/SnapshotAdmission.BATCH", 2),
+            Map.entry("io/ozone/om/admission/SnapshotAdmission.BATCH", 2),
             Map.entry("io/ozone/scm/background/BlockDeletion.MAX_IDS_IN_TRANSACTION", 2),
             Map.entry("io/ozone/scm/repair/ContainerRepair.CHECKS_IN_RUN", 10)));
 

@@ -1,8 +1,8 @@
 package io.ozone.simulation.runtime;
 
 import io.ozone.kv.Schema;
-import io.ozone.kv.Store;
-import io.ozone.kv.StoreOptions;
+import io.ozone.kv.rocks.Store;
+import io.ozone.kv.rocks.StoreOptions;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -7,7 +7,7 @@ import io.ozone.harness.cluster.ProcessCluster;
 import io.ozone.harness.cluster.Role;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
-import io.ozone.kv.Store;
+import io.ozone.kv.rocks.Store;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;

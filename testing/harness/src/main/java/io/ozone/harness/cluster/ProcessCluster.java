@@ -3,7 +3,7 @@ package io.ozone.harness.cluster;
 import io.ozone.client.OzoneClient;
 import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.Settings;
-import io.ozone.common.tls.ClientCredentials;
+import io.ozone.common.signin.ClientCredentials;
 import io.ozone.harness.network.LoopbackNetwork;
 import io.ozone.harness.network.Network;
 import io.ozone.harness.process.JavaCommand;

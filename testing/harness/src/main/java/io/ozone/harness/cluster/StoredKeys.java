@@ -1,9 +1,9 @@
 package io.ozone.harness.cluster;
 
 import io.ozone.kv.Applied;
-import io.ozone.kv.ReplicatedStore;
-import io.ozone.kv.ReplicatedStoreOptions;
 import io.ozone.kv.Tx;
+import io.ozone.kv.buffer.ReplicatedStore;
+import io.ozone.kv.buffer.ReplicatedStoreOptions;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
 import io.ozone.wire.Block;

@@ -2,7 +2,7 @@ package io.ozone.harness.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ozone.cli.OzoneCommand;
+import io.ozone.cli.main.OzoneCommand;
 import io.ozone.harness.cluster.Daemon;
 import java.io.IOException;
 import java.io.UncheckedIOException;

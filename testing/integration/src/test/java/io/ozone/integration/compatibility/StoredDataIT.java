@@ -11,7 +11,7 @@ import io.ozone.client.PutOptions;
 import io.ozone.cluster.EmbeddedCluster;
 import io.ozone.common.rpc.Channels;
 import io.ozone.kv.Snapshot;
-import io.ozone.om.state.Invariants;
+import io.ozone.om.check.Invariants;
 import io.ozone.wire.scm.ContainerHealth;
 import io.ozone.wire.scm.ContainerHealthCount;
 import io.ozone.wire.scm.ContainerReportReply;

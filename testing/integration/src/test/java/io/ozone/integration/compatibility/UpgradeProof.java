@@ -231,7 +231,7 @@ final class UpgradeProof implements AutoCloseable {
                 cluster,
                 groups,
                 List.of(
-                        new Replicas.Group(Role.OM, "om.db", io.ozone.om.state.Invariants::violations),
+                        new Replicas.Group(Role.OM, "om.db", io.ozone.om.check.Invariants::violations),
                         new Replicas.Group(Role.SCM, "scm.db", io.ozone.scm.state.Invariants::violations)),
                 log);
         found.forEach(text -> log.note("%s", text));

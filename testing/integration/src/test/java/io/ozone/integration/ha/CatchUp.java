@@ -8,7 +8,7 @@ import io.ozone.harness.cluster.Daemon;
 import io.ozone.harness.cluster.Groups;
 import io.ozone.harness.cluster.ProcessCluster;
 import io.ozone.kv.Reader;
-import io.ozone.kv.Store;
+import io.ozone.kv.rocks.Store;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;

@@ -93,7 +93,7 @@ final class CatchUpIT {
             client.createBucket("vol1", "bucket1", BucketOptions.DEFAULT);
             OzoneBucket bucket = client.bucket("vol1", "bucket1");
             Random random = new Random(SEED);
-            Replicas.Group oms = new Replicas.Group(Role.OM, "om.db", io.ozone.om.state.Invariants::violations);
+            Replicas.Group oms = new Replicas.Group(Role.OM, "om.db", io.ozone.om.check.Invariants::violations);
             Replicas.Group scms = new Replicas.Group(Role.SCM, "scm.db", io.ozone.scm.state.Invariants::violations);
             CatchUp.Writes large = new CatchUp.Writes(
                     () -> put(bucket, "large", SOME),

@@ -172,7 +172,7 @@ final class HaProof implements AutoCloseable {
                 cluster,
                 groups,
                 List.of(
-                        new Replicas.Group(Role.OM, "om.db", io.ozone.om.state.Invariants::violations),
+                        new Replicas.Group(Role.OM, "om.db", io.ozone.om.check.Invariants::violations),
                         new Replicas.Group(Role.SCM, "scm.db", io.ozone.scm.state.Invariants::violations)),
                 log));
         assertThat(wrong).as("seed %d; %s", seed, directory).isEmpty();

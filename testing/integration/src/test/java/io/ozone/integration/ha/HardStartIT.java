@@ -93,7 +93,7 @@ final class HardStartIT {
             }
             EventLog log = new EventLog(directory.resolve("events.txt"), History.start());
             List<Replicas.Group> all = List.of(
-                    new Replicas.Group(Role.OM, "om.db", io.ozone.om.state.Invariants::violations),
+                    new Replicas.Group(Role.OM, "om.db", io.ozone.om.check.Invariants::violations),
                     new Replicas.Group(Role.SCM, "scm.db", io.ozone.scm.state.Invariants::violations));
             assertThat(Replicas.differences(cluster, groups, all, log)).isEmpty();
         } finally {

@@ -13,7 +13,7 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.harness.Content;
 import io.ozone.harness.process.LocalProcess;
 import io.ozone.kv.Snapshot;
-import io.ozone.om.state.Invariants;
+import io.ozone.om.check.Invariants;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;

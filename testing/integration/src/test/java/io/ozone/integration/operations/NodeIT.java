@@ -96,7 +96,7 @@ final class NodeIT {
 
     private static String command(NamedHost node, String arguments) throws IOException {
         List<String> command = new ArrayList<>(ozone(arguments.split(" ")));
-        command.replaceAll(word -> word.equals("io.ozone.cluster.Main") ? "io.ozone.cli.OzoneCommand" : word);
+        command.replaceAll(word -> word.equals("io.ozone.cluster.Main") ? "io.ozone.cli.main.OzoneCommand" : word);
         return node.run(
                 command, Map.of("OZONE_CONF_DIR", metadata(node).resolve("conf").toString()));
     }

@@ -1,9 +1,11 @@
 package io.ozone.integration.rules;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -11,6 +13,10 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import io.ozone.client.DatanodeException;
+import io.ozone.server.ServerSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -73,6 +79,36 @@ class ArchitectureTest {
                 .that(resideInAPackage("io.ozone." + module + ".."))
                 .should()
                 .dependOnClassesThat(elsewhere)
+                .check(CLASSES);
+    }
+
+    /**
+     * The verbs of S3 count as one package, because they share the parsers of their headers. A module's settings are
+     * constants that each of its packages reads, and {@code DatanodeException} is released API that has to stay.
+     */
+    @Test
+    void packagesHaveNoCycles() {
+        DescribedPredicate<JavaClass> settings = DescribedPredicate.describe(
+                "a module's settings", type -> type.getName().matches("io\\.ozone\\.\\w+\\.\\w+Settings(\\$.*)?"));
+        SliceAssignment packages = new SliceAssignment() {
+            @Override
+            public SliceIdentifier getIdentifierOf(JavaClass type) {
+                return type.getPackageName().startsWith("io.ozone.")
+                        ? SliceIdentifier.of(type.getPackageName().replaceFirst("(\\.s3\\.operation)\\..*", "$1"))
+                        : SliceIdentifier.ignore();
+            }
+
+            @Override
+            public String getDescription() {
+                return "packages";
+            }
+        };
+
+        slices().assignedFrom(packages)
+                .should()
+                .beFreeOfCycles()
+                .ignoreDependency(DescribedPredicate.alwaysTrue(), settings.or(equivalentTo(DatanodeException.class)))
+                .ignoreDependency(equivalentTo(ServerSettings.class), DescribedPredicate.alwaysTrue())
                 .check(CLASSES);
     }
 

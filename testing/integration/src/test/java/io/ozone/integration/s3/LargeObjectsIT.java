@@ -2,8 +2,8 @@ package io.ozone.integration.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ozone.cli.OzoneCommand;
 import io.ozone.cli.Terminal;
+import io.ozone.cli.main.OzoneCommand;
 import io.ozone.harness.cluster.ProcessCluster;
 import io.ozone.harness.process.LocalProcess;
 import java.io.ByteArrayOutputStream;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static software.amazon.awssdk.services.s3.model.ObjectCannedACL.PUBLIC_READ;
 
 import com.google.protobuf.ByteString;
-import io.ozone.cli.OzoneCommand;
 import io.ozone.cli.Terminal;
+import io.ozone.cli.main.OzoneCommand;
 import io.ozone.client.BucketFiles;
 import io.ozone.client.OzoneClient;
 import io.ozone.client.PutOptions;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import io.ozone.cli.OzoneCommand;
 import io.ozone.cli.Terminal;
+import io.ozone.cli.main.OzoneCommand;
 import io.ozone.client.BucketOptions;
 import io.ozone.client.OzoneBucket;
 import io.ozone.client.OzoneClient;
@@ -18,7 +18,7 @@ import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.Units;
-import io.ozone.common.tls.ClientCredentials;
+import io.ozone.common.signin.ClientCredentials;
 import io.ozone.common.tls.Credentials;
 import io.ozone.common.tls.Pem;
 import io.ozone.common.tls.Role;

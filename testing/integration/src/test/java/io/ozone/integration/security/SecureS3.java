@@ -1,7 +1,7 @@
 package io.ozone.integration.security;
 
 import io.ozone.cluster.EmbeddedCluster;
-import io.ozone.common.tls.ClientCredentials;
+import io.ozone.common.signin.ClientCredentials;
 import io.ozone.common.tls.Pem;
 import io.ozone.common.tls.Role;
 import java.nio.file.Files;

@@ -1,0 +1,83 @@
+package io.ozone.client.datanode;
+
+import io.ozone.wire.Datanode;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.net.UnknownHostException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+
+/**
+ * How near datanodes are to this client. It is on the rack of a datanode that shares its host. Without one its rack is
+ * not known, and all datanodes are equal.
+ */
+final class Nearness {
+    static final int SAME_HOST = 0;
+    static final int SAME_RACK = 1;
+    static final int ELSEWHERE = 2;
+
+    private final Supplier<Set<String>> lookUp;
+    private final Executor executor;
+    private final AtomicBoolean begun = new AtomicBoolean();
+    private volatile Set<String> ownNames = Set.of();
+    private volatile String rack = "";
+
+    /**
+     * @param lookUp returns the names and addresses of this host in lower case
+     * @param executor runs it once, at the first question; a name service can be slow
+     */
+    Nearness(Supplier<Set<String>> lookUp, Executor executor) {
+        this.lookUp = lookUp;
+        this.executor = executor;
+    }
+
+    /** @param enabled otherwise all datanodes are equally far */
+    static Nearness ofThisHost(boolean enabled) {
+        return new Nearness(enabled ? Nearness::namesOfThisHost : Set::of, task -> {
+            Thread thread = new Thread(task, "own-host-names");
+            thread.setDaemon(true);
+            thread.start();
+        });
+    }
+
+    /** Learns this client's rack from datanodes that are about to be compared. */
+    void notice(List<Datanode> datanodes) {
+        if (begun.compareAndSet(false, true)) {
+            executor.execute(() -> ownNames = lookUp.get());
+        }
+        datanodes.stream().filter(this::isHere).findFirst().ifPresent(here -> rack = here.getLocation());
+    }
+
+    /** One of the constants; lower is nearer. */
+    int of(Datanode datanode) {
+        if (isHere(datanode)) {
+            return SAME_HOST;
+        }
+        return !rack.isEmpty() && rack.equals(datanode.getLocation()) ? SAME_RACK : ELSEWHERE;
+    }
+
+    private boolean isHere(Datanode datanode) {
+        return ownNames.contains(datanode.getHost().toLowerCase(Locale.ROOT));
+    }
+
+    private static Set<String> namesOfThisHost() {
+        Set<String> names = new HashSet<>();
+        try {
+            NetworkInterface.networkInterfaces()
+                    .flatMap(NetworkInterface::inetAddresses)
+                    .forEach(address -> names.add(address.getHostAddress()));
+            InetAddress own = InetAddress.getLocalHost();
+            names.add(own.getHostName().toLowerCase(Locale.ROOT));
+            names.add(own.getCanonicalHostName().toLowerCase(Locale.ROOT));
+        } catch (SocketException | UnknownHostException e) {
+            // The names found so far must do: this is only about speed.
+        }
+        return Set.copyOf(names);
+    }
+}

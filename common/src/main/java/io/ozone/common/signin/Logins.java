@@ -1,0 +1,73 @@
+package io.ozone.common.signin;
+
+import io.grpc.Channel;
+import io.ozone.common.kerberos.KerberosLogin;
+import io.ozone.common.login.DelegationToken;
+import io.ozone.common.login.UserLogin;
+import io.ozone.common.rpc.Channels;
+import io.ozone.common.rpc.LeaderCalls;
+import io.ozone.common.rpc.RetryPolicy;
+import io.ozone.common.time.Clock;
+import io.ozone.common.tls.Credentials;
+import io.ozone.wire.security.LoginGrpc;
+import io.ozone.wire.security.LoginReply;
+import io.ozone.wire.security.LoginRequest;
+import io.ozone.wire.security.UserAccess;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** The ways to sign in. */
+public final class Logins {
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration LONGEST_ATTEMPT = Duration.ofSeconds(5);
+
+    private Logins() {}
+
+    /**
+     * What the holder of a token shows to the cluster.
+     *
+     * @param omAddresses host:port of the OMs; empty = those in the token
+     */
+    public static Credentials with(DelegationToken token, List<String> omAddresses) {
+        List<String> addresses = omAddresses.isEmpty() ? token.omAddresses() : omAddresses;
+        byte[] root = token.held().getRootFingerprint().toByteArray();
+        return Credentials.knowing(root)
+                .withLogin(new UserLogin(() -> signIn(token, addresses, root), addresses, token.owner(), Clock.SYSTEM));
+    }
+
+    /**
+     * Signs in with Kerberos, now and whenever it is due.
+     *
+     * @param principal of OMs, such as {@code om/_HOST}
+     * @param omAddresses host:port of the OMs
+     * @throws io.ozone.common.error.OzoneException PERMISSION_DENIED when OM refuses
+     */
+    public static Credentials with(KerberosLogin kerberos, String principal, List<String> omAddresses) {
+        UserLogin login =
+                new UserLogin(new KerberosProof(kerberos, principal, omAddresses), omAddresses, null, Clock.SYSTEM);
+        return Credentials.knowing(login.access().getRootFingerprint().toByteArray())
+                .withLogin(login);
+    }
+
+    private static UserAccess signIn(DelegationToken token, List<String> addresses, byte[] root) {
+        LoginRequest request =
+                LoginRequest.newBuilder().setDelegationToken(token.proof()).build();
+        try (Channels channels = new Channels(Credentials.knowing(root))) {
+            return calls(channels, addresses)
+                    .call((channel, time) -> call(channel, time, request))
+                    .getAccess();
+        }
+    }
+
+    static LeaderCalls calls(Channels channels, List<String> addresses) {
+        return new LeaderCalls(
+                "OM", channels, addresses, RetryPolicy.growing(TIMEOUT, LONGEST_ATTEMPT), (waited, reason) -> {});
+    }
+
+    static LoginReply call(Channel channel, Duration time, LoginRequest request) {
+        return LoginGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(time.toNanos(), TimeUnit.NANOSECONDS)
+                .logIn(request);
+    }
+}

@@ -1,0 +1,179 @@
+package io.ozone.raft.admin;
+
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
+import io.ozone.raft.Peer;
+import io.ozone.raft.RaftNode;
+import io.ozone.raft.storage.MemberMark;
+import io.ozone.wire.raft.GroupStatus;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Joins a peer to its group: asks the leader to add it, or to correct its address, until the group's configuration
+ * lists it. A peer with a {@link MemberMark} that is no longer a member was removed on purpose, and does not join
+ * again by itself.
+ *
+ * <p>The peer also keeps asking the peers of its settings for their ids and addresses. Members that have moved find
+ * each other that way, and can elect the leader that records the new addresses.
+ */
+public final class Joining implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Joining.class);
+    private static final long SHORTEST_PAUSE_MILLIS = 100;
+    private static final long LONGEST_PAUSE_MILLIS = 2_000;
+
+    private final RaftNode<?, ?> node;
+    private final GroupCalls calls;
+    private final boolean force;
+    private final MemberMark mark;
+    /** Without the mark, the log may list this peer from the time before it lost its directories. */
+    private final boolean wasMember;
+
+    private final Thread thread;
+    private volatile String obstacle = "the leader has not been reached yet";
+    private volatile boolean done;
+    /** The leader's index when it first listed this peer. Earlier entries may list a former member with this id. */
+    private long addedAt = -1;
+
+    private Joining(RaftNode<?, ?> node, GroupCalls calls, boolean force, MemberMark mark) {
+        this.node = node;
+        this.calls = calls;
+        this.force = force;
+        this.mark = mark;
+        this.wasMember = mark.exists();
+        thread = new Thread(this::run, "raft-joining");
+        thread.setDaemon(true);
+    }
+
+    /**
+     * Starts joining, on a thread of its own.
+     *
+     * @param calls to the other peers; closed with this object
+     * @param force join also when the leader's settings do not list this peer
+     * @throws OzoneException CONFIGURATION when this peer was removed from the group
+     */
+    public static Joining begin(RaftNode<?, ?> node, Path raftDirectory, GroupCalls calls, boolean force) {
+        Joining joining = new Joining(node, calls, force, MemberMark.in(raftDirectory));
+        // This peer's own log may not show the removal. A removed peer gets no more entries, and a peer that was
+        // killed while it caught up may have an old configuration that lists it.
+        boolean outside = !node.isMember()
+                || calls.wasRemoved(id ->
+                        node.peers().stream().anyMatch(member -> member.id().equals(id)));
+        if (outside && joining.wasMember) {
+            throw ErrorCode.CONFIGURATION.failure(
+                    "Peer %s was removed from its group. To let it join again, delete its directories (%s and its store)"
+                            + " and bootstrap it",
+                    node.self().id(), raftDirectory);
+        }
+        if (joining.isListed() && !outside && joining.wasMember) {
+            joining.finish();
+        }
+        joining.thread.start();
+        return joining;
+    }
+
+    /** The reason why this peer is not a member yet; empty when it is. */
+    public Optional<String> obstacle() {
+        return done || (wasMember && node.isMember())
+                ? Optional.empty()
+                : Optional.of("this peer waits to be added to its group: " + obstacle);
+    }
+
+    private boolean isListed() {
+        return node.membership().isRecorded(node.self());
+    }
+
+    private void run() {
+        long pause = SHORTEST_PAUSE_MILLIS;
+        try {
+            while (!done || calls.reachOthers()) {
+                try {
+                    watchOthers();
+                    if (!done) {
+                        join();
+                    }
+                } catch (RuntimeException e) {
+                    // After close(), calls fail in many ways.
+                    if (!String.valueOf(e.getMessage()).equals(obstacle)
+                            && !Thread.currentThread().isInterrupted()) {
+                        LOG.warn(
+                                "Peer {} {}: {}",
+                                node.self().id(),
+                                done ? "can't ask its group" : "could not join its group yet",
+                                e.getMessage());
+                    }
+                    obstacle = String.valueOf(e.getMessage());
+                }
+                TimeUnit.MILLISECONDS.sleep(pause);
+                pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // close() was called
+        }
+    }
+
+    private void join() {
+        if (node.isLeader()) {
+            node.addPeer(node.self(), false);
+        } else if (calls.reachOthers()) {
+            if (!node.staging().isAllowed()) {
+                node.staging().allow(calls.leave(node.groupId()));
+            }
+            long index = calls.add(node.groupId(), force);
+            addedAt = addedAt < 0 ? index : addedAt;
+        }
+        if (!wasMember && !hasCaughtUp()) {
+            obstacle = "it catches up with the leader";
+        } else if (isListed()) {
+            finish();
+            LOG.info("Peer {} is a member of its group", node.self().id());
+        }
+    }
+
+    private boolean hasCaughtUp() {
+        return node.store().applied().index() >= addedAt && node.staging().hasReachedJoinPoint(node.division());
+    }
+
+    private void watchOthers() {
+        calls.locate().forEach((peer, other) -> {
+            node.membership().redirect(peer);
+            node.expect(List.of(new Peer(peer.id(), other.getSelf().getRaftAddress())));
+            if (isRivalGroup(other)) {
+                node.halt(ErrorCode.CONFIGURATION.failure(
+                        "Peer %s is alone in a second group: the peer at %s leads %d members of the same cluster."
+                                + " Keep the group that has the data. Move the other group's directories aside, and bootstrap its peers",
+                        node.self().id(), peer.address(), other.getPeersCount()));
+            }
+        });
+    }
+
+    /** Whether this peer is alone in its group, while a peer of its settings leads several others. */
+    private boolean isRivalGroup(GroupStatus other) {
+        return node.isLeader()
+                && node.peers().size() == 1
+                && other.getLeaderId().equals(other.getSelf().getId())
+                && other.getPeersCount() > 1
+                && other.getPeersList().stream()
+                        .noneMatch(member -> member.getId().equals(node.self().id()));
+    }
+
+    private void finish() {
+        mark.create();
+        done = true;
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+        calls.close();
+        try {
+            thread.join(2_000);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package io.ozone.raft.admin;
+
+import io.ozone.common.time.Clock;
+import io.ozone.raft.Peer;
+import java.time.Duration;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The peer that this leader is adding, and whether that peer still asks for it. Thread-safe.
+ *
+ * <p>Ratis waits without end for a peer that has died, or was restarted before it had a log. Silence towards Ratis
+ * proves neither, because a peer may need minutes for the last chunk of a snapshot.
+ */
+@NullMarked
+final class RunningAddition {
+    /** A joining peer repeats its request soon after the deadline. */
+    static final Duration TIMEOUT = GroupCalls.ADDING.plusSeconds(30);
+
+    private final Clock clock;
+    private @Nullable Peer added;
+    private long askedNanos;
+
+    RunningAddition(Clock clock) {
+        this.clock = clock;
+    }
+
+    void run(Peer peer, Runnable addition) {
+        set(peer);
+        try {
+            addition.run();
+        } finally {
+            set(null);
+        }
+    }
+
+    private synchronized void set(@Nullable Peer peer) {
+        added = peer;
+        askedNanos = clock.nanos();
+    }
+
+    synchronized void askedBy(Peer peer) {
+        if (peer.equals(added)) {
+            askedNanos = clock.nanos();
+        }
+    }
+
+    synchronized boolean isAbandoned() {
+        return added != null && clock.nanos() - askedNanos > TIMEOUT.toNanos();
+    }
+}

@@ -1,0 +1,101 @@
+package io.ozone.raft.ratis;
+
+import com.google.common.net.InetAddresses;
+import io.ozone.common.settings.Units;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerRpcWithProxy;
+import org.jspecify.annotations.NullMarked;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reconnects a Raft server to a peer whose host name has got another IP address.
+ *
+ * <p>Nothing answers at the old address, and Ratis' channels look a name up again only after their connection has
+ * failed. That takes 30 seconds for an attempt to connect, and about 15 minutes for a connection whose host has vanished.
+ */
+@NullMarked
+public final class MovedHosts implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(MovedHosts.class);
+    private static final long INTERVAL_MILLIS = 2_000;
+
+    private final RaftServer server;
+    /** A lookup can take many seconds, so it has a thread of its own. */
+    private final ScheduledExecutorService timer;
+    /** The IP addresses of the last successful lookup, by the peer's host and port. */
+    private final Map<String, Set<InetAddress>> known = new HashMap<>();
+
+    public MovedHosts(RaftServer server) {
+        this.server = server;
+        this.timer = Executors.newSingleThreadScheduledExecutor(task -> {
+            Thread thread = new Thread(task, server.getId() + "-moved-hosts");
+            thread.setDaemon(true);
+            return thread;
+        });
+    }
+
+    /** Call it after the server has started. */
+    public synchronized void start() {
+        if (!timer.isShutdown()) {
+            var unused = timer.scheduleWithFixedDelay(this::run, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void run() {
+        try {
+            Map<String, Set<RaftPeer>> peers = new HashMap<>();
+            for (RaftGroup group : server.getGroups()) {
+                group.getPeers().stream()
+                        .filter(peer -> !peer.getId().equals(server.getId()))
+                        .forEach(peer -> peers.computeIfAbsent(peer.getAddress(), any -> new HashSet<>())
+                                .add(peer));
+            }
+            known.keySet().retainAll(peers.keySet());
+            peers.forEach((address, there) -> {
+                if (hasMoved(address)) {
+                    there.forEach(this::reconnect);
+                }
+            });
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("The addresses of the peers could not be checked", e);
+        }
+    }
+
+    private boolean hasMoved(String address) {
+        String host = Units.parseAddress(address, "", 0).getHostString();
+        if (InetAddresses.isInetAddress(host)) {
+            return false;
+        }
+        try {
+            Set<InetAddress> now = Set.copyOf(List.of(InetAddress.getAllByName(host)));
+            Set<InetAddress> before = known.put(address, now);
+            return before != null && !now.containsAll(before);
+        } catch (UnknownHostException e) {
+            // A name server that is down must not end a connection that works.
+            return false;
+        }
+    }
+
+    private void reconnect(RaftPeer peer) {
+        LOG.info("Peer {} at {} has another IP address; it is called there", peer.getId(), peer.getAddress());
+        ((RaftServerRpcWithProxy<?, ?>) server.getServerRpc()).getProxies().resetProxy(peer.getId());
+    }
+
+    @Override
+    public synchronized void close() {
+        timer.shutdownNow();
+    }
+}
