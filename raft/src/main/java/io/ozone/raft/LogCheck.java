@@ -71,7 +71,7 @@ final class LogCheck {
                 options.self().id(),
                 last.getAsLong(),
                 store);
-        for (Path file : RaftLogFiles.of(options.logDirectory())) {
+        for (Path file : RaftLogFiles.ofAny(options.logDirectory())) {
             Files.delete(file);
         }
         return OptionalLong.empty();

@@ -232,7 +232,7 @@ class ParseSegmentTest {
         Fuzz.run(300, 2 << 20, mutator -> {
             byte[] bytes = mutator.mutate(valid);
             try {
-RaftSegment segment = RaftSegment.open(Files.write(file("log_0-3"), bytes));
+                RaftSegment segment = RaftSegment.open(Files.write(file("log_0-3"), bytes));
                 while (segment.next().isPresent()) {
                     assertThat(segment.read()).isLessThanOrEqualTo(entries.size());
                 }

@@ -83,7 +83,7 @@ public final class RaftLogFiles {
     public static Found check(Path group, long applied) throws IOException {
         OptionalLong synced = SyncedMark.read(group);
         long needed = synced.isPresent() && synced.getAsLong() > applied ? synced.getAsLong() : -1;
-        List<Path> files = of(group);
+        List<Path> files = ofAny(group);
         VoteFile.restore(group, files);
         if (files.isEmpty() && needed >= 0) {
             return new Found(
@@ -126,13 +126,14 @@ public final class RaftLogFiles {
                 && closed.nextEntry() <= name.last().getAsLong();
     }
 
-    /** All files with entries, in order. */
+    /** As {@link #of}, for a group that may be new, and so have no directory yet. */
+    public static List<Path> ofAny(Path group) throws IOException {
+        return Files.isDirectory(group.resolve("current")) ? of(group) : List.of();
+    }
+
+    /** All files with entries, in order. A directory that is missing is an error, because its disk may return. */
     public static List<Path> of(Path group) throws IOException {
-        Path directory = group.resolve("current");
-        if (!Files.isDirectory(directory)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(directory)) {
+        try (Stream<Path> files = Files.list(group.resolve("current"))) {
             return files.filter(file -> LogFileName.find(file).isPresent())
                     .sorted(Comparator.comparingLong(
                             file -> LogFileName.of(file).first()))

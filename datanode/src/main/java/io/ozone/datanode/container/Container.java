@@ -70,7 +70,7 @@ public final class Container {
     private final AtomicInteger rowLosses = new AtomicInteger();
 
     /** Without the failure of its disk, which {@link #state()} adds. */
-    private volatile ReplicaState state;
+    private volatile ReplicaState ownState;
 
     private volatile Presence presence = Presence.PRESENT;
     private volatile Descriptor descriptor;
@@ -84,7 +84,7 @@ public final class Container {
         this.directory = directory;
         this.data = data;
         this.descriptor = descriptor;
-        this.state = state;
+        this.ownState = state;
         this.stats = volume.store().get(VolumeTables.STATS, id).orElse(ContainerStats.getDefaultInstance());
         if (descriptor.replicaIndex() > 0 && !stats.getChecksumOfStripes()) {
             this.stats = stats.toBuilder().clearDataChecksum().build();
@@ -99,8 +99,24 @@ public final class Container {
     }
 
     public ReplicaState state() {
-        ReplicaState own = state;
+        ReplicaState own = ownState;
         return volume.isFailed() ? own.after(Event.LOSE_DISK).orElse(own) : own;
+    }
+
+    /** As {@link #state}, but waits for a record of damage that is under way, which must not pass for a failed one. */
+    public ReplicaState awaitState() {
+        ReplicaState now = state();
+        if (now != ReplicaState.DAMAGE_UNRECORDED) {
+            return now;
+        }
+        synchronized (this) {
+            return state();
+        }
+    }
+
+    /** See {@link ReplicaState#mayReopen}. */
+    public boolean mayReopen() {
+        return awaitState().mayReopen();
     }
 
     public boolean isOpen() {
@@ -138,9 +154,6 @@ public final class Container {
             }
             enter(next, descriptor.with(next.reported(), provenance));
         } catch (IOException e) {
-            if (event == Event.DAMAGE) {
-                state = state.after(Event.FAIL_TO_RECORD).orElseThrow();
-            }
             throw new OzoneException(
                     ErrorCode.IO_ERROR, "Container " + id + " can't be recorded as " + next + ": " + e, e);
         }
@@ -153,7 +166,7 @@ public final class Container {
             changed.write(Descriptor.pathIn(directory, id));
             descriptor = changed;
         }
-        state = next;
+        ownState = next;
     }
 
     /**
@@ -175,8 +188,9 @@ public final class Container {
 
     /** Records that all data has been read and found intact. */
     public synchronized void scanned(long millis) throws IOException {
-        if (!isGone() && !state().isOffline()) {
-            ReplicaState next = state.after(Event.RECORD).orElse(state);
+        ReplicaState now = state();
+        if (!isGone() && !now.isOffline()) {
+            ReplicaState next = now.after(Event.RECORD).orElse(now);
             enter(next, descriptor.with(next.reported(), provenance()).scanned(millis));
         }
     }
@@ -196,7 +210,11 @@ public final class Container {
             tryFlush();
         }
         try {
-            change(Event.DAMAGE);
+            synchronized (this) {
+                if (change(Event.DAMAGE)) {
+                    change(Event.RECORD);
+                }
+            }
         } catch (OzoneException e) {
             LOG.error("The damage of container {} can't be recorded", id, e);
         }

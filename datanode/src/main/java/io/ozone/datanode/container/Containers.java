@@ -181,8 +181,7 @@ public final class Containers {
 
     /** Whether a replica that the pipeline writes is missing, or is open on a failed disk. */
     public boolean lacksReplica(String pipelineId) {
-        return ofPipeline(pipelineId).stream()
-                .anyMatch(replica -> replica.state().mayReopen());
+        return ofPipeline(pipelineId).stream().anyMatch(Container::mayReopen);
     }
 
     public List<ContainerReport> reports() {

@@ -22,7 +22,7 @@ public enum ReplicaState {
     /** Some of its data or rows are lost. It serves the rest, and can be repaired in place. */
     DAMAGED,
 
-    /** It is damaged, but its descriptor could not be written, and still has the earlier state. */
+    /** It is damaged, but its descriptor still has the earlier state. */
     DAMAGE_UNRECORDED,
     /** Its descriptor is missing or can't be read, so its real state is unknown. */
     NO_DESCRIPTOR,
@@ -39,16 +39,16 @@ public enum ReplicaState {
         CLOSE,
         /** The pipeline has ended without such an agreement. */
         QUASI_CLOSE,
+        /** Takes effect at once, because the disk that has the damage may never finish the descriptor. */
         DAMAGE,
-        /** Takes the place of {@link #DAMAGE} when the descriptor can't be written. */
-        FAIL_TO_RECORD,
-        /** A descriptor with the damage is written after all. */
+        /** The descriptor gets the damage. */
         RECORD,
         /** The replica has all blocks of a closed container again, and its data is intact. */
         REPAIR,
         /** Its data is intact again, so it can be copied. Nothing shows that it has all blocks. */
         SALVAGE,
         LOSE_LOG,
+        /** Happens to all replicas of a disk at once, so {@link Container#state} derives it from the disk. */
         LOSE_DISK
     }
 
@@ -57,8 +57,7 @@ public enum ReplicaState {
         return switch (event) {
             case CLOSE -> to(CLOSED, OPEN, QUASI_CLOSED);
             case QUASI_CLOSE -> to(QUASI_CLOSED, OPEN);
-            case DAMAGE -> to(DAMAGED, OPEN, QUASI_CLOSED, CLOSED);
-            case FAIL_TO_RECORD -> to(DAMAGE_UNRECORDED, OPEN, QUASI_CLOSED, CLOSED);
+            case DAMAGE -> to(DAMAGE_UNRECORDED, OPEN, QUASI_CLOSED, CLOSED);
             case RECORD -> to(DAMAGED, DAMAGE_UNRECORDED, NO_DESCRIPTOR);
             case REPAIR -> to(CLOSED, DAMAGED);
             case SALVAGE -> to(QUASI_CLOSED, DAMAGED);
@@ -93,7 +92,7 @@ public enum ReplicaState {
     }
 
     /** Whether it takes no entries now, but the next start may find it open. Its pipeline must keep the log. */
-    public boolean mayReopen() {
+    boolean mayReopen() {
         return switch (this) {
             case DAMAGE_UNRECORDED, NO_DESCRIPTOR, AWAITING_LOG, AWAITING_DISK -> true;
             case OPEN, QUASI_CLOSED, CLOSED, DAMAGED, DISK_FAILED -> false;

@@ -83,9 +83,7 @@ final class BlockDeleter {
         for (DeletedBlocksTx transaction : transactions) {
             Container container = containers.find(transaction.getContainerId()).orElse(null);
             // A disk that is away may return with the blocks, after SCM has forgotten the deletion.
-            if (container == null
-                    || container.volume() != volume
-                    || container.state().mayReopen()) {
+            if (container == null || container.volume() != volume || container.mayReopen()) {
                 continue;
             }
             try {

@@ -150,7 +150,7 @@ final class DamagedChunks {
             snapshot.skipped(container.id());
             // The state comes first: after a crash, an open replica would not know that it lacks blocks.
             container.change(ReplicaState.Event.QUASI_CLOSE, new Provenance("", true, logTerm, logIndex));
-            if (!container.state().mayReopen()) {
+            if (!container.mayReopen()) {
                 leftOut.forEach(block -> BlockChanges.leaveOut(container, block.getLocalId(), doubtful.get(block)));
                 container.volume().store().flush();
             }

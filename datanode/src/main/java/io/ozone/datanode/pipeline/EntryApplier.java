@@ -242,8 +242,8 @@ final class EntryApplier {
      * For a chunk whose replica is not open: keeps the log, unless the rows prove that the replica does not need it.
      */
     void skip(Container container, WriteChunk chunk, long index) {
-        if (!chunk.getEndOfBlock() || container.state().mayReopen()) {
-            // Only the last chunk makes a block. The log waits for a replica that is away in any case.
+        if (!chunk.getEndOfBlock() || container.mayReopen()) {
+            // Only the last chunk makes a block. The log waits for a replica that may reopen in any case.
             return;
         }
         Provenance from = container.provenance();
@@ -330,7 +330,7 @@ final class EntryApplier {
     }
 
     private boolean delete(Container container, DeleteBlocksEntry entry, AppliedIndex at) {
-        if (container.state().isOffline() || container.state().mayReopen()) {
+        if (container.state().isOffline() || container.mayReopen()) {
             // The volume would record this entry as applied, and skip the chunks before it when it works again.
             return false;
         }

@@ -129,7 +129,7 @@ final class LogFinisher {
 
     /** Whether a later start may be able to apply entries that the replica could not take now. */
     private boolean mayTakeLogLater(Container replica) {
-        return switch (replica.state()) {
+        return switch (replica.awaitState()) {
             case AWAITING_LOG -> true;
             case AWAITING_DISK, DISK_FAILED -> state.snapshot().skipped().contains(replica.id());
             case DAMAGE_UNRECORDED, NO_DESCRIPTOR ->

@@ -1,5 +1,6 @@
 package io.ozone.datanode.pipeline;
 
+import io.ozone.common.raftlog.LogFileName;
 import io.ozone.common.raftlog.RaftLogFiles;
 import io.ozone.common.settings.Settings;
 import io.ozone.datanode.DatanodeSettings;
@@ -9,8 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.OptionalLong;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +25,6 @@ import org.slf4j.LoggerFactory;
  */
 record LogRetention(long entries, long bytes, Duration deadAfter) {
     private static final Logger LOG = LoggerFactory.getLogger(LogRetention.class);
-    private static final Pattern CLOSED = Pattern.compile("log_\\d+-(\\d+)");
 
     static LogRetention of(Settings settings) {
         return new LogRetention(
@@ -66,13 +65,13 @@ record LogRetention(long entries, long bytes, Duration deadAfter) {
      * @return the last entry that exceeds the limits and may be purged; -1 when the log is within them
      */
     long excess(Path group, long last) throws IOException {
-        List<Path> files = RaftLogFiles.of(group);
+        List<Path> files = RaftLogFiles.ofAny(group);
         long size = 0;
         for (int i = files.size() - 1; i >= 0; i--) {
             size += Files.size(files.get(i));
-            Matcher closed = CLOSED.matcher(files.get(i).getFileName().toString());
-            if (closed.matches()) {
-                long end = Long.parseLong(closed.group(1));
+            OptionalLong closedAt = LogFileName.of(files.get(i)).last();
+            if (closedAt.isPresent()) {
+                long end = closedAt.getAsLong();
                 if (size > bytes || last - end >= entries) {
                     return end;
                 }

@@ -172,8 +172,7 @@ final class PipelineSnapshot {
     }
 
     private void requireReplicas() throws IOException {
-        if (replicas.lacksReplica(pipelineId)
-                || replicas().anyMatch(replica -> replica.state().mayReopen())) {
+        if (replicas.lacksReplica(pipelineId) || replicas().anyMatch(Container::mayReopen)) {
             // The disk may come back as it was. Its open replicas would then look whole without the entries up to here.
             throw new IOException("a replica of the pipeline is missing or can't be read, or its disk is away");
         }
@@ -188,7 +187,7 @@ final class PipelineSnapshot {
             try {
                 if (!container.isUnhealthy()) {
                     container.data().sync();
-                } else if (!container.state().mayReopen() && !container.tryFlush() && !isDropped(container.id())) {
+                } else if (!container.mayReopen() && !container.tryFlush() && !isDropped(container.id())) {
                     skipped(container.id());
                 }
             } catch (IOException | RuntimeException e) {

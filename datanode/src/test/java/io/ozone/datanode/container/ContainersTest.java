@@ -53,7 +53,28 @@ class ContainersTest {
                     .isEqualTo(ContainerState.CONTAINER_UNHEALTHY);
 
             containers.delete(container);
-            assertThat(container.state().mayReopen()).isFalse();
+            assertThat(container.mayReopen()).isFalse();
+            containers.close();
+        }
+    }
+
+    @Test
+    void damageShowsAtOnceAndASnapshotWaitsForItsRecord() throws Exception {
+        try (Volumes volumes = volumes()) {
+            Containers containers = Containers.load(volumes, Clock.SYSTEM);
+            Container container = containers.getOrCreate(1, "5c1a5a0e-93a7-4ac2-9c5e-111111111111", 0);
+            FutureTask<Boolean> mayReopen = new FutureTask<>(container::mayReopen);
+            Thread snapshot = new Thread(mayReopen);
+
+            synchronized (container) {
+                container.change(ReplicaState.Event.DAMAGE);
+                assertThat(container.report().getState()).isEqualTo(ContainerState.CONTAINER_UNHEALTHY);
+                snapshot.start();
+                Awaitility.await().until(() -> mayReopen.isDone() || snapshot.getState() == Thread.State.BLOCKED);
+                container.change(ReplicaState.Event.RECORD);
+            }
+
+            assertThat(mayReopen.get()).isFalse();
             containers.close();
         }
     }

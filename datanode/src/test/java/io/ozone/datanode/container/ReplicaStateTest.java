@@ -49,6 +49,12 @@ class ReplicaStateTest {
                         .allMatch(event -> state.after(event).isEmpty()));
     }
 
+    @Test
+    void everyStateIsOfflineOnAFailedDisk() {
+        assertThat(ReplicaState.values())
+                .allMatch(state -> state.after(Event.LOSE_DISK).orElse(state).isOffline());
+    }
+
     private static String mark(boolean holds) {
         return holds ? "yes" : "no";
     }

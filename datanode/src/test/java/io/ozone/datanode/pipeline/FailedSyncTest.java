@@ -181,6 +181,7 @@ class FailedSyncTest implements PipelineEvents {
     void aDamagedReplicaThatIsDeletedDuringASnapshotDoesNotStopThePipeline() throws IOException {
         write(1, SMALL);
         container().change(ReplicaState.Event.DAMAGE);
+        container().change(ReplicaState.Event.RECORD);
         duringSync = () -> {
             pipelines.drop(1);
             containers.delete(containers.get(1));

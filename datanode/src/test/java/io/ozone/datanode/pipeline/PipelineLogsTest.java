@@ -107,6 +107,20 @@ class PipelineLogsTest extends OneMemberPipeline {
         assertFinishedWithAllBlocks();
     }
 
+    @Test
+    void aLogDirectoryThatIsAwayForAWhileCostsNoBlock() throws IOException {
+        restartWithoutApplying();
+        Path current = segment().getParent();
+        Path away = Files.move(current, directory.resolve("current"));
+
+        assertThatThrownBy(() -> pipelines.remove(id)).hasMessageContaining(current.toString());
+        assertThat(container().state()).isEqualTo(ReplicaState.OPEN);
+        Files.move(away, current);
+        pipelines.remove(id);
+
+        assertFinishedWithAllBlocks();
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anAcknowledgedEntryThatIsDamagedKeepsTheLogAndProvesNothing(boolean inLog) throws IOException {

@@ -23,6 +23,7 @@ public enum SessionKind {
     /** A {@link #CLAIMED_FILE} after its first sync, or an append. The file's row has taken the place of the claim. */
     LEASED_FILE;
 
+    /** @param session a row of {@code openKeyTable}; the same fields mean other things in the rows of files */
     public static SessionKind of(Key session) {
         if (session.getWriter() != 0) {
             return session.getLease() != 0 ? LEASED_FILE : SYNCED_FILE;
@@ -30,6 +31,7 @@ public enum SessionKind {
         if (session.getLease() != 0) {
             return CLAIMED_FILE;
         }
+        // A leader of 0.2 admitted parts that are also files, and apply must go on syncing those.
         if (session.getDirectoryId() != 0) {
             return NEW_FILE;
         }

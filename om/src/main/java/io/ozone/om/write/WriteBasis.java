@@ -93,8 +93,9 @@ final class WriteBasis {
 
     private void checkGeneration(String versionId, long base) {
         Key current = versionId.isEmpty() ? current() : Versions.find(rows, bucket, key, Versions.number(versionId));
-        boolean absent = current == null || current.getDeleteMarker();
-        if (absent ? base > 0 : base != current.getUpdateId() || current.hasGrowing()) {
+        if (current == null || current.getDeleteMarker()
+                ? base > 0
+                : base != current.getUpdateId() || current.hasGrowing()) {
             throw new Refusal(
                     ErrorCode.ATOMIC_WRITE_CONFLICT,
                     "Key " + key + " was written or deleted after this request had read it, so nothing was"

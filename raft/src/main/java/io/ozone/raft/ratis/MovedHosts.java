@@ -17,6 +17,7 @@ import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpcWithProxy;
+import org.apache.ratis.util.PeerProxyMap;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -91,7 +92,11 @@ public final class MovedHosts implements AutoCloseable {
 
     private void reconnect(RaftPeer peer) {
         LOG.info("Peer {} at {} has another IP address; it is called there", peer.getId(), peer.getAddress());
-        ((RaftServerRpcWithProxy<?, ?>) server.getServerRpc()).getProxies().resetProxy(peer.getId());
+        PeerProxyMap<?> proxies = ((RaftServerRpcWithProxy<?, ?>) server.getServerRpc()).getProxies();
+        // Ratis waits some seconds for the old connection's calls, which must not hold up the other peers.
+        Thread closing = new Thread(() -> proxies.resetProxy(peer.getId()), peer.getId() + "-reconnect");
+        closing.setDaemon(true);
+        closing.start();
     }
 
     @Override

@@ -8,7 +8,10 @@ import static io.ozone.scm.repair.LeaveMode.MAINTENANCE;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/** Why a readable container still needs a datanode, with the departures that each reason holds up. */
+/**
+ * Why a readable container still needs a datanode, with the ways of leaving that each reason holds up. The operator is
+ * told the first that applies.
+ */
 @NullMarked
 enum Obstacle {
     /** The datanode's replica is not intact, and a merge can still save its blocks. */
