@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.NullMarked;
 
 /** The entries of one file of a Raft log. After the last intact entry, it reports what is wrong with the rest. */
@@ -23,7 +24,7 @@ final class RaftSegment {
     private RaftSegment(Path file, LogFile content) {
         this.file = file;
         this.content = content;
-        this.entries = content.entries().iterator();
+        this.entries = content.entries(OptionalLong.empty()).iterator();
     }
 
     static RaftSegment open(Path file) throws IOException {

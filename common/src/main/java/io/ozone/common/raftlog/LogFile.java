@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 
@@ -105,10 +106,15 @@ public final class LogFile {
         return new LogFile(bytes, LogFileName.find(file).map(LogFileName::first).orElse(-1L));
     }
 
-    /** The entries up to {@link #end}. Their indexes have no gap. */
-    public List<Entry> entries() {
+    /**
+     * The entries up to {@link #end}. Their indexes have no gap.
+     *
+     * @param last by the file's name. A power failure may have undone a truncation, and left a former leader's entries
+     */
+    public List<Entry> entries(OptionalLong last) {
+        long count = Math.min(entries, last.orElse(nextEntry()) - first + 1);
         List<Entry> all = new ArrayList<>(entries);
-        for (int start = HEADER.length; all.size() < entries; start = (int) endOf(start)) {
+        for (int start = HEADER.length; all.size() < count; start = (int) endOf(start)) {
             int body = skipNumber(start);
             int length = (int) endOf(start) - CHECKSUM_BYTES - body;
             all.add(new Entry(first + all.size(), start, UnsafeByteOperations.unsafeWrap(bytes, body, length)));

@@ -125,9 +125,8 @@ public final class Reclaimer {
                 }
                 Container replica = found.get();
                 long upTo = reclaimable.applyAsLong(row.getPipelineId());
-                // A restart may replay the log of a replica that may reopen, or is still open after Raft has stopped
-                // for
-                // it. That reads the extents of deleted blocks too.
+                // A restart may replay the log of a replica that may reopen, or is still open after Raft has stopped.
+                // That reads the extents of deleted blocks too.
                 if (replica.isExported() || replica.mayReopen() || (replica.isOpen() && upTo == Long.MAX_VALUE)) {
                     continue;
                 }

@@ -215,7 +215,7 @@ final class LogFinisher {
         if (content.isDamaged()) {
             LOG.warn("{} is damaged at entry {}: {}", file, content.nextEntry(), content.describeDamage());
         }
-        return content.entries();
+        return content.entries(LogFileName.of(file).last());
     }
 
     private static LogEntry bodyOf(LogEntryProto entry) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ozone.common.fuzz.Fuzz;
 import io.ozone.common.raftlog.LogFile;
+import io.ozone.common.raftlog.LogFileName;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.MetadataProto;
@@ -42,11 +44,17 @@ class DamagedSegmentTest {
     }
 
     @Test
+    void entriesBeyondTheNameOfAClosedFileAreLeftOut() throws IOException {
+        assertThat(read(write("log_0-1", entries(0, 1, 2, 3)))).isEqualTo(entries(0, 1));
+    }
+
+    @Test
     void anErrorOfTheDiskIsDamageOnlyWhenItLasts() throws IOException {
         // A directory can be opened, and its read fails like that of a bad sector.
         Path unreadable = Files.createDirectory(directory.resolve("log_0-3"));
         assertThatThrownBy(() -> read(unreadable)).isExactlyInstanceOf(IOException.class);
-        assertThat(LogFile.salvage(unreadable, error -> true).entries()).isEmpty();
+        assertThat(LogFile.salvage(unreadable, error -> true).entries(OptionalLong.empty()))
+                .isEmpty();
     }
 
     @Test
@@ -64,7 +72,8 @@ class DamagedSegmentTest {
 
     private static List<LogEntryProto> read(Path file) throws IOException {
         List<LogEntryProto> entries = new ArrayList<>();
-        for (LogFile.Entry entry : LogFile.salvage(file, error -> false).entries()) {
+        for (LogFile.Entry entry : LogFile.salvage(file, error -> false)
+                .entries(LogFileName.of(file).last())) {
             entries.add(LogEntryProto.parseFrom(entry.bytes().asReadOnlyByteBuffer()));
         }
         return entries;

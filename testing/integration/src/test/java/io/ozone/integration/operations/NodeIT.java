@@ -124,15 +124,15 @@ final class NodeIT {
             load.readBack(d);
             d.stop();
 
-            // One host moves while the others have connections to its old address, and then all move at once.
-            // The address goes first, so that no connection to it is reset, as after a power failure.
-            b.changeAddress();
-            b.kill();
-            start(b);
-            awaitReady(b);
+            // The newest peer follows, so the leaders have connections to it. It loses its address first, so that none
+            // of them is reset, as after a power failure. Later all hosts move at once.
+            a.changeAddress();
+            a.kill();
+            start(a);
+            awaitReady(a);
             c.stop();
-            load.readBack(b);
-            load.writeAgain(a);
+            load.readBack(a);
+            load.writeAgain(b);
             Stream.of(a, b).forEach(NamedHost::stop);
             Stream.of(a, b, c).forEach(NamedHost::changeAddress);
             start(a, b, c);
