@@ -170,8 +170,8 @@ public final class Container {
     }
 
     /**
-     * Frees the chunks of uncommitted blocks. Committed rows and marks of lost blocks stay: a merge may have fetched the
-     * same block from a member that has committed it.
+     * Frees the chunks of uncommitted blocks. Committed rows and marks of lost blocks stay: a merge may have fetched
+     * the same block from a member that has committed it.
      */
     private void dropUncommitted() {
         List<Long> localIds = openBlocks.localIds();

@@ -26,7 +26,8 @@ import org.slf4j.LoggerFactory;
  * Reconnects a Raft server to a peer whose host name has got another IP address.
  *
  * <p>Nothing answers at the old address, and Ratis' channels look a name up again only after their connection has
- * failed. That takes 30 seconds for an attempt to connect, and about 15 minutes for a connection whose host has vanished.
+ * failed. That takes 30 seconds for an attempt to connect, and about 15 minutes for a connection whose host has
+ * vanished.
  */
 @NullMarked
 public final class MovedHosts implements AutoCloseable {

@@ -5,8 +5,8 @@ import java.net.UnknownHostException;
 import java.util.regex.Pattern;
 
 /**
- * A range of addresses. Rejected: a library such as ipaddress, whose many notations would have to be switched off one by
- * one, so that stored policies keep their meaning.
+ * A range of addresses. Rejected: a library such as ipaddress, whose many notations would have to be switched off one
+ * by one, so that stored policies keep their meaning.
  */
 record Cidr(byte[] address, int bits) {
     private static final Pattern FOUR = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");

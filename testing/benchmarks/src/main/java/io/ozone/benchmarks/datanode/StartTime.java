@@ -5,7 +5,7 @@ import io.ozone.common.checksum.Checksums;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
 import io.ozone.datanode.DatanodeServer;
-import io.ozone.datanode.container.BlockChanges;
+import io.ozone.datanode.container.ChunkChanges;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.volume.SpaceGuard;
@@ -76,8 +76,8 @@ public final class StartTime {
             ByteString data = ByteString.copyFrom(new byte[BLOCK_BYTES]);
             for (int id = 1; id <= count; id++) {
                 Container container = containers.getOrCreate(id, uuid, 0);
-                container.write(0, data.asReadOnlyByteBuffer());
-                BlockChanges.addChunk(
+                container.writes().write(0, data.asReadOnlyByteBuffer());
+                ChunkChanges.addChunk(
                         container,
                         WriteChunk.newBuilder()
                                 .setBlock(
