@@ -107,7 +107,7 @@ public final class RaftNode<C extends MessageLite, R extends MessageLite> implem
         this.leaderEvents = leaderEvents;
         this.server = server;
         this.marker = marker;
-        this.movedHosts = new MovedHosts(server);
+        this.movedHosts = new MovedHosts(server, peer -> {});
         this.replies = replies;
         this.division = server.getDivision(RaftStart.groupId(options));
         this.front = (RaftClientAsynchronousProtocol) division;

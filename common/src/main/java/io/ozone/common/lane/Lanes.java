@@ -74,6 +74,11 @@ public final class Lanes implements AutoCloseable {
         return peers.computeIfAbsent(address, any -> new PeerLane(address, channels, channels.tls(), BACKGROUND));
     }
 
+    /** Ends all connections to a server, such as one that has moved. Later calls connect again. */
+    public void disconnect(String address) {
+        Optional.ofNullable(peers.get(address)).ifPresent(PeerLane::disconnect);
+    }
+
     @Override
     public void close() {
         peers.values().forEach(PeerLane::close);

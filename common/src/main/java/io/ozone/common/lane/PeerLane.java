@@ -259,6 +259,11 @@ final class PeerLane {
 
     synchronized void close() {
         closed = true;
+        disconnect();
+    }
+
+    /** Also ends the calls that run. */
+    synchronized void disconnect() {
         doubt();
         // Clients send no files, so any thread may close.
         busy.forEach(frames -> frames.link().close());

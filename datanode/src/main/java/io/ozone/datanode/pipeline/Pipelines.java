@@ -116,7 +116,7 @@ public final class Pipelines implements AutoCloseable {
                         groupId.getUuid().toString(),
                         id -> new PipelineStateMachine(id, volumes, containers, events, options, logs)))
                 .build();
-        this.movedHosts = new MovedHosts(server);
+        this.movedHosts = new MovedHosts(server, peer -> lanes.disconnect(peer.getClientAddress()));
     }
 
     /**

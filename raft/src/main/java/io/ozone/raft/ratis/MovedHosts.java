@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
@@ -35,13 +36,16 @@ public final class MovedHosts implements AutoCloseable {
     private static final long INTERVAL_MILLIS = 2_000;
 
     private final RaftServer server;
+    private final Consumer<RaftPeer> onMove;
     /** A lookup can take many seconds, so it has a thread of its own. */
     private final ScheduledExecutorService timer;
     /** The IP addresses of the last successful lookup, by the peer's host and port. */
     private final Map<String, Set<InetAddress>> known = new HashMap<>();
 
-    public MovedHosts(RaftServer server) {
+    /** @param onMove ends the connections to a peer that Ratis does not know of */
+    public MovedHosts(RaftServer server, Consumer<RaftPeer> onMove) {
         this.server = server;
+        this.onMove = onMove;
         this.timer = Executors.newSingleThreadScheduledExecutor(task -> {
             Thread thread = new Thread(task, server.getId() + "-moved-hosts");
             thread.setDaemon(true);
@@ -93,6 +97,7 @@ public final class MovedHosts implements AutoCloseable {
 
     private void reconnect(RaftPeer peer) {
         LOG.info("Peer {} at {} has another IP address; it is called there", peer.getId(), peer.getAddress());
+        onMove.accept(peer);
         PeerProxyMap<?> proxies = ((RaftServerRpcWithProxy<?, ?>) server.getServerRpc()).getProxies();
         // Ratis waits some seconds for the old connection's calls, which must not hold up the other peers.
         Thread closing = new Thread(() -> proxies.resetProxy(peer.getId()), peer.getId() + "-reconnect");

@@ -132,7 +132,7 @@ final class NodeIT {
             awaitReady(a);
             c.stop();
             load.readBack(a);
-            load.writeAgain(b);
+            load.writeAgain(a);
             Stream.of(a, b).forEach(NamedHost::stop);
             Stream.of(a, b, c).forEach(NamedHost::changeAddress);
             start(a, b, c);
