@@ -50,7 +50,7 @@ abstract class LoadAction extends Action {
         LoadResult result;
         try (Workload workload = workload()) {
             workload.setUp();
-            result = new LoadRun(workload, plan).run(this::showProgress);
+            result = new LoadRun(workload, plan, System::nanoTime).run(this::showProgress);
         }
         if (terminal().interactive()) {
             terminal().err().println();

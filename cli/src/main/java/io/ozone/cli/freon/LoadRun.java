@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 
@@ -19,6 +20,7 @@ final class LoadRun {
 
     private final Workload workload;
     private final LoadPlan plan;
+    private final LongSupplier nanos;
     private final AtomicLong next = new AtomicLong();
     private final LongAdder failures = new LongAdder();
     private final LongAdder bytes = new LongAdder();
@@ -28,14 +30,15 @@ final class LoadRun {
     private long measuredFromNanos;
     private long endNanos;
 
-    LoadRun(Workload workload, LoadPlan plan) {
+    LoadRun(Workload workload, LoadPlan plan, LongSupplier nanos) {
+        this.nanos = nanos;
         this.workload = workload;
         this.plan = plan;
     }
 
     /** @param progress receives the result so far once a second */
     LoadResult run(Consumer<LoadResult> progress) throws InterruptedException {
-        long start = System.nanoTime();
+        long start = nanos.getAsLong();
         measuredFromNanos = start + plan.warmUp().toNanos();
         endNanos = plan.duration() == null
                 ? Long.MAX_VALUE
@@ -56,14 +59,14 @@ final class LoadRun {
             worker.start();
         }
         while (!running.await(PROGRESS_MILLIS, TimeUnit.MILLISECONDS)) {
-            progress.accept(result(System.nanoTime()));
+            progress.accept(result(nanos.getAsLong()));
         }
-        return result(System.nanoTime());
+        return result(nanos.getAsLong());
     }
 
     private void work(int thread) {
         while (true) {
-            long started = System.nanoTime();
+            long started = nanos.getAsLong();
             if (plan.duration() != null && started - endNanos >= 0) {
                 return;
             }
@@ -73,7 +76,7 @@ final class LoadRun {
             }
             try {
                 long moved = workload.run(thread, number);
-                long ended = System.nanoTime();
+                long ended = nanos.getAsLong();
                 if (ended - measuredFromNanos >= 0) {
                     recorder.recordValue(ended - started);
                     bytes.add(moved);

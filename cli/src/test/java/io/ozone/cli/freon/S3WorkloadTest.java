@@ -93,7 +93,8 @@ class S3WorkloadTest {
     private static LoadResult run(Workload workload, int threads, long count) throws Exception {
         try (workload) {
             workload.setUp();
-            return new LoadRun(workload, new LoadPlan(threads, count, null, Duration.ZERO)).run(result -> {});
+            return new LoadRun(workload, new LoadPlan(threads, count, null, Duration.ZERO), System::nanoTime)
+                    .run(result -> {});
         }
     }
 
