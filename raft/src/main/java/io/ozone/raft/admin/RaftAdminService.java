@@ -128,6 +128,7 @@ public final class RaftAdminService extends RaftAdminImplBase implements AutoClo
 
     @Override
     public void removePeer(RemovePeerRequest request, StreamObserver<GroupStatus> observer) {
+        addition.removalAskedFor(request.getPeerId());
         change(observer, () -> {
             RaftNode<?, ?> leader = leader();
             leader.requireNotRefused();

@@ -20,6 +20,7 @@ final class RunningAddition {
     private final Clock clock;
     private @Nullable Peer added;
     private long askedNanos;
+    private boolean withdrawn;
 
     RunningAddition(Clock clock) {
         this.clock = clock;
@@ -36,6 +37,7 @@ final class RunningAddition {
 
     private synchronized void set(@Nullable Peer peer) {
         added = peer;
+        withdrawn = false;
         askedNanos = clock.nanos();
     }
 
@@ -45,7 +47,12 @@ final class RunningAddition {
         }
     }
 
+    /** A peer that was restarted before it had a log asks for its removal, and refuses entries until then. */
+    synchronized void removalAskedFor(String peerId) {
+        withdrawn |= added != null && added.id().equals(peerId);
+    }
+
     synchronized boolean isAbandoned() {
-        return added != null && clock.nanos() - askedNanos > TIMEOUT.toNanos();
+        return added != null && (withdrawn || clock.nanos() - askedNanos > TIMEOUT.toNanos());
     }
 }

@@ -510,11 +510,10 @@ class JoiningTest {
                 .anyMatch(entry -> entry.getConfigurationEntry().getOldPeersCount() == 2);
     }
 
-    /** Its new request to leave the group waits for the end of its earlier addition. */
+    /** It can't take entries before it has left the group, and that request must not wait for the addition. */
     @Test
     void aPeerThatIsRestartedWhileItIsAddedJoins() throws Exception {
         RaftNode<StringValue, StringValue> restarted = beginAdditionThatWaits();
-        clocks.get("p1").nanos += RunningAddition.TIMEOUT.toNanos() + 1;
 
         Joining joining = Joining.begin(restarted, group.raftDirectory("p2"), calls(CLUSTER, "p2"), false);
         joinings.add(joining);
@@ -522,6 +521,21 @@ class JoiningTest {
         awaitMember(joining);
         assertThat(group.leader().peers()).hasSize(2);
         assertThat(group.ask("put a 2")).isEqualTo("2");
+    }
+
+    @Test
+    void theAdditionOfAPeerThatNoLongerAsksGivesWayToAnotherChange() throws Exception {
+        beginAdditionThatWaits();
+        long term = group.leader().term();
+        clocks.get("p1").nanos += RunningAddition.TIMEOUT.toNanos() + 1;
+
+        CompletableFuture<GroupStatus> answer = new CompletableFuture<>();
+        services.get("p1")
+                .removePeer(RemovePeerRequest.newBuilder().setPeerId("p3").build(), completing(answer));
+
+        await().atMost(TestGroup.TIMEOUT)
+                .until(() -> answer.isDone() && group.leader().term() > term);
+        assertThat(group.leader().peers()).hasSize(1);
     }
 
     @Test
