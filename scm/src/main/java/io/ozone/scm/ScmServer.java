@@ -190,7 +190,6 @@ public final class ScmServer implements AutoCloseable {
                     member -> peers.addressOf(member, ScmEndpoints.CLIENT).isPresent());
             components.gate.knowLeader(endpoint -> node.leader().flatMap(leader -> peers.addressOf(leader, endpoint)));
             log.attach(node);
-            parts.add(components.commands::close);
             joining = parts.add(Joining.begin(node, identity.raftDirectory(), others, false));
             clientServer = openServer(
                     "SCM client service (" + ScmSettings.CLIENT_ADDRESS.name() + ")",
@@ -204,6 +203,9 @@ public final class ScmServer implements AutoCloseable {
                     peers.endpoint(ScmSettings.DATANODE_ADDRESS, ScmSettings.DATANODE_PORT),
                     List.of(metrics.calls()),
                     components.datanodeService);
+            // A datanode whose held heartbeat is answered sends no other for the rest of its interval, and this SCM
+            // would not know it after a restart. After a failure, it tries again within seconds.
+            parts.add(datanodeServer::kill);
             blockServer = openServer(
                     "SCM block service (" + ScmSettings.BLOCK_CLIENT_ADDRESS.name() + ")",
                     peers.endpoint(ScmSettings.BLOCK_CLIENT_ADDRESS, ScmSettings.BLOCK_CLIENT_PORT),
@@ -438,7 +440,6 @@ public final class ScmServer implements AutoCloseable {
     private void closeOpened() {
         if (components != null) {
             components.gate.close();
-            components.commands.close();
         }
         parts.close();
     }

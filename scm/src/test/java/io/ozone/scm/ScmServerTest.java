@@ -9,6 +9,7 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.common.settings.Settings;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.ContainerState;
@@ -24,6 +25,8 @@ import io.ozone.wire.scm.ContainerLocation;
 import io.ozone.wire.scm.ContainerReport;
 import io.ozone.wire.scm.DeleteBlocksRequest;
 import io.ozone.wire.scm.ExitSafeModeRequest;
+import io.ozone.wire.scm.Heartbeat;
+import io.ozone.wire.scm.HeartbeatReply;
 import io.ozone.wire.scm.ListContainersRequest;
 import io.ozone.wire.scm.ListDatanodesRequest;
 import io.ozone.wire.scm.ListPipelinesRequest;
@@ -31,6 +34,7 @@ import io.ozone.wire.scm.LocateContainersRequest;
 import io.ozone.wire.scm.SafeModeRequest;
 import io.ozone.wire.scm.ScmAdminGrpc;
 import io.ozone.wire.scm.ScmBlocksGrpc;
+import io.ozone.wire.scm.ScmDatanodesGrpc;
 import io.ozone.wire.scm.ScmInfoRequest;
 import java.io.IOException;
 import java.net.URI;
@@ -45,6 +49,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -159,6 +165,30 @@ class ScmServerTest {
                 .hasMessageContaining("CID-other");
         assertThat(stranger.register("").getClusterId()).isEqualTo(scm.clusterId());
         assertThat(stranger.register(scm.clusterId()).getHeartbeatMillis()).isEqualTo(200);
+    }
+
+    /** After an answer, the datanode would be silent for the rest of its interval, and unknown to the next process. */
+    @Test
+    void aStopFailsTheHeartbeatsThatItHolds() {
+        scm.close();
+        scm = ScmServer.start(
+                settings.with("hdds.heartbeat.interval", "30s").with("hdds.scm.safemode.pipeline.creation", "false"));
+        FakeDatanode datanode = new FakeDatanode(scm.datanodeAddress(), 1);
+        datanodes.add(datanode);
+        datanode.register("");
+        Heartbeat heartbeat = Heartbeat.newBuilder()
+                .setDatanodeUuid(datanode.uuid())
+                .setActiveVersion(ClusterVersion.LATEST)
+                .build();
+        var stub = ScmDatanodesGrpc.newFutureStub(channels.to(scm.datanodeAddress()));
+        List<Future<HeartbeatReply>> replies = List.of(stub.sendHeartbeat(heartbeat), stub.sendHeartbeat(heartbeat));
+        // SCM answers one of them when it holds the other.
+        await().until(() -> replies.stream().anyMatch(Future::isDone));
+        Future<HeartbeatReply> held = replies.get(replies.get(0).isDone() ? 1 : 0);
+
+        scm.close();
+
+        assertThatThrownBy(held::get).isInstanceOf(ExecutionException.class);
     }
 
     @Test

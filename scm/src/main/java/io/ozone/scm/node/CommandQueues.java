@@ -33,7 +33,6 @@ public final class CommandQueues {
     private final long resendNanos;
     private final long holdNanos;
     private final Map<String, Queue> queues = new ConcurrentHashMap<>();
-    private volatile boolean closed;
 
     /**
      * @param resendAfter least time before a command of the same key is sent again
@@ -91,9 +90,6 @@ public final class CommandQueues {
             before.answer(List.of());
         }
         deliver(queue);
-        if (closed) {
-            answerEmpty(queue);
-        }
     }
 
     /** Forgets a heartbeat whose datanode has disconnected. */
@@ -135,23 +131,6 @@ public final class CommandQueues {
         synchronized (queue) {
             queue.waiting.clear();
             queue.sentNanos.clear();
-        }
-    }
-
-    /** Answers all held heartbeats without commands, and holds no more. */
-    public void close() {
-        closed = true;
-        queues.values().forEach(this::answerEmpty);
-    }
-
-    private void answerEmpty(Queue queue) {
-        Waiter held;
-        synchronized (queue) {
-            held = queue.waiter;
-            queue.waiter = null;
-        }
-        if (held != null) {
-            held.answer(List.of());
         }
     }
 

@@ -211,9 +211,7 @@ public final class DatanodeService extends ScmDatanodesGrpc.ScmDatanodesImplBase
         }
     }
 
-    /**
-     * Answered once, by the first of these: a command, the end of the interval, the next heartbeat, the close of SCM.
-     */
+    /** Answered once, by the first of these: a command, the end of the interval, the next heartbeat. */
     private final class HeldHeartbeat implements CommandQueues.Waiter {
         private final StreamObserver<HeartbeatReply> observer;
         private final Processes processes;

@@ -64,7 +64,7 @@ class CommandQueuesTest {
     }
 
     @Test
-    void aHeartbeatIsLetGoByTheNextByTimeAndAtTheEnd() {
+    void aHeartbeatIsLetGoByTheNextAndByTime() {
         queues.await(NODE, answers::add);
         queues.await(NODE, answers::add);
         assertThat(answers).hasSize(1);
@@ -72,11 +72,7 @@ class CommandQueuesTest {
         assertThat(answers).hasSize(1);
         advance(Duration.ofSeconds(1));
         queues.expire();
-        assertThat(answers).hasSize(2);
-        queues.await(NODE, answers::add);
-        queues.close();
-        queues.await(NODE, answers::add);
-        assertThat(answers).hasSize(4).allMatch(List::isEmpty);
+        assertThat(answers).hasSize(2).allMatch(List::isEmpty);
     }
 
     @Test

@@ -4,9 +4,11 @@ import io.ozone.common.settings.Settings;
 import io.ozone.harness.load.S3Load;
 import io.ozone.harness.process.Spawner;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -63,14 +65,34 @@ final class NodeProcess {
 
     private boolean isReady() throws IOException {
         requireRunning();
-        URI ready = URI.create("http://" + address + ":9854/ready");
-        HttpURLConnection connection = (HttpURLConnection) ready.toURL().openConnection(Proxy.NO_PROXY);
-        connection.setReadTimeout(PROBE_MILLIS);
+        HttpURLConnection connection = open("9854/ready");
         try {
             return connection.getResponseCode() == HttpURLConnection.HTTP_OK;
         } finally {
             connection.disconnect();
         }
+    }
+
+    /** Waits until the node's SCM knows that many datanodes, and so can lead without a pause of writes. */
+    void awaitDatanodes(int count) {
+        Awaitility.await(address + " knows the datanodes; see " + output)
+                .atMost(LONGEST_WAIT)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> scmMetrics().lines().anyMatch(("ozone_scm_datanodes_healthy " + count + ".0")::equals));
+    }
+
+    private String scmMetrics() throws IOException {
+        HttpURLConnection connection = open("9876/prom");
+        try (InputStream in = connection.getInputStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    private HttpURLConnection open(String portAndPath) throws IOException {
+        URI page = URI.create("http://" + address + ":" + portAndPath);
+        HttpURLConnection connection = (HttpURLConnection) page.toURL().openConnection(Proxy.NO_PROXY);
+        connection.setReadTimeout(PROBE_MILLIS);
+        return connection;
     }
 
     void requireRunning() {

@@ -70,6 +70,8 @@ final class NodeUpgradeIT {
             nodes.get(i).restart(ozone);
             load.useGateway(i);
             awaitServed(load, nodes.get(i).id() + " is " + step);
+            // The changelog asks for this: an SCM of 0.3 stops without its datanodes noticing.
+            nodes.get(i).awaitDatanodes(nodes.size());
             if (i == 0) {
                 // It is the only one of its release, so each majority needs a follower of the other.
                 makeLeader(nodes.get(i));
