@@ -1,6 +1,5 @@
 package io.ozone.simulation.cluster;
 
-import io.ozone.common.block.Segments;
 import io.ozone.simulation.cluster.Census.Copy;
 import io.ozone.simulation.cluster.Ledger.BlockName;
 import io.ozone.simulation.runtime.Scheduler;
@@ -190,8 +189,7 @@ final class Auditor {
         blocks.removeIf(block ->
                 census.copies(block).stream().allMatch(copy -> copy.replica().looksUnfinished()));
         ledger.keys().forEach(key -> blocks.removeAll(key.value.blocks));
-        blocks.removeIf(
-                block -> cluster.contested.contains(new BlockName(block.container(), Segments.blockOf(block.local()))));
+        blocks.removeIf(cluster::isContested);
 
         List<String> leaks = new ArrayList<>();
         blocks.forEach(block -> leaks.add(block + " on " + census.copies(block)));

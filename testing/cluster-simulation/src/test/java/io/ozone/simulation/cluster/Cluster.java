@@ -1,6 +1,7 @@
 package io.ozone.simulation.cluster;
 
 import io.ozone.client.OzoneClient;
+import io.ozone.common.block.Segments;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.LeaderCalls;
 import io.ozone.common.rpc.RetryPolicy;
@@ -215,5 +216,9 @@ final class Cluster {
         return datanodes().stream()
                 .filter(info -> info.getDatanode().getUuid().equals(datanode.uuid))
                 .findAny();
+    }
+
+    boolean isContested(Ledger.BlockName segment) {
+        return contested.contains(new Ledger.BlockName(segment.container(), Segments.blockOf(segment.local())));
     }
 }

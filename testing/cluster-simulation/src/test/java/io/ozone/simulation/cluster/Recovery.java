@@ -343,8 +343,21 @@ final class Recovery {
                 true);
         return findings.stream()
                 .filter(one -> !cluster.mayBeBack.contains(one.getContainerId()) || used.contains(one.getContainerId()))
+                .filter(one -> !keepsContestedShard(one))
                 .findFirst()
                 .map(one -> "container %d is %s: %s".formatted(one.getContainerId(), one.getHealth(), one.getReason()));
+    }
+
+    /** Only the indexes that a second writer has reached keep the block. No new replica can get its shard then. */
+    private boolean keepsContestedShard(ContainerFinding finding) {
+        if (finding.getHealth() != ContainerHealth.CONTAINER_OVER_REPLICATED) {
+            return false;
+        }
+        Census census = new Census(cluster, id -> id == finding.getContainerId());
+        return census.blocks().stream()
+                .filter(cluster::isContested)
+                .anyMatch(block -> census.copies(block).stream().anyMatch(copy -> copy.replica().index > 0)
+                        && census.reserve(block, Census.Copy::intact) < 0);
     }
 
     /** SCM has a container repaired in place only once a day, so the operator asks for it. */
