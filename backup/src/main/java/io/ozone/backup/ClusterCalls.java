@@ -3,7 +3,6 @@ package io.ozone.backup;
 import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import io.ozone.common.error.ErrorCode;
-import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.LeaderCalls;
 import io.ozone.common.rpc.RetryPolicy;
@@ -13,7 +12,6 @@ import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.Units;
 import io.ozone.common.signin.ClientCredentials;
-import io.ozone.common.version.ClusterVersion;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.datanode.DatanodeCopiesGrpc;
 import io.ozone.wire.datanode.ListBlocksReply;
@@ -64,15 +62,8 @@ public final class ClusterCalls implements AutoCloseable {
     }
 
     public BackupStatus om(Function<OmBackupsBlockingStub, BackupStatus> call) {
-        try {
-            return om.call((channel, time) ->
-                    call.apply(OmBackupsGrpc.newBlockingStub(channel).withDeadlineAfter(time)));
-        } catch (OzoneException e) {
-            if (e.code() == ErrorCode.NOT_IMPLEMENTED) {
-                ClusterVersion.requireActive("A backup", ClusterVersion.BACKUPS, ClusterVersion.OLDEST);
-            }
-            throw e;
-        }
+        return om.call((channel, time) ->
+                call.apply(OmBackupsGrpc.newBlockingStub(channel).withDeadlineAfter(time)));
     }
 
     <T> T scm(Function<ScmAdminBlockingStub, T> call) {

@@ -118,7 +118,7 @@ final class LogCopier {
 
     private void beginHistory(Updates gap) {
         if (!gap.hasNext()) {
-            ClusterVersion.requireActive("A backup", ClusterVersion.BACKUPS, ClusterVersion.OLDEST);
+            throw ClusterVersion.tooOld(group + " runs an earlier release");
         }
         hold.requireCurrent();
         if (group == Group.SCM) {

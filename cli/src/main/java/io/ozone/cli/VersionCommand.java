@@ -16,7 +16,7 @@ public final class VersionCommand extends Action {
     protected void run() {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("version", version());
-        fields.put("clusterVersions", clusterVersions());
+        fields.put("clusterVersions", ClusterVersion.range(ClusterVersion.report(0)));
         fields.put("java", System.getProperty("java.version"));
         fields.put("jvm", System.getProperty("java.vm.name"));
         fields.put("os", System.getProperty("os.name") + " " + System.getProperty("os.arch"));
@@ -25,11 +25,7 @@ public final class VersionCommand extends Action {
 
     public static String line() {
         return "Ozone " + version() + " (Java " + System.getProperty("java.version") + "), cluster versions "
-                + clusterVersions();
-    }
-
-    private static String clusterVersions() {
-        return ClusterVersion.OLDEST + "-" + ClusterVersion.LATEST;
+                + ClusterVersion.range(ClusterVersion.report(0));
     }
 
     private static String version() {

@@ -4,7 +4,6 @@ import io.ozone.common.checksum.KeyEtags;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.snapshot.PageMarker;
-import io.ozone.common.version.ClusterVersion;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.om.AppendFileCommand;
 import io.ozone.wire.om.CheckFileQuery;
@@ -57,7 +56,7 @@ public final class BucketFiles {
         this.bucket = bucket;
     }
 
-    /** Whether a call has failed because OM is of a release before 0.3, or its upgrade is not finalized. */
+    /** Whether a call has failed because OM is of an earlier release, or its upgrade is not finalized. */
     public static boolean needsUpgrade(OzoneException failure) {
         return failure.code() == ErrorCode.NOT_IMPLEMENTED || failure.code() == ErrorCode.NOT_FINALIZED;
     }
@@ -162,11 +161,6 @@ public final class BucketFiles {
      */
     public KeyOutputStream create(String path, PutOptions options, boolean createParents, boolean replace) {
         PutOptions chosen = shared.replication().apply(options, om, volume, bucket);
-        if (!shared.fileLeases().isSupported(om)) {
-            return new KeyOutputStream(
-                    KeySession.openFile(om, volume, bucket, path, chosen, begin(path, createParents, replace)),
-                    shared.datanodes());
-        }
         FileCreation.Builder file =
                 FileCreation.newBuilder().setCreateParents(createParents).setReplace(replace);
         modes.ifPresent(file::setModes);
@@ -180,9 +174,6 @@ public final class BucketFiles {
      * @throws OzoneException KEY_NOT_FOUND; INVALID_STATE while it has a live writer
      */
     public KeyOutputStream append(String path) {
-        if (!shared.fileLeases().isSupported(om)) {
-            ClusterVersion.requireActive("An append", ClusterVersion.FILE_LEASES, ClusterVersion.OLDEST);
-        }
         return withLease(lease -> KeySession.append(
                 om,
                 AppendFileCommand.newBuilder()
@@ -231,15 +222,14 @@ public final class BucketFiles {
      * in the same cases as the close of a stream of {@link #create}, and when its directory was renamed.
      */
     public BegunUpload createUpload(String path, UploadOptions options) {
-        long directoryId = begin(path, true, true).getDirectoryId();
+        long directoryId = createParentOf(path);
         return new MultipartUploads(om, shared, volume, bucket).create(path, options, directoryId, modes);
     }
 
-    private FileCreation begin(String path, boolean createParents, boolean replace) {
-        FileCreation file = FileCreation.newBuilder()
-                .setCreateParents(createParents)
-                .setReplace(replace)
-                .build();
+    /** Returns the id of the directory. */
+    private long createParentOf(String path) {
+        FileCreation.Builder file =
+                FileCreation.newBuilder().setCreateParents(true).setReplace(true);
         // Only the leader knows the order in which writers begin.
         OmAnswer checked = om.queryLeader(OmQuery.newBuilder()
                 .setCheckFile(CheckFileQuery.newBuilder()
@@ -254,12 +244,7 @@ public final class BucketFiles {
                         parent,
                         modes.map(given ->
                                 given.toBuilder().setOwn(given.getParents()).build()));
-        // OM learns of the file with its first data. A directory that is deleted by then must not come back.
-        return file.toBuilder()
-                .setCreateParents(false)
-                .setDirectoryId(directory.getDirectoryId())
-                .setWriterOrder(checked.getWriterOrder())
-                .build();
+        return directory.getDirectoryId();
     }
 
     /**

@@ -5,6 +5,7 @@ import io.ozone.client.write.Segment;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.wire.Block;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.BlockLocation;
@@ -113,8 +114,7 @@ final class KeySession implements BlockSupply {
                 ? options
                 : options.withCondition(
                         options.condition().toBuilder().setAbsent(true).build());
-        boolean leased = file.getLease() != 0;
-        return begin(om, creation(volume, bucket, path, whole).setFile(file).setNoData(leased), whole, !leased);
+        return begin(om, creation(volume, bucket, path, whole).setFile(file).setNoData(true), whole, false);
     }
 
     static KeySession append(OmCalls om, AppendFileCommand command) {
@@ -437,11 +437,10 @@ final class KeySession implements BlockSupply {
             OmReply reply = om.submit(OmCommand.newBuilder()
                     .setCreateKey(
                             creation.toBuilder().setNoData(true).setLease(lease).setCommit(command)));
-            if (reply.hasKey()) {
-                return Rows.key(volume, bucket, key, reply);
+            if (!reply.hasKey()) {
+                throw ClusterVersion.tooOld("OM runs an earlier release, and has not stored the key");
             }
-            // An OM of release 0.1 only opens a session.
-            opened(reply.getOpenedKey());
+            return Rows.key(volume, bucket, key, reply);
         }
         command.setSession(opened.getSession());
         OmReply reply = om.submit(OmCommand.newBuilder().setCommitKey(command));

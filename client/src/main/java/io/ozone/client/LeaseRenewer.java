@@ -1,6 +1,5 @@
 package io.ozone.client;
 
-import io.ozone.common.error.OzoneException;
 import io.ozone.wire.om.OmQuery;
 import io.ozone.wire.om.RenewLeasesQuery;
 import io.ozone.wire.om.RenewedLeases;
@@ -27,27 +26,20 @@ final class LeaseRenewer {
 
     private final Map<Long, OmCalls> held = new ConcurrentHashMap<>();
     private final Map<Long, KeySession> watched = new ConcurrentHashMap<>();
-    /** 0 = OM has not confirmed that it knows leases. */
+    /** 0 = OM has not told it yet. */
     private volatile long periodMillis;
 
     private @Nullable Thread thread;
 
-    /** False for an OM of a release before 0.3, and until the upgrade is finalized. */
-    boolean isSupported(OmCalls om) {
-        try {
-            if (periodMillis == 0) {
-                renew(om);
-            }
-        } catch (OzoneException e) {
-            if (!BucketFiles.needsUpgrade(e)) {
-                throw e;
-            }
+    /** Returns a new lease, which is renewed until it is released. */
+    long acquire(OmCalls om) {
+        if (periodMillis == 0) {
+            renew(om);
         }
-        return periodMillis > 0;
+        return hold(om);
     }
 
-    /** Returns a new lease, which is renewed until it is released. Leases must be supported. */
-    synchronized long acquire(OmCalls om) {
+    private synchronized long hold(OmCalls om) {
         long lease = UUID.randomUUID().getLeastSignificantBits();
         held.put(lease, om);
         if (thread == null) {

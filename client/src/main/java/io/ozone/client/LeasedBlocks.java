@@ -126,7 +126,7 @@ final class LeasedBlocks {
                                 .setLeaseBlocks(command.toBuilder().setCount(count)))
                         .getOpenedKey());
             } catch (OzoneException e) {
-                // A session says what is wrong, or works, as with an OM of release 0.1.
+                // A session says what is wrong.
                 LOG.debug("No blocks are leased: {}", e.getMessage());
                 discard();
             } finally {

@@ -3,7 +3,6 @@ package io.ozone.cluster;
 import io.ozone.cli.S3Secrets;
 import io.ozone.client.OzoneClient;
 import io.ozone.cluster.node.FirstAdministrator;
-import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.Settings;
@@ -17,12 +16,9 @@ import io.ozone.s3.iam.Rows;
 import io.ozone.s3.iam.Users;
 import io.ozone.server.ServerSettings;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,7 +29,6 @@ import org.slf4j.LoggerFactory;
  */
 final class LocalAdministrator {
     private static final Logger LOG = LoggerFactory.getLogger(LocalAdministrator.class);
-    private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final EmbeddedCluster cluster;
     private final String user;
@@ -62,21 +57,15 @@ final class LocalAdministrator {
                                 !address.isUnresolved() && address.getAddress().isLoopbackAddress());
     }
 
-    /** OM activates a new cluster version some time after SCM, so the attempts continue in the background. */
-    void appoint(BooleanSupplier stopping) {
+    void appoint() {
         exposed.values().forEach(this::withdraw);
-        if (exposed.containsValue(user) || attempt()) {
-            return;
+        try (OzoneClient client = cluster.client()) {
+            if (!exposed.containsValue(user) && S3Secrets.exists(client, user)) {
+                FirstAdministrator.appoint(client, user);
+            }
+        } catch (OzoneException e) {
+            LOG.warn("User {} was not made an administrator: {}", user, e.getMessage());
         }
-        Thread later = new Thread(
-                () -> {
-                    do {
-                        LockSupport.parkNanos(PAUSE.toNanos());
-                    } while (!stopping.getAsBoolean() && !attempt());
-                },
-                "first-administrator");
-        later.setDaemon(true);
-        later.start();
     }
 
     /** An earlier start, on loopback or with another secret, may have appointed the user. */
@@ -95,20 +84,6 @@ final class LocalAdministrator {
                     && (isAdministrator(cluster, accessKey)
                             || new Iam(client.identities(), Clock.SYSTEM)
                                     .run(rows -> Users.wasFirstAdministrator(rows, accessKey)));
-        } catch (OzoneException e) {
-            if (Iam.isUnavailable(e)) {
-                return false;
-            }
-            throw e;
-        }
-    }
-
-    private boolean attempt() {
-        try (OzoneClient client = cluster.client()) {
-            return !S3Secrets.exists(client, user) || FirstAdministrator.appoint(client, user);
-        } catch (OzoneException e) {
-            LOG.warn("User {} was not made an administrator: {}", user, e.getMessage());
-            return e.code().retry() == ErrorCode.Retry.NEVER;
         }
     }
 
@@ -118,10 +93,6 @@ final class LocalAdministrator {
         exposed.forEach((accessId, name) -> warnings.add(warning(accessId, name)));
         try (OzoneClient client = cluster.client()) {
             warnings.addAll(new Iam(client.identities(), Clock.SYSTEM).run(this::changedKeys));
-        } catch (OzoneException e) {
-            if (!Iam.isUnavailable(e)) {
-                throw e;
-            }
         }
         return warnings;
     }
@@ -154,11 +125,6 @@ final class LocalAdministrator {
     private static boolean isAdministrator(EmbeddedCluster cluster, String user) {
         try (OzoneClient client = cluster.client()) {
             return Rights.of(client.identities().principal(Kind.USER.row(user))).isAdministrator();
-        } catch (OzoneException e) {
-            if (e.code() == ErrorCode.NOT_FINALIZED) {
-                return false;
-            }
-            throw e;
         }
     }
 }

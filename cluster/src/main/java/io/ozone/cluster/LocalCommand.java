@@ -268,7 +268,7 @@ final class LocalCommand implements Callable<Integer> {
     private void prepareS3(EmbeddedCluster cluster) {
         try {
             installKeyPair(cluster);
-            new LocalAdministrator(cluster, accessKey).appoint(() -> stopping);
+            new LocalAdministrator(cluster, accessKey).appoint();
             buckets.forEach(bucket -> createBucket(cluster, bucket));
         } catch (OzoneException e) {
             if (e.code() != ErrorCode.READ_ONLY) {

@@ -62,7 +62,7 @@ final class DataDirectories {
 
     /**
      * Leaves out further directories that fail, or that are an earlier one under another name. The inventory reports
-     * their logs as missing. The first always stays, because release 0.2 reads only that one.
+     * their logs as missing. The first always stays, because Ratis needs one.
      */
     private static List<Path> usable(List<Path> logDirectories) {
         List<Path> usable = new ArrayList<>(logDirectories.subList(0, 1));

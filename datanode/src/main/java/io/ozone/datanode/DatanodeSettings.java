@@ -30,7 +30,7 @@ public final class DatanodeSettings {
             "hdds.container.ratis.datanode.storage.dir",
             null,
             "The datanode stores the Raft logs of its pipelines in these directories, each log in one of them."
-                    + " Before cluster version 3 it uses only the first. If not set, the datanode uses a directory under"
+                    + " If not set, the datanode uses a directory under"
                     + " ozone.metadata.dirs.");
     public static final Setting<String> LOCATION = Setting.text(
             "ozone.datanode.location",

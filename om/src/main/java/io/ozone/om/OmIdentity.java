@@ -90,7 +90,8 @@ record OmIdentity(Path directory, VersionFile version) {
                         ScmEndpoints.BLOCK.of(settings),
                         settings.get(OmSettings.SCM_INIT_WAIT),
                         security.credentials())) {
-            return calls.claim(claim(peers)).filter(OmClaimReply::hasKnown).map(OmClaimReply::getKnown);
+            OmClaimReply reply = calls.claim(claim(peers));
+            return reply.hasKnown() ? Optional.of(reply.getKnown()) : Optional.empty();
         }
     }
 

@@ -218,6 +218,7 @@ public final class OmServer implements AutoCloseable {
                     configured.self().raftPeer(),
                     configured.otherAddresses(),
                     security.credentials()));
+            group.refuseOlderPeers(identity.version().clusterVersion());
             scm = parts.add(new ScmCalls(
                     identity.version().clusterId(),
                     scmAddresses,
@@ -616,7 +617,7 @@ public final class OmServer implements AutoCloseable {
         metrics.gauge(
                 "ozone.om.unprotected",
                 "Is 1 while this OM leads a group that SCM can't distinguish from a restored backup, because"
-                        + " its upgrade is not finalized.",
+                        + " its upgrade is not complete.",
                 () -> claim.isUnprotected() ? 1 : 0);
         metrics.gauge(
                 "ozone.om.blocks.pooled",

@@ -61,8 +61,7 @@ public final class FakeScm extends ScmBlocksImplBase implements AutoCloseable {
     /** The pipelines reported for containers. */
     public volatile String host = "host0";
 
-    /** Answers the claims of OMs; null = this SCM is of a release without claims. */
-    public volatile Function<OmClaim, OmClaimReply> claims;
+    public volatile Function<OmClaim, OmClaimReply> claims = claim -> OmClaimReply.getDefaultInstance();
 
     public FakeScm() {
         server = GrpcServer.open("fake SCM", "localhost", 0, threads, List.of(this), List.of());
@@ -102,10 +101,6 @@ public final class FakeScm extends ScmBlocksImplBase implements AutoCloseable {
 
     @Override
     public void claimOmService(OmClaim claim, StreamObserver<OmClaimReply> observer) {
-        if (claims == null) {
-            super.claimOmService(claim, observer);
-            return;
-        }
         try {
             Rpc.reply(observer, claims.apply(claim));
         } catch (OzoneException e) {

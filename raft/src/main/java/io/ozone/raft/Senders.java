@@ -29,11 +29,11 @@ import org.slf4j.LoggerFactory;
  * address for the leader's id, or if it knows no address for that id.
  *
  * <p>Requests for votes carry no address, because Ratis offers no way to add one. A vote changes no log, so a copy can
- * at most cause an election. Leaders of releases before 0.3 send no address either, and are accepted.
+ * at most cause an election.
  */
 final class Senders {
     private static final Logger LOG = LoggerFactory.getLogger(Senders.class);
-    /** A field number that Ratis does not use in the header of its requests. Releases before 0.3 ignore the field. */
+    /** A field number that Ratis does not use in the header of its requests. */
     private static final int ADDRESS_FIELD = 9_872;
 
     private final UnknownFieldSet ownAddress;

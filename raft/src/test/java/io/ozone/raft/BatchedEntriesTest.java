@@ -72,11 +72,10 @@ class BatchedEntriesTest {
     }
 
     @Test
-    void commandsShareEntriesOnlyAfterFinalizingAndARegroupedRetryAppliesOnce() {
+    void commandsShareEntriesAndARegroupedRetryAppliesOnce() {
         try (TestGroup group = TestGroup.started(root, 1)) {
-            assertThat(entriesForAdding(group, 1, 10)).isEqualTo(10);
             group.ask("finalize");
-            assertThat(entriesForAdding(group, 11, 20)).isOne();
+            assertThat(entriesForAdding(group, 1, 20)).isOne();
 
             group.killAll();
             group.startAll();

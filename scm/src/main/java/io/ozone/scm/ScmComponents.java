@@ -182,7 +182,7 @@ public final class ScmComponents {
                 commands);
         background.schedule(settings);
         background.scheduleLookups(lookups, racks);
-        finalization = new Finalization(space, nodes, settings.get(ScmSettings.INITIAL_VERSION));
+        finalization = new Finalization(gate, space, nodes, settings.get(ScmSettings.INITIAL_VERSION));
         leadership = new Leadership(
                 gate,
                 space,
@@ -228,7 +228,7 @@ public final class ScmComponents {
                 commands,
                 background,
                 gate::term,
-                log::version);
+                finalization);
         blockService = new BlockService(
                 gate,
                 safeMode,

@@ -180,6 +180,7 @@ public final class ScmServer implements AutoCloseable {
                     self,
                     peers.otherAddresses(),
                     security.own().credentials()));
+            others.refuseOlderPeers(version.clusterVersion());
             components.finalization.checkMembersBy(active -> log.findMemberWithout(active, others));
             node = parts.add(startRaft(settings, identity, self, peers.size(), others, onFailure));
             admin.serve(node);

@@ -312,9 +312,10 @@ public final class ScmSettings {
     public static final Setting<Integer> INITIAL_VERSION = own(Setting.integer(
             "ozone.scm.initial.cluster.version",
             ClusterVersion.LATEST,
-            ClusterVersion.OLDEST,
+            ClusterVersion.FIRST,
             ClusterVersion.LATEST,
-            "A new cluster starts at this cluster version. Choose a lower version to rehearse an upgrade."));
+            "A new cluster starts at this cluster version, or at the lowest that the release supports. Choose a"
+                    + " lower version to rehearse an upgrade."));
 
     // Security
     public static final Setting<String> SECURITY_ADDRESS = own(Setting.text(

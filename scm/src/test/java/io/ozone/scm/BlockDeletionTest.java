@@ -127,45 +127,6 @@ class BlockDeletionTest {
         assertThat(scm.deletions()).isEmpty();
     }
 
-    /**
-     * Datanodes of release 0.2 keep no ids of deleted blocks, so a merge would take the block for a missing
-     * one.
-     */
-    @Test
-    void aDeletionDuringAnUpgradeIsRepeatedOnTheUpgradedDatanodes() {
-        start(4);
-        BlockId block = write();
-        assertThat(scm.cluster.write(
-                        scm.locate(block.getContainerId()).getPipeline(),
-                        block.getContainerId(),
-                        block.getLocalId() + 1,
-                        10))
-                .isTrue();
-        scm.cluster.datanodes.forEach(node -> upgrade(node, false));
-        SimulatedDatanode away = scm.cluster.datanodes.stream()
-                .filter(node -> node.replicas.containsKey(block.getContainerId()))
-                .findFirst()
-                .orElseThrow();
-        scm.cluster.die(away);
-        scm.live(LONG);
-        scm.delete(List.of(block));
-        scm.live(LONG);
-
-        scm.cluster.datanodes.forEach(node -> {
-            upgrade(node, true);
-            node.replicas.values().forEach(replica -> replica.deleted.clear());
-        });
-        scm.cluster.comeBack(away);
-        scm.live(LONG);
-        assertGone(block);
-        assertThat(scm.deletions()).isEmpty();
-    }
-
-    private static void upgrade(SimulatedDatanode node, boolean merges) {
-        node.identity = node.identity.toBuilder().setMergesReplicas(merges).build();
-        node.registered = false;
-    }
-
     @Test
     void aReplicaThatMissedADeletionIsReplacedWhenItReturns() {
         start(4);

@@ -8,6 +8,7 @@ import io.ozone.wire.Datanode;
 import io.ozone.wire.Pipeline;
 import io.ozone.wire.scm.ContainerReport;
 import io.ozone.wire.scm.DatanodeCommand;
+import io.ozone.wire.scm.DeletedBlocksTx;
 import io.ozone.wire.scm.Heartbeat;
 import io.ozone.wire.scm.HeartbeatReply;
 import io.ozone.wire.scm.PipelineReport;
@@ -25,8 +26,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A datanode of release 0.1 without disks, which executes every command at once and calls SCM's real service. It
- * sends heartbeats as fast as SCM answers, on its own thread.
+ * A datanode without disks, which executes every command at once and calls SCM's real service. It sends heartbeats as
+ * fast as SCM answers, on its own thread.
  */
 final class FakeDatanode implements AutoCloseable {
     private final Channels channels = new Channels();
@@ -170,12 +171,19 @@ final class FakeDatanode implements AutoCloseable {
                                 || pipelines.containsKey(
                                         command.getCloseContainer().getPipelineId()));
             case DELETE_BLOCKS ->
-                command.getDeleteBlocks()
-                        .getTransactionsList()
-                        .forEach(transaction -> deletedTransactions.add(transaction.getId()));
+                command.getDeleteBlocks().getTransactionsList().forEach(this::delete);
             case DELETE_CONTAINER -> replicas.remove(command.getDeleteContainer());
             default -> throw new IllegalStateException("no command");
         }
+    }
+
+    private void delete(DeletedBlocksTx transaction) {
+        deletedTransactions.add(transaction.getId());
+        replicas.computeIfPresent(
+                transaction.getContainerId(),
+                (key, replica) -> replica.toBuilder()
+                        .setDeletedTransaction(transaction.getId())
+                        .build());
     }
 
     private void close(long id, boolean whole) {

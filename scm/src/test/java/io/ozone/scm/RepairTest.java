@@ -526,17 +526,6 @@ class RepairTest {
                 .allMatch(node -> node.replicas.get(container).state == ContainerState.CONTAINER_CLOSED);
     }
 
-    @Test
-    void aDatanodeOfAnEarlierReleaseIsNotToldToDeleteAReplica() {
-        long container = closedContainer();
-        SimulatedDatanode old = holders(container).get(0);
-        old.identity = old.identity.toBuilder().clearMergesReplicas().build();
-        old.registered = false;
-        old.replicas.get(container).state = ContainerState.CONTAINER_UNHEALTHY;
-        scm.live(LONG);
-        assertThat(holders(container)).hasSize(4).contains(old);
-    }
-
     /** The returning replica has missed deletions, which is no proof that all its blocks are deleted. */
     @ParameterizedTest
     @CsvSource({"false, false", "false, true", "true, false", "true, true"})

@@ -45,6 +45,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -312,6 +313,7 @@ class ScmServerTest {
         datanodes.forEach(node -> node.put(ContainerReport.newBuilder()
                 .setContainerId(block.getBlock().getId().getContainerId())
                 .setState(ContainerState.CONTAINER_OPEN)
+                .setDeletedTransaction(Collections.max(node.deletions()))
                 .build()));
         await().untilAsserted(() -> assertThat(get("/prom")).contains("ozone_scm_deletions 0.0"));
     }

@@ -1,7 +1,6 @@
 package io.ozone.scm;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ozone.wire.BlockId;
 import io.ozone.wire.BlockLocation;
@@ -330,17 +329,5 @@ class StripedRepairTest extends StripedCluster {
         }
 
         assertThat(scm.container(block.getContainerId()).getState()).isEqualTo(ContainerState.CONTAINER_OPEN);
-    }
-
-    @Test
-    void datanodesOfAnEarlierReleaseGetNoShards() {
-        for (SimulatedDatanode node : scm.cluster.datanodes.subList(0, 4)) {
-            node.identity = node.identity.toBuilder().clearErasureCoding().build();
-            node.registered = false;
-        }
-        scm.live(LONG);
-
-        assertThatThrownBy(() -> scm.awaitBlock(CODE))
-                .hasMessageContaining("EC/rs-3-2-1024k needs 5 datanodes, and 4 are healthy");
     }
 }

@@ -52,7 +52,7 @@ public record VersionFile(
         DATANODE("datanodeUuid", 1);
 
         private final String uuidKey;
-        /** The layout of {@link ClusterVersion#OLDEST}. Each later cluster version adds one. */
+        /** The layout of {@link ClusterVersion#FIRST}. Each later cluster version adds one. */
         private final int oldestLayout;
 
         NodeType(String uuidKey, int oldestLayout) {
@@ -87,7 +87,7 @@ public record VersionFile(
 
     /** The highest cluster version whose data the directory may hold. */
     public int clusterVersion() {
-        return layoutVersion - nodeType.oldestLayout + ClusterVersion.OLDEST;
+        return layoutVersion - nodeType.oldestLayout + ClusterVersion.FIRST;
     }
 
     /** Returns a copy whose layout keeps the releases before this cluster version from starting. */

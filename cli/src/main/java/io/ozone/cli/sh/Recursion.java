@@ -66,15 +66,8 @@ public final class Recursion {
 
     /** OM would refuse to delete the bucket only when its keys are gone. */
     private static void requireNoSnapshots(OzoneBucket bucket) {
-        try {
-            if (bucket.snapshots().list("", "", 1).items().isEmpty()) {
-                return;
-            }
-        } catch (OzoneException e) {
-            if (e.code() == ErrorCode.NOT_FINALIZED || e.code() == ErrorCode.NOT_IMPLEMENTED) {
-                return;
-            }
-            throw e;
+        if (bucket.snapshots().list("", "", 1).items().isEmpty()) {
+            return;
         }
         throw ErrorCode.INVALID_BUCKET_STATE.failure(
                 "Bucket %s/%s has snapshots, so its keys were not deleted; run 'ozone sh snapshot delete' first",

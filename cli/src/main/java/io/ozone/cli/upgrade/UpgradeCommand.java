@@ -10,7 +10,6 @@ import io.ozone.cli.group.MemberReply;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;
-import io.ozone.common.rpc.Rpc;
 import io.ozone.common.settings.ReconEndpoint;
 import io.ozone.common.settings.Units;
 import io.ozone.common.version.ClusterVersion;
@@ -110,7 +109,6 @@ public abstract class UpgradeCommand extends ClusterAction {
                         channels, stub -> stub.listDatanodes(ListDatanodesRequest.getDefaultInstance()))
                 .getDatanodesList()) {
             boolean dead = info.getHealth() == NodeHealth.DEAD;
-            // An SCM of a release before 0.3 reports no versions, so those of its datanodes are not known.
             daemons.add(new Daemon(
                     "datanode",
                     Units.format(
@@ -180,12 +178,7 @@ public abstract class UpgradeCommand extends ClusterAction {
                             .build()),
                     true));
         } catch (StatusRuntimeException e) {
-            boolean earlier = Rpc.fromStatus(e).code() == ErrorCode.NOT_IMPLEMENTED;
-            return Optional.of(new Daemon(
-                    RECON,
-                    address,
-                    earlier ? Optional.of(ClusterVersion.of(VersionRange.getDefaultInstance())) : Optional.empty(),
-                    earlier));
+            return Optional.of(new Daemon(RECON, address, Optional.empty(), false));
         }
     }
 

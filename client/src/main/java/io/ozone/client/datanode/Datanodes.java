@@ -318,7 +318,7 @@ public final class Datanodes {
         badReplicas.put(new Replica(datanode.getUuid(), containerId), true);
     }
 
-    /** Has the datanode verify its replica. Nothing waits for the answer, and an older datanode refuses. */
+    /** Has the datanode verify its replica. Nothing waits for the answer. */
     public void reportDamage(Datanode datanode, BlockLocation block) {
         DatanodeDataGrpc.newStub(channels.to(address(datanode)))
                 .withDeadlineAfter(REPORT_SECONDS, TimeUnit.SECONDS)

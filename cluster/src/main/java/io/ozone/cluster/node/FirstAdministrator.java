@@ -3,7 +3,6 @@ package io.ozone.cluster.node;
 import io.ozone.cli.S3Secrets;
 import io.ozone.client.OzoneClient;
 import io.ozone.common.error.ErrorCode;
-import io.ozone.common.error.OzoneException;
 import io.ozone.common.identity.IdentityNames;
 import io.ozone.common.settings.Environment;
 import io.ozone.common.time.Clock;
@@ -80,8 +79,7 @@ public record FirstAdministrator(String accessKey, String secretKey) {
             });
             client.setS3Secret(accessKey, secretKey, accessKey);
         }
-        // A new OM group has the newest version before it takes a command. Older clusters use 'ozone iam'.
-        boolean available = handOver(client, accessKey, rows -> {
+        handOver(client, accessKey, rows -> {
             if (!stored) {
                 Users.makeFirstAdministrator(rows, accessKey);
             }
@@ -95,9 +93,7 @@ public record FirstAdministrator(String accessKey, String secretKey) {
         if (!stored) {
             client.setS3Secret(mark, S3Secrets.random(), mark);
         }
-        if (available) {
-            warnOfOthers(client);
-        }
+        warnOfOthers(client);
     }
 
     private void warnOfOthers(OzoneClient client) {
@@ -115,11 +111,9 @@ public record FirstAdministrator(String accessKey, String secretKey) {
     /**
      * Attaches the policy for administrators to the user, unless an earlier start has done so. The users of earlier
      * starts lose that policy, but keep their buckets, since developers switch between key pairs.
-     *
-     * @return false = OM can't store this yet, because its upgrade is not finalized
      */
-    public static boolean appoint(OzoneClient client, String user) {
-        return handOver(client, user, rows -> {
+    public static void appoint(OzoneClient client, String user) {
+        handOver(client, user, rows -> {
             Users.makeFirstAdministrator(rows, user);
             // Going back needs no new secret here, and must not return a policy that an operator has detached.
             return Users.replaceFirstAdministrators(rows, Users.firstAdministrators(rows), user, true);
@@ -127,7 +121,7 @@ public record FirstAdministrator(String accessKey, String secretKey) {
     }
 
     /** One change, so that a refused successor replaces nobody. @param change returns the replaced users */
-    private static boolean handOver(OzoneClient client, String successor, Function<Rows, List<String>> change) {
+    private static void handOver(OzoneClient client, String successor, Function<Rows, List<String>> change) {
         try {
             for (String user : new Iam(client.identities(), Clock.SYSTEM).run(change)) {
                 LOG.warn(
@@ -139,13 +133,7 @@ public record FirstAdministrator(String accessKey, String secretKey) {
             }
         } catch (S3Exception e) {
             LOG.warn("User {} was not made an administrator: {}", successor, e.getMessage());
-        } catch (OzoneException e) {
-            if (Iam.isUnavailable(e)) {
-                return false;
-            }
-            throw e;
         }
-        return true;
     }
 
     /** An access id that stands for this pair. Audit logs show access ids, so guessing the secret from it is slow. */

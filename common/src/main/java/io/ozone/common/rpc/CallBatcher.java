@@ -45,7 +45,7 @@ public final class CallBatcher<A> {
     /** A thread that wakes up in the first round can add its call only in the second. */
     private static final int YIELDS = 2;
 
-    /** After a server has refused a batch, because it is busy or of a release before 0.3. */
+    /** After a server has refused a batch, because it is busy or takes none. */
     private static final long SUSPENSION_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /** Carries batches to the server. */

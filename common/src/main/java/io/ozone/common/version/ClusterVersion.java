@@ -1,12 +1,14 @@
 package io.ozone.common.version;
 
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
 import io.ozone.wire.VersionRange;
 
 /** The cluster versions that this release supports. A daemon behaves as the active version of its cluster. */
 public final class ClusterVersion {
-    /** Also the version of all data and daemons that record none. */
-    public static final int OLDEST = 2;
+    /** The version of all data and daemons that record none. This release opens such data, and replays its logs. */
+    public static final int FIRST = 2;
+
     /** Adds backups, and the rules for concurrent writers of files. */
     public static final int BACKUPS = 3;
 
@@ -19,21 +21,18 @@ public final class ClusterVersion {
     /** The same version adds leases, appends and attributes of files. */
     public static final int FILE_LEASES = BACKUPS;
 
-    /** The same version adds log entries with several commands or blocks. */
-    public static final int BATCHED_ENTRIES = BACKUPS;
-
     /** The same version adds users, groups, roles and policies. */
     public static final int IDENTITIES = BACKUPS;
 
-    /** The same version lets all members of a pipeline refuse the first chunk of a deleted block. */
-    public static final int FINAL_DELETIONS = BACKUPS;
+    /** The lowest version at which this release serves. A cluster below it activates it when all daemons are new. */
+    public static final int OLDEST = BACKUPS;
 
     public static final int LATEST = BACKUPS;
 
     private static final VersionRange UNREPORTED = VersionRange.newBuilder()
-            .setLowest(OLDEST)
-            .setHighest(OLDEST)
-            .setActive(OLDEST)
+            .setLowest(FIRST)
+            .setHighest(FIRST)
+            .setActive(FIRST)
             .build();
 
     private ClusterVersion() {}
@@ -52,8 +51,12 @@ public final class ClusterVersion {
         return reported.getHighest() == 0 ? UNREPORTED : reported;
     }
 
+    /** Below {@link #OLDEST}, only daemons that serve nothing at that version may run beside this release. */
     public static boolean supports(VersionRange reported, int version) {
-        return of(reported).getLowest() <= version && version <= of(reported).getHighest();
+        VersionRange known = of(reported);
+        return version < OLDEST
+                ? known.getLowest() == OLDEST
+                : known.getLowest() <= version && version <= known.getHighest();
     }
 
     /** Such as "2" or "2-3". */
@@ -76,11 +79,22 @@ public final class ClusterVersion {
 
     /** @param feature begins the message, such as "A backup" */
     public static void requireActive(String feature, int needed, int active) {
+        if (active < OLDEST) {
+            throw tooOld(feature + " has to wait");
+        }
         if (active < needed) {
             throw ErrorCode.NOT_FINALIZED.failure(
                     "%s needs cluster version %d, but the active version is %d. Upgrade all daemons, and run"
                             + " 'ozone admin upgrade finalize'",
                     feature, needed, active);
         }
+    }
+
+    /** Can be repeated, because an upgrade with stopped daemons passes through this state. */
+    public static OzoneException tooOld(String reason) {
+        return ErrorCode.NOT_READY.failure(
+                "Cluster version %d is not active yet: %s. To upgrade from version %d, stop all daemons and then start"
+                        + " them with this release. A rolling upgrade must go through release 0.3, and finalize it",
+                OLDEST, reason, FIRST);
     }
 }

@@ -16,12 +16,12 @@ import java.util.stream.IntStream;
 
 /** Keeps fields out of a message until the cluster version of their option {@code since} is active. */
 public final class Since {
-    /** For each message type: the fields that are newer than the oldest version, or can contain such fields. */
+    /** For each message type: the fields that are newer than the first version, or can contain such fields. */
     private static final Map<Descriptor, List<FieldDescriptor>> WATCHED = new ConcurrentHashMap<>();
 
     private Since() {}
 
-    /** @throws io.ozone.common.error.OzoneException NOT_FINALIZED when the message has a field of a later version */
+    /** @throws io.ozone.common.error.OzoneException if the message has a field of a later version */
     public static void require(MessageLite message, int active) {
         if (active < ClusterVersion.LATEST && message instanceof Message full) {
             strip(
@@ -77,11 +77,11 @@ public final class Since {
     }
 
     private static boolean leadsToNewer(FieldDescriptor field, Set<Descriptor> visited) {
-        return of(field) > ClusterVersion.OLDEST
+        return of(field) > ClusterVersion.FIRST
                 || switch (field.getJavaType()) {
                     case ENUM ->
                         field.getEnumType().getValues().stream()
-                                .anyMatch(value -> ofValue(value) > ClusterVersion.OLDEST);
+                                .anyMatch(value -> ofValue(value) > ClusterVersion.FIRST);
                     case MESSAGE ->
                         visited.add(field.getMessageType())
                                 && field.getMessageType().getFields().stream()

@@ -98,7 +98,7 @@ class SchemaTest {
                 .isNotEmpty()
                 .allSatisfy((name, since) -> assertThat(since)
                         .as("the option 'since' of %s; see options.proto", name)
-                        .isBetween(ClusterVersion.OLDEST, ClusterVersion.LATEST));
+                        .isBetween(ClusterVersion.FIRST, ClusterVersion.LATEST));
     }
 
     @Test
@@ -120,8 +120,9 @@ class SchemaTest {
         assertThat(Since.strip(old, 2)).isSameAs(old);
         assertThat(Since.strip(refined, 3)).isSameAs(refined);
         Since.require(old, 2);
-        assertThatThrownBy(() -> Since.require(refined, 2))
-                .hasMessageContaining("needs cluster version 3")
+        assertThatThrownBy(() -> Since.require(refined, 2)).hasMessageContaining("stop all daemons");
+        assertThatThrownBy(() -> ClusterVersion.requireActive("A feature", 4, 3))
+                .hasMessageContaining("needs cluster version 4")
                 .hasMessageContaining("ozone admin upgrade finalize");
     }
 }

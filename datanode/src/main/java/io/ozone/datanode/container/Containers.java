@@ -421,9 +421,4 @@ public final class Containers {
             }
         }
     }
-
-    /** The active cluster version. */
-    public int clusterVersion() {
-        return volumes.version();
-    }
 }

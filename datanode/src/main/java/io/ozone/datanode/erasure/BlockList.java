@@ -81,12 +81,7 @@ public final class BlockList {
         return first.getBcsid();
     }
 
-    /** False when the datanode's release keeps no ids of deleted blocks. */
-    public boolean listsDeleted() {
-        return first.getState() != ContainerState.CONTAINER_STATE_UNSPECIFIED;
-    }
-
-    /** Whether the replica was closed, undamaged and not about to be deleted at each page so far. */
+    /** Whether the replica was closed, undamaged and not leaving at each page so far. Then it has lost no block. */
     public boolean isIntact() {
         return intact;
     }
@@ -114,20 +109,12 @@ public final class BlockList {
         return next < page.getBlocksCount() ? page.getBlocks(next).getLocalId() : Long.MAX_VALUE;
     }
 
-    /** Whether a block that the list lacks is not one that its replica has lost. A release before 0.3 can't tell. */
-    boolean provesAbsence() {
-        return intact || !listsDeleted();
-    }
-
     /**
      * Asks again for the next block, which the source has listed and then not found.
      *
      * @throws OzoneException NOT_READY unless the source has deleted it. The list is useless then.
      */
     void requireDeletion() {
-        if (!listsDeleted()) {
-            return;
-        }
         long localId = peek();
         load(localId, false);
         if (peek() != localId || !entry().getDeleted()) {

@@ -89,14 +89,14 @@ public final class Reconstruction {
             }
             replica.computedUpTo(localId + 1);
             having.forEach(BlockList::advance);
-            if (lists.stream().noneMatch(BlockList::provesAbsence)) {
+            if (lists.stream().noneMatch(BlockList::isIntact)) {
                 throw ErrorCode.CONTAINER_UNHEALTHY.failure("no replica that lists the blocks is intact any more");
             }
         }
         replica.finish();
     }
 
-    /** With fewer, every block would look lost. An SCM of a release before 0.3 leaves out replicas that still close. */
+    /** With fewer, every block would look lost. */
     private void requireEnoughSources() {
         long named = command.getShardsList().stream()
                 .map(ShardSource::getReplicaIndex)
@@ -130,7 +130,7 @@ public final class Reconstruction {
 
     private BlockList list(ShardSource source) {
         BlockList list = BlockList.counted(lanes, source, command.getContainerId(), replica.nextLocalId());
-        if (!list.provesAbsence()) {
+        if (!list.isIntact()) {
             throw ErrorCode.CONTAINER_UNHEALTHY.failure("its replica is not intact any more");
         }
         return list;
@@ -177,7 +177,7 @@ public final class Reconstruction {
                 .distinct()
                 .count();
         // A source may have found a lost row since its first page.
-        boolean provedAbsent = lists.stream().anyMatch(list -> !having.contains(list) && list.provesAbsence());
+        boolean provedAbsent = lists.stream().anyMatch(list -> !having.contains(list) && list.isIntact());
         if (!deletedMeanwhile && (knownAsLost || !provedAbsent || indexes >= needed)) {
             LOG.error(
                     "Block {}/{} is lost: fewer than {} of its shards can be read{}",

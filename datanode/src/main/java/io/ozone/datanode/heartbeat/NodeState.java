@@ -33,7 +33,7 @@ public final class NodeState {
     private final Pipelines pipelines;
     private final ContainerCopies copies;
     private final long fullBytes;
-    /** Tells this process from a clone with the same UUID. Never 0, which releases before 0.3 send. */
+    /** Tells this process from a clone with the same UUID. Never 0. */
     private final long process = new SecureRandom().nextLong() | 1;
 
     private final long startedNanos = Clock.SYSTEM.nanos();

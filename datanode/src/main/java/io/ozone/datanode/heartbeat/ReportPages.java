@@ -20,7 +20,6 @@ import java.util.function.Function;
 
 /** Sends registrations and heartbeats, in pages when their reports of containers don't fit into one message. */
 final class ReportPages {
-    /** An SCM of a release before 0.3 knows no pages, so whatever it can take is sent whole. */
     private static final int PAGE_BYTES = Channels.MAX_MESSAGE_BYTES;
 
     private ReportPages() {}

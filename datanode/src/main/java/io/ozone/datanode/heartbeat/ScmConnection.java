@@ -9,6 +9,7 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.common.time.Clock;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.wire.scm.Heartbeat;
 import io.ozone.wire.scm.HeartbeatReply;
 import io.ozone.wire.scm.PipelineReport;
@@ -277,17 +278,21 @@ final class ScmConnection implements Runnable {
     }
 
     private void handle(Response response) throws InterruptedException {
-        if (response.failure != null) {
+        HeartbeatReply reply = response.reply;
+        OzoneException failure = response.failure;
+        if (failure == null && !reply.getRegisterAgain() && reply.getActiveVersion() < ClusterVersion.OLDEST) {
+            failure = ClusterVersion.tooOld("SCM runs an earlier release");
+        }
+        if (failure != null) {
             queue.requeue(response.batch);
             if (!closed) {
-                failed("Heartbeat", response.failure);
+                failed("Heartbeat", failure);
                 pause();
                 nextNanos = clock.nanos();
             }
             return;
         }
         failures = 0;
-        HeartbeatReply reply = response.reply;
         if (reply.getRegisterAgain()) {
             LOG.info("Storage Container Manager {} asks this datanode to register again", address);
             registered = false;

@@ -30,7 +30,6 @@ import io.ozone.wire.datanode.DeleteBlocksEntry;
 import io.ozone.wire.datanode.WriteRequest;
 import io.ozone.wire.scm.PipelineReport;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -55,7 +54,6 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.LifeCycle;
@@ -75,6 +73,7 @@ public final class Pipelines implements AutoCloseable {
     private static final long HAND_OVER_MILLIS = 2_000;
 
     private final String selfId;
+    private final Volumes volumes;
     private final Containers containers;
     private final PipelineLogs logs;
     private final Clock clock;
@@ -98,6 +97,7 @@ public final class Pipelines implements AutoCloseable {
             Credentials credentials)
             throws IOException {
         this.selfId = self.getUuid();
+        this.volumes = volumes;
         this.containers = containers;
         this.logs = logs;
         this.clock = clock;
@@ -195,13 +195,6 @@ public final class Pipelines implements AutoCloseable {
         }
         PeerAddresses.update(server, peers);
         LOG.info("Pipeline {} of {} members is created", pipeline.getId(), peers.size());
-        // Ratis takes the directory with the fewest logs. After a rollback, release 0.2 reads only the first.
-        int usable = containers.clusterVersion() > ClusterVersion.OLDEST
-                ? logs.directories().size()
-                : 1;
-        RaftServerConfigKeys.setStorageDir(
-                server.getProperties(),
-                logs.directories().stream().limit(usable).map(Path::toFile).toList());
         request(GroupManagementRequest.newAdd(
                 clientId, server.getId(), callIds.incrementAndGet(), RaftGroup.valueOf(groupId, peers)));
         logs.created(pipeline.getId());
@@ -360,22 +353,13 @@ public final class Pipelines implements AutoCloseable {
                     .orElseThrow(() -> ErrorCode.CONTAINER_NOT_OPEN.failure(
                             "Container %d is closed; write to a block of an open one", containerId));
             container.requireOpen(request.getPipelineId());
-            // After a start, the disk knows the version before SCM has told it.
-            int version =
-                    Math.max(containers.clusterVersion(), container.volume().recordedVersion());
-            if (request.getSegment() > 0) {
-                ClusterVersion.requireActive("A growing block", ClusterVersion.GROWING_BLOCKS, version);
-            } else if (request.getOffset() == 0) {
-                // A member that runs a release before 0.3, or ran one at the deletion, would apply the entry.
+            if (request.getSegment() == 0 && request.getOffset() == 0) {
                 ChunkChanges.requireNotDeleted(container, request.getBlock().getLocalId());
             }
             container.volume().requireSpace(data.length());
             return stateMachine(request.getPipelineId())
                     .proposer(division)
-                    .write(
-                            Proposal.chunk(
-                                    request, data, container, options.smallLimitBytes(), version, clock.millis()),
-                            version);
+                    .write(Proposal.chunk(request, data, container, options.smallLimitBytes(), clock.millis()));
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -395,17 +379,11 @@ public final class Pipelines implements AutoCloseable {
 
     /** Closes a container on all members. Fails on a follower. */
     public CompletableFuture<Long> close(String pipelineId, long containerId) {
-        // A member of a release before 0.3 would create no replica, and then accept chunks that the others refuse.
-        boolean create = containers.clusterVersion() >= ClusterVersion.BACKUPS;
-        return propose(leader(pipelineId), pipelineId, Proposal.close(containerId, create, clock.millis()));
+        return propose(leader(pipelineId), pipelineId, Proposal.close(containerId, clock.millis()));
     }
 
     /** Completes when the open replica has all writes that were acknowledged before. Fails on a follower. */
     public CompletableFuture<Void> barrier(Container container, BarrierEntry barrier) {
-        ClusterVersion.requireActive(
-                "A growing file",
-                ClusterVersion.FILE_LEASES,
-                Math.max(containers.clusterVersion(), container.volume().recordedVersion()));
         String pipelineId = container.pipelineId();
         return propose(leader(pipelineId), pipelineId, Proposal.barrier(barrier, clock.millis()))
                 .thenRun(() -> {
@@ -428,6 +406,9 @@ public final class Pipelines implements AutoCloseable {
 
     /** @throws OzoneException PIPELINE_NOT_FOUND, NOT_LEADER or NOT_READY */
     private RaftServer.Division leader(String pipelineId) {
+        if (!volumes.areUpgraded()) {
+            throw ClusterVersion.tooOld("datanode " + selfId + " waits for SCM");
+        }
         RaftServer.Division division = division(pipelineId)
                 .filter(found -> found.getInfo().isAlive())
                 .orElseThrow(() -> ErrorCode.PIPELINE_NOT_FOUND.failure(

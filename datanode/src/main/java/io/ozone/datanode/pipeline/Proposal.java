@@ -2,7 +2,6 @@ package io.ozone.datanode.pipeline;
 
 import io.ozone.common.block.Segments;
 import io.ozone.common.lane.SharedBuffer;
-import io.ozone.common.version.ClusterVersion;
 import io.ozone.datanode.container.Container;
 import io.ozone.wire.datanode.BarrierEntry;
 import io.ozone.wire.datanode.CloseContainerEntry;
@@ -44,19 +43,14 @@ final class Proposal implements Message {
     }
 
     static Proposal chunk(
-            WriteRequest request,
-            SharedBuffer data,
-            Container container,
-            long smallLimit,
-            int clusterVersion,
-            long timeMillis) {
+            WriteRequest request, SharedBuffer data, Container container, long smallLimit, long timeMillis) {
         boolean small = data.length() <= smallLimit;
         boolean first = request.getSegment() == 0 && request.getOffset() == 0;
         WriteChunk.Builder chunk = WriteChunk.newBuilder()
                 .setBlock(Segments.id(request.getBlock(), request.getSegment()))
                 .setSegmentStart(request.getSegmentStart())
                 .setOffset(request.getOffset())
-                .setUnlessDeleted(first && clusterVersion >= ClusterVersion.FINAL_DELETIONS)
+                .setUnlessDeleted(first)
                 .setChecksum(request.getChecksum())
                 .setEndOfBlock(request.getEndOfBlock());
         if (request.hasStripes()) {
@@ -118,13 +112,13 @@ final class Proposal implements Message {
         return draft.getSerializedSize();
     }
 
-    static Proposal close(long containerId, boolean create, long timeMillis) {
+    static Proposal close(long containerId, long timeMillis) {
         return new Proposal(
                 LogEntry.newBuilder()
                         .setTimeMillis(timeMillis)
                         .setCloseContainer(CloseContainerEntry.newBuilder()
                                 .setContainerId(containerId)
-                                .setCreate(create))
+                                .setCreate(true))
                         .build(),
                 null,
                 0,

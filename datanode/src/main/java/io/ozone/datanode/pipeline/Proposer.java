@@ -1,7 +1,6 @@
 package io.ozone.datanode.pipeline;
 
 import io.ozone.common.error.OzoneException;
-import io.ozone.common.version.ClusterVersion;
 import io.ozone.datanode.container.ChunkResult;
 import io.ozone.raft.EntryQueue;
 import io.ozone.raft.OnDemandThread;
@@ -42,8 +41,8 @@ final class Proposer implements EntryQueue.Log<Proposal, ChunkResult> {
     }
 
     /** Returns the log index of the entry that stores the chunk. */
-    CompletableFuture<Long> write(Proposal chunk, int clusterVersion) {
-        return chunk.isSmallBlock() && clusterVersion >= ClusterVersion.BATCHED_ENTRIES
+    CompletableFuture<Long> write(Proposal chunk) {
+        return chunk.isSmallBlock()
                 ? queueOf(chunk.containerId())
                         .add(division.getInfo().getCurrentTerm(), chunk, chunk.draftBytes())
                         .thenApply(ChunkResult::indexOrThrow)

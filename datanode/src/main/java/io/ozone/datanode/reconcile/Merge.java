@@ -77,9 +77,6 @@ final class Merge {
      */
     Outcome run() throws IOException {
         List<BlockList> lists = peers.lists();
-        // A peer that lists no deletions could pass off a deleted block as a missing one.
-        lists.removeIf(list -> !list.listsDeleted()
-                && list.deletedTransaction() != container.stats().getDeletedTransaction());
         try {
             CommittedBlocks own = new CommittedBlocks(container, 0);
             while (BlockList.lowest(lists) != Long.MAX_VALUE) {

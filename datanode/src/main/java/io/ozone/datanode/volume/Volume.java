@@ -187,7 +187,7 @@ public final class Volume implements AutoCloseable {
     }
 
     /** The cluster version that its files had at the start. */
-    public int recordedVersion() {
+    int recordedVersion() {
         return recordedVersion;
     }
 

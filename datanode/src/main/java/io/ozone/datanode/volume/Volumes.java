@@ -26,7 +26,7 @@ public final class Volumes implements AutoCloseable {
     private final List<VolumeReport> unusable;
     private final List<VolumeReport> otherLosses = new CopyOnWriteArrayList<>();
     private final RandomGenerator random;
-    private volatile int version = ClusterVersion.OLDEST;
+    private volatile int version = ClusterVersion.FIRST;
 
     private Volumes(List<Volume> opened, List<VolumeReport> unusable, RandomGenerator random) {
         this.opened = opened;
@@ -106,6 +106,12 @@ public final class Volumes implements AutoCloseable {
     /** The active cluster version, as far as SCM has told it since this datanode started. */
     public int version() {
         return version;
+    }
+
+    /** Whether no member of a pipeline runs a release before 0.3. After a start, the disks know that before SCM. */
+    public boolean areUpgraded() {
+        return version >= ClusterVersion.OLDEST
+                || opened.stream().anyMatch(volume -> volume.recordedVersion() >= ClusterVersion.OLDEST);
     }
 
     /** Records the version on the volumes, and then activates it. */

@@ -11,6 +11,7 @@ import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.FreePort;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.container.ReplicaState;
@@ -91,6 +92,7 @@ class FailedSyncTest implements PipelineEvents {
             }
             FileSync.Force.DISK.force(file);
         });
+        volumes.raiseVersion(ClusterVersion.LATEST);
         pipelines = Pipelines.start(
                 Settings.of(Map.of()),
                 pipeline.getMembers(0),

@@ -3,7 +3,6 @@ package io.ozone.datanode.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ozone.common.version.ClusterVersion;
 import io.ozone.wire.datanode.DeleteBlocksEntry;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
@@ -27,8 +26,6 @@ class LateChunkTest extends OneMemberPipeline {
 
     @Test
     void aChunkThatArrivesAgainDuringTheDeletionDoesNotBringItsBlockBack() {
-        volumes.raiseVersion(ClusterVersion.FINAL_DELETIONS);
-
         assertThatThrownBy(repeatDuringDeletion()::join).hasMessageContaining("is deleted");
         assertThat(container().stats().getUsedBytes()).isEqualTo(LARGE);
 
@@ -37,13 +34,6 @@ class LateChunkTest extends OneMemberPipeline {
         await().until(() -> pipelines.leads(id));
         assertThat(container().report().getKeyCount()).isEqualTo(1);
         assertThat(container().stats().getUsedBytes()).isEqualTo(LARGE);
-    }
-
-    @Test
-    void beforeTheUpgradeIsFinalizedAMemberAppliesTheEntryAsTheEarlierReleaseDoes() {
-        repeatDuringDeletion().join();
-
-        assertThat(container().report().getKeyCount()).isEqualTo(2);
     }
 
     private CompletableFuture<Long> repeatDuringDeletion() {

@@ -13,6 +13,7 @@ import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.FreePort;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.container.ReplicaState;
@@ -106,6 +107,7 @@ abstract class OneMemberPipeline implements PipelineEvents {
     }
 
     void startRaft() {
+        volumes.raiseVersion(ClusterVersion.LATEST);
         pipelines = Pipelines.start(
                 // A leader steps down after a pause of the JVM that is longer. The first election has its own timeout.
                 Settings.of(Map.of("hdds.ratis.leader.election.minimum.timeout.duration", "20s")),

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import io.ozone.common.batch.Burst;
-import io.ozone.common.version.ClusterVersion;
 import io.ozone.wire.datanode.Extent;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -23,13 +22,6 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class SharedEntriesTest extends OneMemberPipeline {
     private final List<CompletableFuture<Long>> writes = new ArrayList<>();
-
-    @Test
-    void blocksShareNoEntryBeforeTheClusterIsFinalized() {
-        Burst.run(() -> begin(10, 20, 30));
-
-        assertThat(indexes()).doesNotHaveDuplicates();
-    }
 
     @Test
     void aRestartAppliesTheSharedEntryAgain() throws IOException {
@@ -55,7 +47,7 @@ class SharedEntriesTest extends OneMemberPipeline {
 
     @Test
     void aRefusalAffectsOnlyItsBlock() throws IOException {
-        together(() -> {
+        Burst.run(() -> {
             begin(10);
             writes.add(startWrite(block(SMALL), 0, 7, true));
             begin(20);
@@ -69,7 +61,7 @@ class SharedEntriesTest extends OneMemberPipeline {
 
     @Test
     void aRepetitionThatMeetsItsFirstAttemptIsStoredOnce() throws IOException {
-        together(() -> begin(10, 20, 10, 30));
+        Burst.run(() -> begin(10, 20, 10, 30));
 
         long first = writes.get(0).join();
         assertThat(indexes()).containsExactly(first, first, first, first + 1);
@@ -78,7 +70,7 @@ class SharedEntriesTest extends OneMemberPipeline {
 
     @Test
     void otherContainersAndLargeBlocksGetTheirOwnEntries() throws IOException {
-        together(() -> {
+        Burst.run(() -> {
             begin(10, LARGE + 1);
             writes.add(startWrite(block(20).toBuilder().setContainerId(2).build(), 0, 20, true));
         });
@@ -89,16 +81,11 @@ class SharedEntriesTest extends OneMemberPipeline {
 
     private void writeTogetherAndLoseTheirBytes() throws IOException {
         long before = Files.size(dataFile);
-        together(() -> begin(10, 20, 30));
+        Burst.run(() -> begin(10, 20, 30));
         assertThat(Set.copyOf(indexes())).hasSize(1);
         try (FileChannel file = FileChannel.open(dataFile, StandardOpenOption.WRITE)) {
             file.truncate(before);
         }
-    }
-
-    private void together(Runnable burst) {
-        volumes.raiseVersion(ClusterVersion.BATCHED_ENTRIES);
-        Burst.run(burst);
     }
 
     private void begin(int... lengths) {

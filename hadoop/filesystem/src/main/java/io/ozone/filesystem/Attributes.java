@@ -2,7 +2,6 @@ package io.ozone.filesystem;
 
 import com.google.protobuf.ByteString;
 import io.ozone.client.BucketChange;
-import io.ozone.client.BucketFiles;
 import io.ozone.client.BucketInfo;
 import io.ozone.client.FileEntry;
 import io.ozone.client.OzoneClient;
@@ -33,7 +32,7 @@ record Attributes(Namespace names, OzoneClient client, OpenFiles openFiles) {
     private static final Logger LOG = LoggerFactory.getLogger(Attributes.class);
 
     void setMode(Location at, int mode) {
-        changeIfSupported(at, AttributeChange.newBuilder().setMode(mode));
+        change(at, AttributeChange.newBuilder().setMode(mode));
     }
 
     /** Copies set the owner that a file has already, for which they need no right. */
@@ -54,7 +53,7 @@ record Attributes(Namespace names, OzoneClient client, OpenFiles openFiles) {
             change.setOwner(owner);
         }
         if (newOwner || change.hasGroup()) {
-            changeIfSupported(at, change);
+            change(at, change);
         }
         if (newOwner && at.isBucket()) {
             client.setBucket(at.volume(), at.bucket(), BucketChange.NONE.withOwner(owner));
@@ -101,7 +100,7 @@ record Attributes(Namespace names, OzoneClient client, OpenFiles openFiles) {
             change.setAccessedMillis(accessedMillis);
         }
         if (change.hasEntriesMillis() || change.hasAccessedMillis()) {
-            changeIfSupported(at, change);
+            change(at, change);
         }
     }
 
@@ -163,21 +162,9 @@ record Attributes(Namespace names, OzoneClient client, OpenFiles openFiles) {
                 names.get(at.resolve(UUID.randomUUID().toString()));
             }
         } catch (OzoneException e) {
-            if (!Namespace.isMissing(e) && !BucketFiles.needsUpgrade(e)) {
+            if (!Namespace.isMissing(e)) {
                 throw e;
             }
-        }
-    }
-
-    /** Jobs make these calls all the time, and must keep working during an upgrade. */
-    private void changeIfSupported(Location at, AttributeChange.Builder change) {
-        try {
-            change(at, change);
-        } catch (OzoneException e) {
-            if (!BucketFiles.needsUpgrade(e)) {
-                throw e;
-            }
-            LOG.warn("The attributes of {} are not stored: {}", at, e.getMessage());
         }
     }
 

@@ -1,7 +1,6 @@
 package io.ozone.filesystem;
 
 import io.ozone.client.BucketChange;
-import io.ozone.client.BucketFiles;
 import io.ozone.client.BucketInfo;
 import io.ozone.client.OzoneClient;
 import io.ozone.common.error.ErrorCode;
@@ -21,7 +20,7 @@ record Space(OzoneClient client) {
 
     /** The bucket's quota if it has one, and else the cluster. */
     FsStatus status(Location at) {
-        ClusterSpace cluster = cluster();
+        ClusterSpace cluster = client.space();
         try {
             BucketInfo bucket = at.bucket().isEmpty() ? null : client.bucketInfo(at.volume(), at.bucket());
             if (bucket != null && bucket.spaceQuota() > 0) {
@@ -34,21 +33,6 @@ record Space(OzoneClient client) {
             }
         }
         return new FsStatus(cluster.getCapacity(), cluster.getUsed(), cluster.getRemaining());
-    }
-
-    /** A release before 0.3 does not tell, and its programs expect Hadoop's figures for an unlimited store. */
-    private ClusterSpace cluster() {
-        try {
-            return client.space();
-        } catch (OzoneException e) {
-            if (!BucketFiles.needsUpgrade(e)) {
-                throw e;
-            }
-            return ClusterSpace.newBuilder()
-                    .setCapacity(Long.MAX_VALUE)
-                    .setRemaining(Long.MAX_VALUE)
-                    .build();
-        }
     }
 
     /** A summary with the quotas of this very directory. That of a volume's names counts buckets, so it is left out. */

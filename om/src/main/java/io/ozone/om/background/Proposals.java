@@ -27,10 +27,6 @@ public final class Proposals {
         return node.isLeader();
     }
 
-    int version() {
-        return node.version();
-    }
-
     /** A snapshot of the rows, which the caller must close. */
     public Snapshot rows() {
         return node.store().snapshot();

@@ -2,7 +2,6 @@ package io.ozone.om.background;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
-import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.Snapshot;
 import io.ozone.om.state.DeletionHolds;
 import io.ozone.om.state.OmTables;
@@ -16,8 +15,6 @@ import java.util.List;
 /**
  * The runs of one background task, as the whole group remembers them. A timer of the process would never expire on OMs
  * that restart more often than the task's interval, and a long run would begin again after each restart.
- *
- * <p>Before cluster version 3, only this process remembers.
  */
 public final class TaskRuns {
     /** Tasks with a longer interval are due by the group's memory, which is checked this often. */
@@ -27,7 +24,6 @@ public final class TaskRuns {
     private final GroupTime time;
     private final String name;
     private final Duration interval;
-    private volatile TaskProgress own = TaskProgress.getDefaultInstance();
     private volatile boolean running;
 
     public TaskRuns(Proposals proposals, GroupTime time, String name, Duration interval) {
@@ -97,26 +93,17 @@ public final class TaskRuns {
 
     private TaskProgress progress() {
         try (Snapshot rows = proposals.rows()) {
-            return isReplicated() ? rows.get(OmTables.TASKS, name).orElse(own) : own;
+            return rows.get(OmTables.TASKS, name).orElse(TaskProgress.getDefaultInstance());
         }
     }
 
     /** A task stops early when this OM no longer leads, which is no progress. */
     private void record(TaskProgress.Builder progress) throws InterruptedException {
-        if (!proposals.isLeader()) {
-            return;
-        }
-        if (isReplicated()) {
+        if (proposals.isLeader()) {
             proposals.propose(OmCommand.newBuilder()
                     .setRecordTask(RecordTaskCommand.newBuilder().setProgress(progress.setTask(name)))
                     .build());
-        } else {
-            own = progress.build();
         }
-    }
-
-    private boolean isReplicated() {
-        return proposals.version() >= ClusterVersion.GROWING_BLOCKS;
     }
 
     private boolean isReadOnly() {

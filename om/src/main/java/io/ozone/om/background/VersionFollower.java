@@ -28,6 +28,7 @@ public final class VersionFollower {
     private final ScmCalls scm;
     private final boolean takesOver;
     private volatile boolean hasAsked;
+    private volatile String awaited = "OM asks SCM";
 
     /**
      * @param others the statuses of the other OMs that answer
@@ -44,8 +45,11 @@ public final class VersionFollower {
     /** A new group takes its first command at SCM's version. */
     public Optional<OzoneException> obstacle() {
         try {
-            return !hasAsked && node.version() < ClusterVersion.LATEST && (takesOver || isUnused())
-                    ? Optional.of(ErrorCode.NOT_READY.failure("OM asks SCM for the cluster version"))
+            if (!hasAsked && node.version() < ClusterVersion.LATEST && (takesOver || isUnused())) {
+                return Optional.of(ErrorCode.NOT_READY.failure("OM asks SCM for the cluster version"));
+            }
+            return node.version() < ClusterVersion.OLDEST
+                    ? Optional.of(ClusterVersion.tooOld(awaited))
                     : Optional.empty();
         } catch (OzoneException e) {
             return Optional.of(e); // the store is closed
@@ -62,7 +66,11 @@ public final class VersionFollower {
             // an absent member or datanode.
             boolean atOnce = takesOver || isUnused();
             int version = Math.min(ClusterVersion.LATEST, atOnce ? reply.getOfScm() : reply.getOfDatanodes());
-            if (version > node.version() && isSupported(version, atOnce)) {
+            Optional<String> obstacle = version > node.version()
+                    ? findMemberWithout(version, atOnce)
+                    : Optional.of("OM waits for SCM and the datanodes, whose logs say more");
+            obstacle.ifPresent(reason -> awaited = reason);
+            if (obstacle.isEmpty()) {
                 new Proposals(node)
                         .propose(OmCommand.newBuilder()
                                 .setSetVersion(SetVersionCommand.newBuilder().setVersion(version))
@@ -74,15 +82,15 @@ public final class VersionFollower {
             if (e.code().retry() == ErrorCode.Retry.NEVER) {
                 throw e;
             }
-            LOG.debug("The cluster version of SCM is not known: {}", e.getMessage());
+            awaited = "OM asks SCM (" + e.getMessage() + ")";
         }
     }
 
-    private boolean isSupported(int version, boolean atOnce) {
+    private Optional<String> findMemberWithout(int version, boolean atOnce) {
         List<GroupStatus> statuses = others.get();
-        return atOnce
-                ? statuses.stream().allMatch(status -> ClusterVersion.supports(status.getVersions(), version))
-                : node.findMemberWithout(version, statuses).isEmpty();
+        return atOnce && statuses.stream().allMatch(status -> ClusterVersion.supports(status.getVersions(), version))
+                ? Optional.empty()
+                : node.findMemberWithout(version, statuses).map(reason -> "OM " + reason);
     }
 
     private boolean isUnused() {

@@ -25,7 +25,7 @@ public final class Founding {
     }
 
     /** A JVM that has just started can miss one deadline on a busy host, which is no reason to report a wait. */
-    private Optional<OmClaimReply> ask() {
+    private OmClaimReply ask() {
         for (int attempt = 1; ; attempt++) {
             try {
                 return scm.claim(claim);
@@ -43,7 +43,7 @@ public final class Founding {
      * @throws OzoneException CONFIGURATION when the service exists and has no other OM to wait for
      */
     public Optional<String> obstacle(int running) {
-        Optional<OmClaimReply> reply;
+        OmClaimReply reply;
         try {
             reply = ask();
         } catch (OzoneException e) {
@@ -52,7 +52,7 @@ public final class Founding {
             }
             return Optional.of("SCM, which knows whether the service exists already: " + e.getMessage());
         }
-        String refusal = reply.map(OmClaimReply::getRefusal).orElse("");
+        String refusal = reply.getRefusal();
         if (!refusal.isEmpty()) {
             String advice = refusal + ". Start an OM that has the namespace, or correct this OM's directories. If the"
                     + " namespace is lost, restore a backup. 'ozone om --take-over' gives it up for an empty one";
@@ -62,7 +62,7 @@ public final class Founding {
             return Optional.of("an OM with the service's log: " + advice);
         }
         // The absent OM may have served under another service id, or before SCM recorded services.
-        if (running < size && reply.map(OmClaimReply::getClusterInUse).orElse(true)) {
+        if (running < size && reply.getClusterInUse()) {
             return Optional.of(
                     "all %d OMs of its group to start: the cluster is in use, and an absent OM may have a namespace"
                             .formatted(size));

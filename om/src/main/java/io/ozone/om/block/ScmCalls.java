@@ -29,7 +29,6 @@ import io.ozone.wire.scm.ScmInfoRequest;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
@@ -99,13 +98,15 @@ public final class ScmCalls implements AutoCloseable {
         }
     }
 
-    /** Blocks until SCM answers; empty when its release knows no claims. */
-    public Optional<OmClaimReply> claim(OmClaim claim) {
+    /** Blocks until SCM answers. */
+    public OmClaimReply claim(OmClaim claim) {
         try {
-            return Optional.of(call(stub -> stub.claimOmService(claim)));
+            return call(stub -> stub.claimOmService(claim));
         } catch (OzoneException e) {
             if (e.code() == ErrorCode.NOT_IMPLEMENTED) {
-                return Optional.empty();
+                throw ErrorCode.CONFIGURATION.failure(
+                        "%s",
+                        ClusterVersion.tooOld("SCM runs an earlier release").getMessage());
             }
             if (e.code() == ErrorCode.WRONG_CLUSTER) {
                 sameCluster = false; // SCM was initialised again while this OM ran
@@ -116,17 +117,7 @@ public final class ScmCalls implements AutoCloseable {
 
     /** Blocks until SCM answers. */
     public ClusterVersionReply clusterVersion() {
-        try {
-            return call(stub -> stub.getClusterVersion(ClusterVersionRequest.getDefaultInstance()));
-        } catch (OzoneException e) {
-            if (e.code() != ErrorCode.NOT_IMPLEMENTED) {
-                throw e;
-            }
-            return ClusterVersionReply.newBuilder()
-                    .setOfScm(ClusterVersion.OLDEST)
-                    .setOfDatanodes(ClusterVersion.OLDEST)
-                    .build();
-        }
+        return call(stub -> stub.getClusterVersion(ClusterVersionRequest.getDefaultInstance()));
     }
 
     /** From now on, blocks are allocated and deleted only while SCM accepts this claim. */
@@ -147,7 +138,7 @@ public final class ScmCalls implements AutoCloseable {
         return async(() -> call(stub -> stub.locateContainers(request)));
     }
 
-    /** Fails with NOT_READY when SCM does not answer soon, and with NOT_IMPLEMENTED for an SCM before release 0.3. */
+    /** Fails with NOT_READY when SCM does not answer soon. */
     public CompletableFuture<ClusterSpace> space() {
         return soon(async(() -> call(stub -> stub.getClusterSpace(ClusterSpaceRequest.getDefaultInstance()))));
     }

@@ -222,15 +222,7 @@ public final class ServiceClaim {
 
     /** Returns the epoch that was reported last, which is of a new incarnation after a take-over. */
     private Epoch report(Epoch epoch, long term) {
-        Optional<OmClaimReply> answer = scm.claim(claim(epoch));
-        if (answer.isEmpty()) {
-            // An SCM of a release before 0.3 accepts every OM, which does not undo the refusal of another SCM.
-            if (node.isRefused()) {
-                throw obstacle().orElseThrow();
-            }
-            return epoch;
-        }
-        OmClaimReply reply = answer.get();
+        OmClaimReply reply = scm.claim(claim(epoch));
         if (reply.getRefusal().isEmpty()) {
             accepted = epoch;
             keepPredecessors(reply.getKnown(), epoch);
@@ -251,10 +243,7 @@ public final class ServiceClaim {
      */
     private Epoch allowForRestoredScm(Epoch epoch, long term) {
         // A claim without an epoch only asks.
-        Epoch known = scm.claim(self)
-                .orElse(OmClaimReply.getDefaultInstance())
-                .getKnown()
-                .getEpoch();
+        Epoch known = scm.claim(self).getKnown().getEpoch();
         if (known.getNumber() == 0 || known.getIncarnation() != epoch.getIncarnation()) {
             return epoch;
         }

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.rpc.Rpc;
-import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.Reader;
 import io.ozone.om.state.DeletionHolds;
 import io.ozone.raft.RaftNode;
@@ -91,9 +90,6 @@ public final class BackupService extends OmBackupsGrpc.OmBackupsImplBase {
 
     private CompletableFuture<Void> submit(OmCommand.Builder command) {
         DelegationTokens.refuseAfterRestore(node.store().reader());
-        if (node.isLeader()) {
-            ClusterVersion.requireActive("A backup", ClusterVersion.BACKUPS, node.version());
-        }
         return node.submit(clientId, calls.incrementAndGet(), command.build()).thenAccept(reply -> {
             if (!reply.getError().isEmpty()) {
                 throw OmService.failureOf(reply);

@@ -4,7 +4,6 @@ import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Rpc;
-import io.ozone.common.version.ClusterVersion;
 import io.ozone.common.version.Since;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Snapshot;
@@ -18,7 +17,6 @@ import io.ozone.om.query.OmQueries;
 import io.ozone.om.secret.StoredSecrets;
 import io.ozone.om.security.Authorizer;
 import io.ozone.om.security.Subject;
-import io.ozone.om.state.BucketIds;
 import io.ozone.om.state.BucketLinks;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.RememberedRows;
@@ -208,21 +206,6 @@ public final class OmService extends OzoneManagerImplBase {
                 throw OzoneException.notLeader(
                         "This OM is not the leader", node.leaderId().orElse(null));
             }
-            if (command.hasAppendFile()
-                    || command.hasTruncateFile()
-                    || command.hasConcatFiles()
-                    || command.hasSetAttributes()
-                    || command.hasCreateSnapshot()
-                    || command.hasRenameSnapshot()
-                    || command.hasDeleteSnapshot()
-                    || command.hasRestoreSnapshot()
-                    || command.hasSetSnapshotSchedule()
-                    || command.hasChangeIdentities()
-                    || command.hasRecordKeyUse()
-                    || command.hasSetBucketLimit()
-                    || !command.getCreateKey().getSourceKey().isEmpty()) {
-                Since.require(command, node.version());
-            }
             OmCommand followed = BucketLinks.follow(node.store().reader(), command);
             return authorizer.checksRightsOf(command.getCaller())
                     ? runWithRights(followed)
@@ -264,14 +247,6 @@ public final class OmService extends OzoneManagerImplBase {
 
     private CompletableFuture<OmReply> replicate(Prepared prepared, Runnable checkRights) {
         OmCommand command = secrets.seal(prepared.command(), node.store().reader());
-        if (command.getBucketId() != 0 && node.version() < ClusterVersion.BACKUPS) {
-            // Apply does not check it yet. This check can miss only a bucket that is replaced at this very moment.
-            try {
-                BucketIds.check(node.store().reader(), command);
-            } catch (Refusal refusal) {
-                return refuse(command, refusal);
-            }
-        }
         CompletableFuture<OmCommand> completed =
                 command.hasCreateSnapshot() ? recovery.withSyncedEnds(command, listThreads) : recovery.prepare(command);
         return completed

@@ -2,7 +2,6 @@ package io.ozone.om.write;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
-import io.ozone.common.version.Since;
 import io.ozone.kv.Reader;
 import io.ozone.om.openfile.FileRecovery;
 import io.ozone.om.owner.KeptAcls;
@@ -171,18 +170,15 @@ public final class StaleWrites {
 
     private CompletableFuture<OmReply> appendAfter(List<OmCommand> earlier, OmCommand command) {
         if (!earlier.isEmpty()) {
-            return node.submit(Since.strip(earlier.get(0), node.version()))
+            return node.submit(earlier.get(0))
                     .thenComposeAsync(
                             reply -> reply.getError().isEmpty()
                                     ? appendAfter(earlier.subList(1, earlier.size()), command)
                                     : CompletableFuture.completedFuture(reply),
                             threads);
         }
-        // The newer fields of clients' commands only refine them, so a command also works without them.
         return node.submit(
-                command.getCaller().getClientId(),
-                command.getCaller().getCallId(),
-                Since.strip(command, node.version()));
+                command.getCaller().getClientId(), command.getCaller().getCallId(), command);
     }
 
     private static Map<String, Boolean> namesToLock(

@@ -241,7 +241,7 @@ class IdentitiesTest {
     }
 
     private void applyAtOldVersion(OmCommand command) {
-        assertThat(om.applyAt(new Stamp(om.index() + 1, 1000, ClusterVersion.OLDEST), command)
+        assertThat(om.applyAt(new Stamp(om.index() + 1, 1000, ClusterVersion.FIRST), command)
                         .getError())
                 .isEmpty();
     }

@@ -211,7 +211,7 @@ class VolumeAndBucketTest {
         OmCommand quota =
                 change(SetVolumePropertyCommand.newBuilder().setVolume("vol1").setSpaceQuota(100));
 
-        assertThat(om.applyAt(new Stamp(3, 1_000_002, ClusterVersion.OLDEST), quota)
+        assertThat(om.applyAt(new Stamp(3, 1_000_002, ClusterVersion.FIRST), quota)
                         .getError())
                 .isEqualTo("QUOTA_ERROR");
         assertThat(om.must(quota).getVolume().getSpaceQuota()).isEqualTo(100);

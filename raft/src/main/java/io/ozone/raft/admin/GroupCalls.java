@@ -145,6 +145,25 @@ public final class GroupCalls implements AutoCloseable {
         return askAll().values().stream().filter(this::isOfThisCluster).toList();
     }
 
+    /**
+     * Refuses a rolling upgrade that this release can't make, before it touches the peer's log.
+     *
+     * @param stored the cluster version of this peer's directories
+     */
+    public void refuseOlderPeers(int stored) {
+        List<GroupStatus> others = stored < ClusterVersion.OLDEST ? statuses() : List.of();
+        if (others.stream().anyMatch(other -> other.getVersions().getActive() >= ClusterVersion.OLDEST)) {
+            return;
+        }
+        for (GroupStatus other : others) {
+            if (other.getHasLog() && !ClusterVersion.supports(other.getVersions(), stored)) {
+                String reason = "the peer at " + other.getSelf().getRaftAddress() + " runs an earlier release";
+                throw ErrorCode.CONFIGURATION.failure(
+                        "%s", ClusterVersion.tooOld(reason).getMessage());
+            }
+        }
+    }
+
     boolean reachOthers() {
         return !endpoints.isEmpty();
     }

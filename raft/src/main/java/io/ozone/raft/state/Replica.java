@@ -55,7 +55,7 @@ public final class Replica<C extends MessageLite, R extends MessageLite, S exten
     private volatile S store;
     private volatile long lastTimeMillis;
     private volatile Offset offset = Offset.of(0);
-    private int firstVersion = ClusterVersion.OLDEST;
+    private int firstVersion = ClusterVersion.FIRST;
     private volatile int version = firstVersion;
     private IntConsumer beforeVersion = version -> {};
 
@@ -148,7 +148,7 @@ public final class Replica<C extends MessageLite, R extends MessageLite, S exten
     }
 
     public boolean takesBatches() {
-        return state.takesBatches() && version >= ClusterVersion.BATCHED_ENTRIES;
+        return state.takesBatches();
     }
 
     /** The time of the latest applied stamp; 0 = none known. */

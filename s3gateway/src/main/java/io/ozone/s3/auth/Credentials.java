@@ -135,17 +135,10 @@ final class Credentials {
     }
 
     private Map<String, IamProvider> loadProviders() {
-        try {
-            return new Iam(store.identities(), clock)
-                    .run(rows -> rows.all(Kind.PROVIDER)).stream()
-                            .map(IdentityRow::getProvider)
-                            .collect(Collectors.toMap(IamProvider::getIssuer, provider -> provider));
-        } catch (OzoneException e) {
-            if (e.code() == ErrorCode.NOT_FINALIZED || e.code() == ErrorCode.NOT_IMPLEMENTED) {
-                return Map.of();
-            }
-            throw e;
-        }
+        return new Iam(store.identities(), clock)
+                .run(rows -> rows.all(Kind.PROVIDER)).stream()
+                        .map(IdentityRow::getProvider)
+                        .collect(Collectors.toMap(IamProvider::getIssuer, provider -> provider));
     }
 
     Optional<Credential> role(String name) {
@@ -153,15 +146,7 @@ final class Credentials {
     }
 
     private Optional<Credential> loadRole(String name) {
-        PrincipalRows rows;
-        try {
-            rows = store.identities().principal(Kind.ROLE.row(name));
-        } catch (OzoneException e) {
-            if (Iam.isUnavailable(e)) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        PrincipalRows rows = store.identities().principal(Kind.ROLE.row(name));
         String arn = Kind.ROLE.arn(name);
         return rows.hasPrincipal()
                 ? Optional.of(new Credential(arn, null, rows.getKey(), Rights.of(rows), store.as(arn), clock.nanos()))

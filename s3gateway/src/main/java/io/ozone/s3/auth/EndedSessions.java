@@ -102,14 +102,7 @@ final class EndedSessions {
     }
 
     private SignedOutSessions load(String owner) {
-        try {
-            return new Iam(store.identities(), clock).run(rows -> SignOuts.of(rows, owner));
-        } catch (OzoneException e) {
-            if (Iam.isUnavailable(e)) {
-                return SignedOutSessions.getDefaultInstance();
-            }
-            throw e;
-        }
+        return new Iam(store.identities(), clock).run(rows -> SignOuts.of(rows, owner));
     }
 
     private static String owner(Session session) {

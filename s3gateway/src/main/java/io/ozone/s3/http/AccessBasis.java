@@ -28,7 +28,6 @@ public final class AccessBasis {
      */
     public void bind(String bucket, long id) {
         Long first = bucketIds.putIfAbsent(bucket, id);
-        // An OM of a release before 0.3 reports no id.
         if (first != null && first != id && first != 0 && id != 0) {
             throw S3Error.OPERATION_ABORTED.failure(
                     "The bucket %s was deleted and created again during the request; nothing was done", bucket);

@@ -39,11 +39,6 @@ public final class Iam {
                 "Other requests keep changing the same users or policies; nothing was done. Repeat the request");
     }
 
-    /** Whether the failure comes from an OM before release 0.3 or cluster version 3, which has no identities. */
-    public static boolean isUnavailable(OzoneException failure) {
-        return failure.code() == ErrorCode.NOT_FINALIZED || failure.code() == ErrorCode.NOT_IMPLEMENTED;
-    }
-
     public void change(Consumer<Rows> work) {
         run(rows -> {
             work.accept(rows);

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.ozone.client.BegunUpload;
 import io.ozone.client.BucketChange;
-import io.ozone.client.BucketFiles;
 import io.ozone.client.BucketInfo;
 import io.ozone.client.BucketOptions;
 import io.ozone.client.BucketSnapshots;
@@ -146,14 +145,7 @@ public final class OzoneObjectStore implements ObjectStore {
 
     @Override
     public boolean hasSnapshots(String bucket) {
-        try {
-            return !keysOf(bucket).snapshots().list("", "", 1).items().isEmpty();
-        } catch (OzoneException e) {
-            if (BucketFiles.needsUpgrade(e)) {
-                return false;
-            }
-            throw e;
-        }
+        return !keysOf(bucket).snapshots().list("", "", 1).items().isEmpty();
     }
 
     private OzoneClient clientOf(String bucket) {
@@ -303,10 +295,7 @@ public final class OzoneObjectStore implements ObjectStore {
         try {
             return Optional.of(keysOf(source.bucket()).share(source, key, options));
         } catch (OzoneException e) {
-            // An OM of a release before 0.3 refuses the length of a key without blocks.
-            if (e.code() == ErrorCode.BLOCKS_NOT_SHARED
-                    || e.code() == ErrorCode.INVALID_ARGUMENT
-                    || BucketFiles.needsUpgrade(e)) {
+            if (e.code() == ErrorCode.BLOCKS_NOT_SHARED) {
                 return Optional.empty();
             }
             throw e;

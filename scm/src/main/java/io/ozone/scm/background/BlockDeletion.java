@@ -1,5 +1,6 @@
 package io.ozone.scm.background;
 
+import com.google.common.collect.Lists;
 import io.ozone.common.time.Clock;
 import io.ozone.scm.background.Deletion.Stage;
 import io.ozone.scm.block.SequenceIds;
@@ -53,9 +54,6 @@ import java.util.stream.Stream;
  * made; then it removes the transaction's row. A replica on a dead datanode delays this until that datanode or another
  * copy is back. One that returns after that has missed the deletion, which its report shows. It learns
  * of the deletion in a merge, or is deleted as surplus.
- *
- * <p>A datanode that does not merge replicas yet frees the space, but forgets the ids. It must repeat the deletion
- * after its upgrade; otherwise a merge with a replica that missed the deletion would bring the blocks back.
  *
  * <p>Replicas apply the transactions of a container in order: each names the one before it.
  *
@@ -223,9 +221,7 @@ public final class BlockDeletion {
     private void takeAcknowledgements(Set<Deletion> complete) {
         for (Acknowledgement one = acknowledged.poll(); one != null; one = acknowledged.poll()) {
             Deletion known = queue.find(one.transactionId);
-            if (known == null
-                    || !holds(one.uuid, known)
-                    || !(forgetsIds(one.uuid) ? known.unremembered : known.done).add(one.uuid)) {
+            if (known == null || !holds(one.uuid, known) || !known.done.add(one.uuid)) {
                 continue;
             }
             if (isComplete(known)) {
@@ -238,7 +234,7 @@ public final class BlockDeletion {
 
     /**
      * Whether the datanode reports a replica of the transaction's container. One that lags in its pipeline's log has
-     * none yet, and creates the blocks later. Releases before 0.3 confirm the deletion anyway, and must be asked again.
+     * none yet, and creates the blocks later.
      */
     private boolean holds(String uuid, Deletion one) {
         return nodes.replicas(one.containerId).containsKey(uuid);
@@ -282,7 +278,6 @@ public final class BlockDeletion {
         return space.container(one.containerId).stream()
                 .flatMap(container -> holders(container).stream())
                 .filter(uuid -> nodes.healthy(uuid) && !isDone(one, uuid))
-                .filter(uuid -> !one.unremembered.contains(uuid) || !forgetsIds(uuid))
                 .toList();
     }
 
@@ -296,11 +291,6 @@ public final class BlockDeletion {
                 .flatMap(container -> space.pipeline(container.getPipelineId()))
                 .flatMap(pipeline -> nodes.leader(pipeline.getId(), pipeline.getMembersList()));
         return Stream.concat(awaited.stream(), leader.stream()).distinct().toList();
-    }
-
-    private boolean forgetsIds(String uuid) {
-        return nodes.copiesReplicas(uuid)
-                && nodes.datanode(uuid).filter(Datanode::getMergesReplicas).isEmpty();
     }
 
     /** Adds the transaction for each of these datanodes that did not get it lately; false when there is none. */
@@ -353,11 +343,10 @@ public final class BlockDeletion {
                                 || nodes.keepsUnusedReplica(uuid, one.containerId));
     }
 
-    /** A datanode that confirmed the deletion before its upgrade has not recorded it, and must do it again. */
+    /** A replica that was replaced by an older copy since the confirmation must delete again. */
     private boolean isDone(Deletion one, String uuid) {
         ContainerReport replica = nodes.replicas(one.containerId).get(uuid);
-        return one.done.contains(uuid)
-                && (replica == null || !nodes.copiesReplicas(uuid) || replica.getDeletedTransaction() >= one.id);
+        return one.done.contains(uuid) && (replica == null || replica.getDeletedTransaction() >= one.id);
     }
 
     private boolean isComplete(Deletion one) {
@@ -426,19 +415,15 @@ public final class BlockDeletion {
     }
 
     private void remove(Set<Deletion> complete) {
-        Map<Boolean, List<Deletion>> byRecorded = complete.stream()
+        List<Deletion> all = complete.stream()
                 .sorted(Comparator.comparingLong(one -> one.id))
-                .collect(Collectors.partitioningBy(one -> one.done.stream().allMatch(nodes::copiesReplicas)));
-        byRecorded.forEach((recorded, all) -> {
-            for (int from = 0; from < all.size(); from += MAX_REMOVALS_IN_COMMAND) {
-                List<Deletion> some = all.subList(from, Math.min(all.size(), from + MAX_REMOVALS_IN_COMMAND));
-                space.removeDeletions(
-                        some.stream().map(one -> one.id).toList(),
-                        some.stream().map(one -> one.containerId).collect(Collectors.toSet()),
-                        recorded);
-                some.forEach(queue::remove);
-            }
-        });
+                .toList();
+        for (List<Deletion> some : Lists.partition(all, MAX_REMOVALS_IN_COMMAND)) {
+            space.removeDeletions(
+                    some.stream().map(one -> one.id).toList(),
+                    some.stream().map(one -> one.containerId).collect(Collectors.toSet()));
+            some.forEach(queue::remove);
+        }
     }
 
     private String health(String uuid) {
@@ -474,10 +459,7 @@ public final class BlockDeletion {
         }
         String datanodes = holders(container.get()).stream()
                 .filter(uuid -> !isDone(oldest, uuid))
-                .map(uuid -> nodes.name(uuid)
-                        + (!nodes.healthy(uuid)
-                                ? " (" + health(uuid) + ")"
-                                : forgetsIds(uuid) ? " (not upgraded)" : ""))
+                .map(uuid -> nodes.name(uuid) + (nodes.healthy(uuid) ? "" : " (" + health(uuid) + ")"))
                 .collect(Collectors.joining(", "));
         if (!datanodes.isEmpty()) {
             return name + " at " + datanodes;

@@ -28,7 +28,6 @@ final class DatanodeCommands {
                 .build();
     }
 
-    /** Datanodes of a release before 0.3 would obey a plain deletion whatever their replica holds. */
     static DatanodeCommand deleteIfEmpty(long id) {
         return DatanodeCommand.newBuilder()
                 .setDeleteReplica(

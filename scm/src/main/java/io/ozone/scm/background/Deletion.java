@@ -34,9 +34,6 @@ final class Deletion {
     final long blocks;
     final long bytes;
     final Set<String> done = new HashSet<>(4);
-    /** Datanodes that have deleted the blocks with a release that keeps no ids of deleted blocks. */
-    final Set<String> unremembered = new HashSet<>(0);
-
     final Map<String, Long> sentNanos = new HashMap<>(4);
     Stage stage = Stage.QUEUED;
     long sentFirstNanos;

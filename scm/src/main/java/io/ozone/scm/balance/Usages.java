@@ -75,9 +75,6 @@ final class Usages {
         if (info.getHealth() != NodeHealth.HEALTHY || info.getOperationalState() != OperationalState.IN_SERVICE) {
             return Optional.of("takes no part: it is " + info.getHealth() + " and " + info.getOperationalState());
         }
-        if (info.getDatanode().getReplicationPort() == 0) {
-            return Optional.of("takes no part: its release copies no containers");
-        }
         return new Usage(info).capacity == 0
                 ? Optional.of("takes no part: it has reported no disk that works")
                 : Optional.empty();

@@ -114,9 +114,7 @@ public final class StripedPipelines {
 
     private Stream<Datanode> fit(Set<String> excluded) {
         return nodes.usable().stream()
-                .filter(datanode -> datanode.getErasureCoding()
-                        && nodes.hasRoom(datanode.getUuid(), 0)
-                        && !excluded.contains(datanode.getUuid()));
+                .filter(datanode -> nodes.hasRoom(datanode.getUuid(), 0) && !excluded.contains(datanode.getUuid()));
     }
 
     /** @param excluded ids of pipelines and datanodes */

@@ -45,14 +45,9 @@ public record Replica(Datanode datanode, ContainerReport report, NodeHealth heal
         return service == OperationalState.ENTERING_MAINTENANCE || service == OperationalState.IN_MAINTENANCE;
     }
 
-    /** Whether its datanode merges replicas, and deletes one only on proof. Those of releases before 0.3 do neither. */
-    public boolean merges() {
-        return datanode.getMergesReplicas();
-    }
-
     /** The same for replicas with the same blocks; 0 = not known. */
     long digest() {
-        return merges() ? report.getDataChecksum() : 0;
+        return report.getDataChecksum();
     }
 
     /** Whether it can be read and has blocks, damaged or not, or knows of lost ones. */

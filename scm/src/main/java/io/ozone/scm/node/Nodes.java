@@ -192,11 +192,6 @@ public final class Nodes {
         return Optional.ofNullable(nodes.get(uuid)).map(node -> node.datanode);
     }
 
-    /** Whether the datanode copies and deletes whole replicas. One of release 0.1 has no port for it. */
-    public boolean copiesReplicas(String uuid) {
-        return datanode(uuid).filter(known -> known.getReplicationPort() > 0).isPresent();
-    }
-
     /** Empty when it has not registered since this SCM started. */
     public Optional<NodeHealth> health(String uuid) {
         return Optional.ofNullable(nodes.get(uuid)).map(this::health);

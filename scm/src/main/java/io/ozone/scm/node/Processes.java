@@ -35,7 +35,6 @@ public final class Processes {
     /** A refused process that has not tried again for this long has stopped. */
     private static final long FORGET_NANOS = Duration.ofSeconds(30).toNanos();
 
-    /** Datanodes of releases before 0.3 have the number 0, and differ only in their addresses. */
     private record Id(long number, String address) {}
 
     private enum Standing {

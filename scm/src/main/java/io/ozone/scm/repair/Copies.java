@@ -278,9 +278,7 @@ final class Copies {
     /** Sources that can serve one more copy: healthy datanodes first, those with the fewest copies first. */
     private List<Replica> sources(ContainerRow row, Verdict verdict) {
         return verdict.sources().stream()
-                .filter(replica -> nodes.copiesReplicas(replica.uuid())
-                        && isFree(replica.uuid())
-                        && !isAvoided(row.getId(), replica.uuid()))
+                .filter(replica -> isFree(replica.uuid()) && !isAvoided(row.getId(), replica.uuid()))
                 .sorted(Comparator.comparing((Replica replica) -> replica.health() != NodeHealth.HEALTHY)
                         .thenComparing(replica -> load.getOrDefault(replica.uuid(), 0)))
                 .toList();
@@ -296,7 +294,6 @@ final class Copies {
     private Set<String> unfit(ContainerRow row, List<Replica> replicas, Map<String, Copy> own) {
         Set<String> unfit = new HashSet<>(own.keySet());
         replicas.forEach(replica -> unfit.add(replica.uuid()));
-        nodes.uuids().stream().filter(uuid -> !nodes.copiesReplicas(uuid)).forEach(unfit::add);
         incomingBytes.forEach((uuid, bytes) -> {
             if (!nodes.hasRoom(uuid, bytes + row.getUsedBytes())) {
                 unfit.add(uuid);

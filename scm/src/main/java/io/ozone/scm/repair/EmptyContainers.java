@@ -91,9 +91,6 @@ final class EmptyContainers {
     /** Takes the next step for a container whose verdict is EMPTY. */
     void remove(ContainerRow row, Verdict verdict, List<Replica> replicas) {
         List<Replica> reachable = replicas.stream().filter(Replica::isReachable).toList();
-        if (!reachable.stream().allMatch(replica -> nodes.copiesReplicas(replica.uuid()))) {
-            return;
-        }
         if (row.getState() == ContainerState.CONTAINER_CLOSED) {
             removals.forget(row.getId());
             transition(row.getId(), ContainerEvent.DELETE, lastDeletion(verdict.sources()));

@@ -1,6 +1,5 @@
 package io.ozone.scm.repair;
 
-import io.ozone.common.erasure.Schemes;
 import io.ozone.scm.health.HealthCheck;
 import io.ozone.scm.health.Replica;
 import io.ozone.scm.node.Nodes;
@@ -92,7 +91,6 @@ public final class Moves {
                                 .map(Replica::datanode))
                 .toList();
         return !nodes.replicas(containerId).containsKey(target.getUuid())
-                && (target.getErasureCoding() || !Schemes.isStriped(replication))
                 && placement.of(replication).isSpread(after, replication.getFactor());
     }
 

@@ -1,6 +1,5 @@
 package io.ozone.scm.repair;
 
-import io.ozone.common.erasure.Schemes;
 import io.ozone.common.time.Clock;
 import io.ozone.scm.health.Digests;
 import io.ozone.scm.health.HealthCheck;
@@ -141,7 +140,7 @@ final class Reconciliations {
     private void merge(ContainerRow row, Verdict verdict, List<Replica> replicas) {
         boolean enough = verdict.health() == ContainerHealth.CONTAINER_OVER_REPLICATED;
         replicas.stream()
-                .filter(replica -> replica.merges() && !replica.isDamaged())
+                .filter(replica -> !replica.isDamaged())
                 .filter(replica ->
                         !enough || isWhole(verdict, replica) || replica.service() == OperationalState.DECOMMISSIONING)
                 .forEach(replica -> send(row, replica, replicas, true));
@@ -157,10 +156,8 @@ final class Reconciliations {
     List<Replica> replicas(ContainerRow row) {
         return health.replicas(row.getId()).stream()
                 .filter(replica -> replica.health() == NodeHealth.HEALTHY
-                        && nodes.copiesReplicas(replica.uuid())
                         && !replica.isWritable()
-                        && !replica.report().getDiskFailed()
-                        && (replica.merges() || !Schemes.isStriped(row.getReplication())))
+                        && !replica.report().getDiskFailed())
                 .toList();
     }
 

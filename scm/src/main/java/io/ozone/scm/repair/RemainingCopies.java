@@ -96,13 +96,13 @@ final class RemainingCopies {
 
     private boolean hasUnmergedBlocks() {
         return closed
-                && own.filter(replica -> replica.merges() && replica.hasBlocks() && !replica.isDamaged())
+                && own.filter(replica -> replica.hasBlocks() && !replica.isDamaged())
                         .filter(replica -> hasUnprovedBlocks() || awaitsMerge(replica, verdict))
                         .isPresent();
     }
 
     private boolean hasUnprovedBlocks() {
-        return own.filter(replica -> replica.merges() && replica.hasBlocks()).isPresent()
+        return own.filter(Replica::hasBlocks).isPresent()
                 && verdict.surplus().stream().anyMatch(surplus -> surplus.uuid().equals(leaver));
     }
 

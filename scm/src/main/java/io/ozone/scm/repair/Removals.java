@@ -91,7 +91,7 @@ final class Removals {
 
     /** Whether the datanode may still delete a replica on a command that this leader does not know. */
     boolean mayObeyEarlierLeader(String uuid) {
-        return nodes.copiesReplicas(uuid) && !nodes.obeys(term.getAsLong(), uuid);
+        return !nodes.obeys(term.getAsLong(), uuid);
     }
 
     /** Has useless replicas and copies beyond the needed number deleted. */
@@ -203,7 +203,7 @@ final class Removals {
     }
 
     private boolean isSure(Replica replica) {
-        return replica.merges() && nodes.healthy(replica.uuid()) && nodes.obeys(term.getAsLong(), replica.uuid());
+        return nodes.healthy(replica.uuid()) && nodes.obeys(term.getAsLong(), replica.uuid());
     }
 
     /** The replica without which the others are still spread over racks, on the fullest datanode. */
@@ -239,14 +239,10 @@ final class Removals {
 
     private void start(
             long containerId, Replica replica, List<Replica> survivors, DeleteReplicaCommand.Builder command) {
-        if (!survivors.isEmpty() && !replica.merges()) {
-            // Its datanode would delete it without asking the survivors.
-            return;
-        }
         String uuid = replica.uuid();
         Set<String> own = running.computeIfAbsent(containerId, id -> new HashSet<>());
         if (!own.contains(uuid)) {
-            if (load.getOrDefault(uuid, 0) >= perDatanode || !nodes.copiesReplicas(uuid)) {
+            if (load.getOrDefault(uuid, 0) >= perDatanode) {
                 return;
             }
             own.add(uuid);

@@ -25,7 +25,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,7 +53,7 @@ public final class DatanodeService extends ScmDatanodesGrpc.ScmDatanodesImplBase
     private final CommandQueues commands;
     private final Reports reports;
     private final LongSupplier term;
-    private final IntSupplier version;
+    private final Finalization versions;
 
     /**
      * @param interval between two heartbeats of a datanode
@@ -70,8 +69,8 @@ public final class DatanodeService extends ScmDatanodesGrpc.ScmDatanodesImplBase
             CommandQueues commands,
             Reports reports,
             LongSupplier term,
-            IntSupplier version) {
-        this.version = version;
+            Finalization versions) {
+        this.versions = versions;
         this.clusterId = clusterId;
         this.scmId = scmId;
         this.interval = interval;
@@ -106,16 +105,10 @@ public final class DatanodeService extends ScmDatanodesGrpc.ScmDatanodesImplBase
                                 + " give it empty directories",
                         uuid, request.getDatanode().getHost(), request.getClusterId(), clusterId);
             }
-            if (!ClusterVersion.supports(request.getVersions(), version.getAsInt())) {
-                throw ErrorCode.CONFIGURATION.failure(
-                        "Datanode %s at %s supports cluster version %s, but version %d is active: start it with SCM's release",
-                        uuid,
-                        request.getDatanode().getHost(),
-                        ClusterVersion.range(request.getVersions()),
-                        version.getAsInt());
-            }
+            requireSupported(request);
             Changes changes = admit(uuid, request);
             racks.registered();
+            versions.requireOldest();
             LOG.info(
                     "Datanode {} at {}:{} has registered with {} containers and {} pipelines",
                     uuid,
@@ -129,6 +122,21 @@ public final class DatanodeService extends ScmDatanodesGrpc.ScmDatanodesImplBase
                     .setHeartbeatMillis(interval.toMillis())
                     .build();
         });
+    }
+
+    private void requireSupported(RegisterRequest request) {
+        int active = versions.version();
+        if (ClusterVersion.supports(request.getVersions(), active)) {
+            return;
+        }
+        String name = "datanode %s at %s"
+                .formatted(
+                        request.getDatanode().getUuid(), request.getDatanode().getHost());
+        throw active < ClusterVersion.OLDEST
+                ? ClusterVersion.tooOld(name + " runs an earlier release")
+                : ErrorCode.CONFIGURATION.failure(
+                        "The %s supports cluster version %s, but version %d is active: start it with SCM's release",
+                        name, ClusterVersion.range(request.getVersions()), active);
     }
 
     private Changes admit(String uuid, RegisterRequest request) {
@@ -192,8 +200,7 @@ public final class DatanodeService extends ScmDatanodesGrpc.ScmDatanodesImplBase
                         ? nodes.heartbeat(heartbeat).orElse(null)
                         : null;
             }
-            // A datanode that was dead during a finalization may be too old, which its registration then shows.
-            if (changes == null || (heartbeat.getActiveVersion() == 0 && version.getAsInt() > ClusterVersion.OLDEST)) {
+            if (changes == null) {
                 Rpc.reply(
                         observer,
                         HeartbeatReply.newBuilder().setRegisterAgain(true).build());
@@ -203,7 +210,7 @@ public final class DatanodeService extends ScmDatanodesGrpc.ScmDatanodesImplBase
             HeldHeartbeat held = new HeldHeartbeat(observer, processes, heartbeat.getProcess());
             var unused = cancelled.thenRun(() -> commands.release(uuid, held));
             commands.await(uuid, held);
-            if (processes.isProbing()) {
+            if (processes.isProbing() || heartbeat.getActiveVersion() < versions.version()) {
                 answerHeldHeartbeat(uuid);
             }
         } catch (RuntimeException e) {
@@ -237,7 +244,7 @@ public final class DatanodeService extends ScmDatanodesGrpc.ScmDatanodesImplBase
                         HeartbeatReply.newBuilder()
                                 .setRegisterAgain(!holder || processes.isProbing())
                                 .setTerm(term.getAsLong())
-                                .setActiveVersion(version.getAsInt())
+                                .setActiveVersion(versions.version())
                                 .addAllCommands(holder ? commands : List.of())
                                 .build());
             } catch (RuntimeException e) {

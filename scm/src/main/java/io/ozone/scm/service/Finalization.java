@@ -2,9 +2,12 @@ package io.ozone.scm.service;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.settings.Units;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.scm.node.Nodes;
 import io.ozone.scm.state.BlockSpace;
+import io.ozone.wire.Datanode;
+import io.ozone.wire.PipelineState;
 import io.ozone.wire.scm.ClusterVersionReply;
 import io.ozone.wire.scm.DatanodeInfo;
 import io.ozone.wire.scm.NodeHealth;
@@ -21,16 +24,18 @@ import org.slf4j.LoggerFactory;
 public final class Finalization {
     private static final Logger LOG = LoggerFactory.getLogger(Finalization.class);
 
+    private final LeaderGate gate;
     private final BlockSpace space;
     private final Nodes nodes;
     private final int initialVersion;
     private volatile IntFunction<Optional<String>> memberWithout = version -> Optional.empty();
 
     /** @param initialVersion of a new cluster */
-    public Finalization(BlockSpace space, Nodes nodes, int initialVersion) {
+    public Finalization(LeaderGate gate, BlockSpace space, Nodes nodes, int initialVersion) {
+        this.gate = gate;
         this.space = space;
         this.nodes = nodes;
-        this.initialVersion = initialVersion;
+        this.initialVersion = Math.max(initialVersion, ClusterVersion.OLDEST);
     }
 
     /** @param finder names an SCM that keeps the group from a version */
@@ -40,8 +45,7 @@ public final class Finalization {
 
     /** Called when this SCM begins to lead. A cluster that has never had a datanode has nothing to roll back. */
     public void beginNewCluster() {
-        if (space.version() < initialVersion
-                && space.datanodes().isEmpty()
+        if (space.datanodes().isEmpty()
                 && space.pipelines().isEmpty()
                 && space.containers().size() == 0) {
             try {
@@ -52,23 +56,57 @@ public final class Finalization {
         }
     }
 
+    /**
+     * Called after each registration. The last datanode of a cluster that was stopped at a version below {@link
+     * ClusterVersion#OLDEST} completes its upgrade.
+     *
+     * @throws OzoneException NOT_READY until then
+     */
+    void requireOldest() {
+        if (version() < ClusterVersion.OLDEST) {
+            Optional<String> obstacle =
+                    gate.isOpen() ? tryToActivate(ClusterVersion.OLDEST) : Optional.of("this SCM waits for its leader");
+            if (obstacle.isPresent()) {
+                throw ClusterVersion.tooOld(obstacle.get());
+            }
+        }
+    }
+
     /** @throws OzoneException INVALID_STATE when an SCM, or a datanode that is not dead, may lack the version */
     public void activate(int version) {
-        if (space.version() >= version) {
-            return;
-        }
-        Optional<String> obstacle = memberWithout
-                .apply(version)
-                .map(reason -> "SCM " + reason)
-                .or(() -> live().filter(info -> !ClusterVersion.supports(info.getVersions(), version))
-                        .findFirst()
-                        .map(info -> "datanode %s has not registered with a release that supports it"
-                                .formatted(nodes.name(info.getDatanode().getUuid()))));
+        Optional<String> obstacle = version() < version ? tryToActivate(version) : Optional.empty();
         if (obstacle.isPresent()) {
             throw ErrorCode.INVALID_STATE.failure("Cluster version %d can't be activated: %s", version, obstacle.get());
         }
-        space.setVersion(version);
-        LOG.info("Cluster version {} is active", version);
+    }
+
+    /** Returns the obstacle, if there is one. */
+    private Optional<String> tryToActivate(int version) {
+        Stream<Datanode> older = live().filter(info -> !ClusterVersion.supports(info.getVersions(), version))
+                .map(DatanodeInfo::getDatanode);
+        Optional<String> obstacle = Stream.concat(older, unrecordedMembers())
+                .findFirst()
+                .map(datanode -> "datanode %s has not registered with a release that supports it"
+                        .formatted(Units.format(datanode.getHost(), datanode.getDataPort())))
+                .or(() -> memberWithout.apply(version).map(reason -> "SCM " + reason));
+        if (obstacle.isEmpty()) {
+            space.setVersion(version);
+            LOG.info("Cluster version {} is active", version);
+        }
+        return obstacle;
+    }
+
+    /** Release 0.1 recorded datanodes only in their pipelines. */
+    private Stream<Datanode> unrecordedMembers() {
+        return space.pipelines().stream()
+                .filter(pipeline -> pipeline.getState() != PipelineState.PIPELINE_CLOSED)
+                .flatMap(pipeline -> pipeline.getMembersList().stream())
+                .filter(member -> nodes.datanode(member.getUuid()).isEmpty()
+                        && !space.datanodes().containsKey(member.getUuid()));
+    }
+
+    int version() {
+        return space.version();
     }
 
     ClusterVersionReply describe() {

@@ -180,14 +180,12 @@ public final class BlockSpace {
      * Removes the rows of deletions that all datanodes have confirmed.
      *
      * @param containers that the deletions concern
-     * @param recorded whether the replicas' reports show which deletions they have applied
      */
-    public void removeDeletions(Collection<Long> transactions, Set<Long> containers, boolean recorded) {
+    public void removeDeletions(Collection<Long> transactions, Set<Long> containers) {
         propose(
                 ScmCommand.newBuilder()
-                        .setRemoveDeletedBlocks(RemoveDeletedBlocksCommand.newBuilder()
-                                .addAllTransactionIds(transactions)
-                                .setNotRecorded(!recorded)),
+                        .setRemoveDeletedBlocks(
+                                RemoveDeletedBlocksCommand.newBuilder().addAllTransactionIds(transactions)),
                 () -> containers.forEach(this::refreshContainer));
     }
 

@@ -46,7 +46,7 @@ class LocalAdministratorIT {
             assertThat(LocalAdministrator.isRevoked(cluster, "ozone")).isTrue();
 
             client.setS3Secret("next", "private", "");
-            new LocalAdministrator(cluster, "next").appoint(() -> false);
+            new LocalAdministrator(cluster, "next").appoint();
             assertThat(rights(client, "ozone").isAdministrator()).isFalse();
             assertThat(LocalAdministrator.isRevoked(cluster, "ozone"))
                     .as("after a start with another key")
@@ -100,7 +100,7 @@ class LocalAdministratorIT {
 
     private static boolean administersAfterStart(EmbeddedCluster cluster, OzoneClient client, String secret) {
         client.setS3Secret("ozone", secret, "");
-        new LocalAdministrator(cluster, "ozone").appoint(() -> false);
+        new LocalAdministrator(cluster, "ozone").appoint();
         return rights(client, "ozone").isAdministrator();
     }
 

@@ -1,6 +1,5 @@
 package io.ozone.s3.operation.sts;
 
-import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.access.ActionContext;
 import io.ozone.s3.auth.AssumedRole;
@@ -96,13 +95,6 @@ public final class AssumeRole implements Operation {
 
     /** Deleting a role must not give its sessions the wider permissions of the user who requests them. */
     private boolean isOrWasRole(Identity caller, String name) {
-        try {
-            return new Iam(caller.store().identities(), clock).run(rows -> Roles.isOrWas(rows, name));
-        } catch (OzoneException e) {
-            if (Iam.isUnavailable(e)) {
-                return false;
-            }
-            throw e;
-        }
+        return new Iam(caller.store().identities(), clock).run(rows -> Roles.isOrWas(rows, name));
     }
 }

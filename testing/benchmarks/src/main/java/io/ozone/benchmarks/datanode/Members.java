@@ -8,6 +8,7 @@ import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.FreePort;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.heartbeat.PendingReports;
 import io.ozone.datanode.pipeline.PipelineLogs;
@@ -85,6 +86,7 @@ final class Members implements AutoCloseable {
                 SpaceGuard.of(settings),
                 Clock.SYSTEM,
                 RandomGenerator.getDefault());
+        volumes.raiseVersion(ClusterVersion.LATEST);
         Containers containers = Containers.load(volumes, Clock.SYSTEM);
         Pipelines pipelines = Pipelines.start(
                 settings,

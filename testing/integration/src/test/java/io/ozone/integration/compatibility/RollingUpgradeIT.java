@@ -23,12 +23,10 @@ final class RollingUpgradeIT {
         }
     }
 
-    /** Only this one has something to finalize. */
     @Test
-    void anUpgradeFromALowerClusterVersionFailsNoRequest() throws Exception {
+    void aClusterOfVersionTwoRefusesARollingUpgradeAndTakesOneWithStoppedDaemons() throws Exception {
         try (UpgradeProof proof = new UpgradeProof(Release.V0_2)) {
-            // As the changelog says, no datanode stops under an SCM of 0.2, which would let it keep deleted blocks.
-            proof.run(List.of(OM, DATANODE, SCM, GATEWAY), List.of(GATEWAY, OM, SCM, DATANODE));
+            proof.runStopped();
         }
     }
 }

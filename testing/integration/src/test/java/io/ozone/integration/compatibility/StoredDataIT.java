@@ -360,7 +360,7 @@ final class StoredDataIT {
         return lines.substring(0, length).getBytes(StandardCharsets.US_ASCII);
     }
 
-    private static void unpack(String archive, Path directory) throws IOException {
+    static void unpack(String archive, Path directory) throws IOException {
         try (ZipInputStream in = new ZipInputStream(StoredDataIT.class.getResourceAsStream(archive))) {
             for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
                 Path file = directory.resolve(entry.getName());

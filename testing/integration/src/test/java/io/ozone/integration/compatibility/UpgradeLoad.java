@@ -108,6 +108,16 @@ final class UpgradeLoad implements AutoCloseable {
         }
     }
 
+    /** Runs the action while no client has a call under way. */
+    void whileIdle(Runnable action) {
+        Runnable paused = action;
+        for (Bucket bucket : buckets) {
+            Runnable inner = paused;
+            paused = () -> bucket.churn.whileIdle(inner);
+        }
+        paused.run();
+    }
+
     /**
      * Waits until each client has made some more changes, and then writes keys that stay.
      *

@@ -2,6 +2,7 @@ package io.ozone.integration.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Lists;
 import io.ozone.client.OzoneClient;
 import io.ozone.client.VolumeOptions;
 import io.ozone.common.version.ClusterVersion;
@@ -19,8 +20,6 @@ import io.ozone.wire.ContainerState;
 import io.ozone.wire.scm.ContainerInfo;
 import io.ozone.wire.scm.OperationalState;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,8 +76,7 @@ final class UpgradeProof implements AutoCloseable {
         log.note("the cluster of %s is up", earlier);
     }
 
-    /** Takes the orders in which the roles are rolled back, and then upgraded again. */
-    void run(List<Role> rollback, List<Role> secondUpgrade) throws ClassNotFoundException {
+    private void startLoad() throws ClassNotFoundException {
         try (OzoneClient client = cluster.client()) {
             client.createVolume(UpgradeLoad.VOLUME, VolumeOptions.DEFAULT);
             client.setS3Secret(S3Load.ACCESS_KEY, S3Load.SECRET_KEY, S3Load.ACCESS_KEY);
@@ -90,6 +88,11 @@ final class UpgradeProof implements AutoCloseable {
             awaitServed();
         }
         closeContainers();
+    }
+
+    /** Takes the orders in which the roles are rolled back, and then upgraded again. */
+    void run(List<Role> rollback, List<Role> secondUpgrade) throws ClassNotFoundException {
+        startLoad();
         FORWARD.forEach(role -> install(role, null));
         assertThat(Invocation.output(cluster.settings(), "admin upgrade status"))
                 .contains("active=" + release.clusterVersion())
@@ -103,6 +106,40 @@ final class UpgradeProof implements AutoCloseable {
                 .ignoreExceptions()
                 .untilAsserted(() -> Invocation.output(cluster.settings(), "admin upgrade finalize"));
         log.note("the upgrade is finalized");
+        check();
+    }
+
+    /** For a release from which there is no rolling upgrade. The clients pause while the daemons are stopped. */
+    void runStopped() throws ClassNotFoundException {
+        startLoad();
+        for (Role role : List.of(Role.SCM, Role.OM)) {
+            Daemon member = cluster.all(role).get(0);
+            member.stop();
+            member.install(null);
+            assertThat(member.refusal()).contains("runs an earlier release", "stop all daemons");
+            member.install(earlier);
+            member.start();
+            member.awaitUp();
+            groups.awaitWhole(role);
+            awaitServed();
+        }
+        load.whileIdle(() -> {
+            Lists.reverse(FORWARD).forEach(role -> cluster.all(role).forEach(Daemon::stop));
+            cluster.all().forEach(daemon -> daemon.install(null));
+            cluster.all().forEach(Daemon::start);
+            cluster.all().forEach(Daemon::awaitUp);
+            Awaitility.await("the new version is active")
+                    .atMost(LONGEST_WAIT)
+                    .untilAsserted(() -> assertThat(Invocation.output(cluster.settings(), "admin upgrade status"))
+                            .contains("FINALIZED"));
+            space.awaitReports(cluster.all(Role.DATANODE));
+        });
+        log.note("all daemons are upgraded");
+        awaitServed();
+        check();
+    }
+
+    private void check() {
         closeContainers();
         load.endWithoutFailures();
 
@@ -186,10 +223,6 @@ final class UpgradeProof implements AutoCloseable {
         }
         daemon.requireRunning();
         daemon.stop();
-
-        if (role == Role.DATANODE && distribution != null && release.equals(Release.V0_2)) {
-            forgetInventory(daemon);
-        }
         daemon.install(distribution);
         daemon.start();
         daemon.awaitUp();
@@ -200,16 +233,6 @@ final class UpgradeProof implements AutoCloseable {
         }
         awaitServed();
         log.note("%s is %s: %s", daemon.host(), distribution == null ? "upgraded" : "rolled back", load.figures());
-    }
-
-    /** The changelog's step for the rollback of a datanode to 0.2. */
-    private static void forgetInventory(Daemon datanode) {
-        try (DirectoryStream<Path> found =
-                Files.newDirectoryStream(datanode.host().data().resolve("metadata"), "datanode-*")) {
-            assertThat(found.iterator()).toIterable().singleElement().satisfies(Daemon::delete);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private void awaitServed() {

@@ -241,28 +241,6 @@ final class CurrentOmIT {
         assertThat(volumes(member(2))).containsExactly("before", "recovered");
     }
 
-    /** A member that is rolled back would skip epochs, and SCM would refuse it when it leads after its next upgrade. */
-    @Test
-    void epochsBeginWhenTheUpgradeIsFinalizedAndThenRefuseOlderCopies() throws IOException {
-        scm.close();
-        Settings old = site.with(
-                        "ozone.metadata.dirs", directory.resolve("scm.old").toString())
-                .with("ozone.scm.initial.cluster.version", "2");
-        ScmServer.init(old);
-        scm = ScmServer.start(old);
-        OmServer live = start(single("live", 1));
-        create(single("live", 1), "before");
-        assertThat(live.node().epoch().getNumber()).isZero();
-        kill(live);
-        copy(directory.resolve("live"), directory.resolve("copy"));
-
-        scm.finalizeUpgrade();
-        awaitReported(start(single("live", 1)));
-
-        OmServer copy = start(single("copy", 2));
-        await().atMost(TIMEOUT).until(() -> isReadOnly(copy));
-    }
-
     /** Returns a term in which that member has led. */
     private long makeLeader(String id) {
         OmServer leader =

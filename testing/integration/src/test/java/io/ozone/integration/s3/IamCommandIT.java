@@ -283,11 +283,11 @@ class IamCommandIT {
     @Test
     void aRestartDoesNotReturnThePolicyOfTheFirstAdministrator() {
         client.setS3Secret("first", "first-secret", "");
-        assertThat(FirstAdministrator.appoint(client, "first")).isTrue();
+        FirstAdministrator.appoint(client, "first");
         assertThat(iam("user info first")).containsPattern("administrator +: true\\s+defaultRights +: true");
 
         iam("policy detach AdministratorAccess --user first");
-        assertThat(FirstAdministrator.appoint(client, "first")).isTrue();
+        FirstAdministrator.appoint(client, "first");
         assertThat(iam("user info first")).containsPattern("administrator +: false");
 
         String other = key("key create first").accessKeyId();
