@@ -135,6 +135,7 @@
       <dependency><groupId>io.ozone</groupId><artifactId>ozone-scm</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.ozone</groupId><artifactId>ozone-om</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.ozone</groupId><artifactId>ozone-om</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.ozone</groupId><artifactId>ozone-scm</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.ozone</groupId><artifactId>ozone-recon</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.ozone</groupId><artifactId>ozone-backup</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.ozone</groupId><artifactId>ozone-datanode</artifactId><version>${project.version}</version></dependency>

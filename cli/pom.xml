@@ -14,6 +14,7 @@
   <dependencies>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-client</artifactId></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-kv</artifactId></dependency>
+    <dependency><groupId>io.ozone</groupId><artifactId>ozone-s3gateway</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>me.tongfei</groupId><artifactId>progressbar</artifactId></dependency>

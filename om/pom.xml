@@ -30,8 +30,8 @@
           <execution>
             <id>random-commands</id>
             <goals><goal>test-jar</goal></goals>
-            <!-- For Recon's simulation. It is empty when the modules are built without tests. -->
-            <configuration><includes><include>io/ozone/om/*.class</include></includes><skip>false</skip></configuration>
+            <!-- For Recon's simulation and the tests of clusters. It is empty when the modules are built without tests. -->
+            <configuration><includes><include>io/ozone/om/*.class</include><include>io/ozone/om/check/*</include></includes><skip>false</skip></configuration>
           </execution>
         </executions>
       </plugin>

@@ -19,4 +19,21 @@
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-simulation</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-common</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>invariants</id>
+            <goals><goal>test-jar</goal></goals>
+            <!-- For the tests of clusters. It is empty when the modules are built without tests. -->
+            <configuration><includes><include>io/ozone/scm/state/Invariants*</include></includes><skip>false</skip></configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -15,6 +15,8 @@
   <dependencies>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-harness</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-common</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.ozone</groupId><artifactId>ozone-om</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.ozone</groupId><artifactId>ozone-scm</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-s3gateway</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <!-- ArchitectureTest sees only the modules on its class path. -->
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-filesystem</artifactId><scope>test</scope></dependency>

@@ -1,5 +1,6 @@
 package io.ozone.cluster;
 
+import io.ozone.cli.ShellWords;
 import io.ozone.client.OzoneClient;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -41,7 +42,9 @@ final class FirstSteps {
         List<String> commands = new ArrayList<>();
         commands.add("export AWS_ACCESS_KEY_ID=%s AWS_SECRET_ACCESS_KEY=%s AWS_DEFAULT_REGION=%s"
                 .formatted(
-                        Launcher.quote(s3.accessKey()), Launcher.quote(s3.secretKey()), Launcher.quote(s3.region())));
+                        ShellWords.quote(s3.accessKey()),
+                        ShellWords.quote(s3.secretKey()),
+                        ShellWords.quote(s3.region())));
         String aws = "aws --endpoint-url " + s3.endpoint() + " s3 ";
         if (!exists(() -> client.bucketInfo(S3_VOLUME, "demo"))) {
             commands.add(aws + "mb s3://demo");

@@ -1,12 +1,13 @@
 package io.ozone.cluster;
 
+import static io.ozone.cli.ShellWords.quote;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -17,7 +18,6 @@ import java.util.stream.Stream;
  */
 public record Launcher(List<String> before, String command) {
     private static final String NAME = "ozone";
-    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_@%+=:,./][A-Za-z0-9_@%+=:,./~-]*");
 
     static Launcher find() {
         String home = System.getProperty("ozone.home");
@@ -49,7 +49,7 @@ public record Launcher(List<String> before, String command) {
             return new Launcher(List.of(), NAME);
         }
         String word = word(sources, workingDirectory);
-        return PLAIN.matcher(word).matches()
+        return !word.startsWith("'")
                 ? new Launcher(List.of(), word)
                 : new Launcher(
                         List.of("export PATH=" + quote(sources.getParent().toString()) + ":\"$PATH\""), NAME);
@@ -63,11 +63,6 @@ public record Launcher(List<String> before, String command) {
         String relative = workingDirectory.relativize(path).toString();
         // Without a slash the shell would look for a command on the path, and one that begins with "-" is an option.
         return quote(relative.contains("/") && !relative.startsWith("-") ? relative : "./" + relative);
-    }
-
-    /** Quotes a text that the shell would split or expand. */
-    public static String quote(String text) {
-        return PLAIN.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 
     private static Path real(Path path) {

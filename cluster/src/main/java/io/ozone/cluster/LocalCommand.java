@@ -30,7 +30,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
@@ -224,19 +226,26 @@ final class LocalCommand implements Callable<Integer> {
     private void run(Path directory, long started) throws IOException {
         EmbeddedCluster cluster = build(directory).start();
         running.set(cluster);
+        finalizeUpgrade(cluster, Units.parseDuration(startupTimeout));
         cluster.awaitWritable(Units.parseDuration(startupTimeout));
-        finalizeUpgrade(cluster);
         Path conf = writeClientSettings(cluster);
         greet(cluster, conf, Duration.ofNanos(System.nanoTime() - started));
         DaemonLog.errorsToConsole();
     }
 
-    /** All daemons run the same release here. A datanode of an earlier, larger start can delay this until the next. */
-    private static void finalizeUpgrade(EmbeddedCluster cluster) {
-        try {
-            cluster.scm().finalizeUpgrade();
-        } catch (OzoneException e) {
-            LoggerFactory.getLogger(LocalCommand.class).warn("The upgrade is not finalized yet: {}", e.getMessage());
+    /** All daemons run this release, so nothing waits for the datanodes of an earlier, larger start. */
+    private static void finalizeUpgrade(EmbeddedCluster cluster, Duration timeout) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (true) {
+            try {
+                cluster.scm().finalizeUpgrade();
+                return;
+            } catch (OzoneException e) {
+                if (e.code().retry() == ErrorCode.Retry.NEVER || System.nanoTime() - deadline > 0) {
+                    throw e;
+                }
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package io.ozone.cluster;
 
+import io.ozone.cli.ShellWords;
 import io.ozone.cluster.node.Addresses;
 import io.ozone.cluster.node.FirstAdministrator;
 import io.ozone.cluster.node.Node;
@@ -129,7 +130,7 @@ final class RunNode extends DaemonCommand {
 
     private void greet(Addresses addresses, Node.Options options, List<GroupMembers> groups) {
         String ozone = Launcher.find().command() + " --config "
-                + Launcher.quote(addresses.configuration().toString());
+                + ShellWords.quote(addresses.configuration().toString());
         report("  Daemons     "
                 + (options.peers().has(addresses.host())
                         ? "SCM, OM, datanode, S3 gateway"

@@ -2,6 +2,7 @@ package io.ozone.cluster;
 
 import static io.ozone.cluster.node.NodeDirectories.DISK_ID;
 
+import io.ozone.cli.ShellWords;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
 import io.ozone.datanode.volume.MountPoints;
@@ -60,7 +61,7 @@ record UsedDirectories(Path records, Function<Path, Optional<String>> mountOf) {
         directories.stream().filter(this::isMissing).forEach(this::createIfWiped);
         List<String> missing = directories.stream()
                 .filter(this::isMissing)
-                .map(directory -> Launcher.quote(directory.toString()))
+                .map(directory -> ShellWords.quote(directory.toString()))
                 .toList();
         if (!missing.isEmpty()) {
             throw ErrorCode.CONFIGURATION.failure(

@@ -2,6 +2,7 @@ package io.ozone.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ozone.cli.ShellWords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,10 +55,10 @@ class LauncherTest {
 
     @Test
     void whatAShellWouldChangeIsQuoted() {
-        assertThat(Launcher.quote("/data/ozone-1")).isEqualTo("/data/ozone-1");
-        assertThat(Launcher.quote("it's $HOME")).isEqualTo("'it'\\''s $HOME'");
-        assertThat(Launcher.quote("~/x")).isEqualTo("'~/x'");
-        assertThat(Launcher.quote("")).isEqualTo("''");
+        assertThat(ShellWords.quote("/data/ozone-1")).isEqualTo("/data/ozone-1");
+        assertThat(ShellWords.quote("it's $HOME")).isEqualTo("'it'\\''s $HOME'");
+        assertThat(ShellWords.quote("~/x")).isEqualTo("'~/x'");
+        assertThat(ShellWords.quote("")).isEqualTo("''");
         assertThat(Launcher.word(Path.of("/a/-b/c"), Path.of("/a"))).isEqualTo("./-b/c");
     }
 

@@ -10,41 +10,21 @@ import io.ozone.common.settings.Setting;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
 import io.ozone.common.tls.Role;
-import io.ozone.datanode.background.DuplicateCleanup;
-import io.ozone.datanode.background.Reclaimer;
-import io.ozone.datanode.background.Snapshots;
-import io.ozone.datanode.container.Containers;
-import io.ozone.datanode.copy.ContainerCopies;
-import io.ozone.datanode.copy.DiskBalancer;
 import io.ozone.datanode.copy.ExportService;
 import io.ozone.datanode.heartbeat.ClusterDiscovery;
-import io.ozone.datanode.heartbeat.Commands;
-import io.ozone.datanode.heartbeat.Heartbeats;
-import io.ozone.datanode.heartbeat.NodeState;
-import io.ozone.datanode.heartbeat.PendingReports;
-import io.ozone.datanode.pipeline.Detachment;
-import io.ozone.datanode.pipeline.PipelineLogs;
 import io.ozone.datanode.pipeline.Pipelines;
-import io.ozone.datanode.reconcile.Reconciler;
-import io.ozone.datanode.reconcile.ReplicaRemover;
-import io.ozone.datanode.scan.DiskCheck;
-import io.ozone.datanode.scan.DiskWatch;
-import io.ozone.datanode.scan.Scrubber;
 import io.ozone.datanode.service.BlockTokenCheck;
 import io.ozone.datanode.service.DataService;
 import io.ozone.datanode.volume.ClientDelay;
-import io.ozone.datanode.volume.DiskPace;
 import io.ozone.datanode.volume.DiskPaces;
 import io.ozone.datanode.volume.Inventory;
 import io.ozone.datanode.volume.KnownDisks;
 import io.ozone.datanode.volume.MountPoints;
 import io.ozone.datanode.volume.SpaceGuard;
-import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.Volumes;
 import io.ozone.kv.rocks.StoreOptions;
 import io.ozone.server.DaemonThreads;
 import io.ozone.server.Metrics;
-import io.ozone.server.PeriodicTasks;
 import io.ozone.server.ServerSettings;
 import io.ozone.server.audit.AuditLog;
 import io.ozone.server.audit.AuditedCalls;
@@ -57,12 +37,12 @@ import io.ozone.wire.scm.VolumeReport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,12 +52,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class DatanodeServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DatanodeServer.class);
-    private static final Duration SNAPSHOT_CHECK = Duration.ofSeconds(2);
-
-    /** One for each task, beside those of the disks: a task that waits for a broken disk holds up no other. */
-    private static final int TASK_THREADS = 5;
-
-    private static final long MEGABYTE = 1 << 20;
     private static final String MOUNTS = "volume-mounts";
 
     private final Settings settings;
@@ -96,20 +70,12 @@ public final class DatanodeServer implements AutoCloseable {
     private final ExportService exports;
     private final Listeners listeners;
     private final HttpConsole console;
-    private final PendingReports pendingReports;
     private Thread clusterDiscovery;
     private DatanodeIdentity identity;
 
-    // Guarded by this; null until the cluster id is known.
-    private Volumes volumes;
-    private volatile Containers containers;
-    private Pipelines pipelines;
-    private ContainerCopies copies;
-    private Scrubber scrubber;
-    private Reconciler reconciler;
-    private Commands commands;
-    private Heartbeats heartbeats;
-    private PeriodicTasks background;
+    /** Null until the cluster id is known. It is set and closed under this object's lock. */
+    private volatile @Nullable Storage storage;
+
     private boolean closed;
 
     private DatanodeServer(Settings settings) {
@@ -120,7 +86,6 @@ public final class DatanodeServer implements AutoCloseable {
                 new AuditLog(AuditLog.DATANODE, settings.get(DatanodeSettings.QUIET_AUDITS), metrics),
                 Set.of("FIND_LANE"));
         roots = DataDirectories.volumes(settings);
-        pendingReports = new PendingReports(scmAddresses.size());
         dataService = new DataService(pendingBytes(settings), clientDelay);
         identity = DatanodeIdentity.readOrCreate(DataDirectories.identity(settings));
         String host = OwnHost.of(settings);
@@ -193,162 +158,37 @@ public final class DatanodeServer implements AutoCloseable {
     }
 
     private synchronized void openVolumes(String clusterId) {
-        if (closed || heartbeats != null) {
+        if (closed || storage != null) {
             return;
         }
+        Path directory = DataDirectories.identity(settings);
+        identity = identity.withCluster(clusterId, directory);
+        Path disks = DataDirectories.inventory(settings, self.getUuid()).resolve("disks");
+        Volumes volumes = Volumes.open(
+                roots,
+                new KnownDisks(Inventory.read(disks), MountPoints.read(directory.resolve(MOUNTS))),
+                clusterId,
+                self.getUuid(),
+                SpaceGuard.of(settings),
+                StoreOptions.defaults()
+                        .withBlockCacheBytes(settings.get(DatanodeSettings.STORE_CACHE))
+                        .withMaxOpenFiles(settings.get(DatanodeSettings.STORE_OPEN_FILES))
+                        .withDisks(roots.size()),
+                clock,
+                RandomGenerator.getDefault());
         try {
-            Path directory = DataDirectories.identity(settings);
-            identity = identity.withCluster(clusterId, directory);
-            Path inventory = DataDirectories.inventory(settings, self.getUuid());
-            volumes = Volumes.open(
-                    roots,
-                    new KnownDisks(
-                            Inventory.read(inventory.resolve("disks")), MountPoints.read(directory.resolve(MOUNTS))),
-                    clusterId,
-                    self.getUuid(),
-                    SpaceGuard.of(settings),
-                    StoreOptions.defaults()
-                            .withBlockCacheBytes(settings.get(DatanodeSettings.STORE_CACHE))
-                            .withMaxOpenFiles(settings.get(DatanodeSettings.STORE_OPEN_FILES))
-                            .withDisks(roots.size()),
-                    clock,
-                    RandomGenerator.getDefault());
             identity.write(directory);
-            containers = Containers.of(volumes, clock);
-            containers.onChange(pendingReports::containerChanged);
-            dataService.serveReads(containers);
-            PipelineLogs logs =
-                    new PipelineLogs(DataDirectories.raft(settings), Inventory.read(inventory.resolve("pipelines")));
-            containers.load(logs::lacks);
-            containers.purge();
-            pipelines = Pipelines.start(
-                    settings, self, logs, volumes, containers, pendingReports, clock, lanes, security.credentials());
-            listeners.serveOnLane(new Listeners.Served(pipelines.appendService(), List.of()));
-            copies = new ContainerCopies(
-                    containers,
-                    lanes,
-                    DiskPaces.forCopies(settings, clientDelay, clock),
-                    DataDirectories.copyStreams(settings),
-                    settings.get(DatanodeSettings.REPLICATION_QUEUE),
-                    pendingReports::copyFailed);
-            Detachment detachment = new Detachment(pipelines);
-            reconciler = new Reconciler(
-                    containers,
-                    volumes.working(),
-                    lanes,
-                    detachment,
-                    settings.get(DatanodeSettings.SCRUB_SUSPECT_BANDWIDTH),
-                    DiskPaces.forCopies(settings, clientDelay, clock),
-                    clientDelay,
-                    clock);
-            commands = new Commands(
-                    containers,
-                    pipelines,
-                    new ReplicaRemover(containers, lanes, detachment),
-                    copies,
-                    reconciler,
-                    pendingReports);
-            scrubber = scrubber();
-            dataService.serve(containers, pipelines, scrubber::suspect);
-            exports.serve(containers);
-            background = background(detachment);
-            long full = (long)
-                    (settings.get(DatanodeSettings.CONTAINER_SIZE) * settings.get(DatanodeSettings.CLOSE_THRESHOLD));
-            heartbeats = Heartbeats.start(
-                    settings,
-                    scmAddresses,
-                    channels,
-                    new NodeState(self, clusterId, volumes, containers, pipelines, copies, full),
-                    pendingReports,
-                    commands,
-                    clock);
-            LOG.info("Datanode {} serves {} for cluster {}", self.getUuid(), address(), clusterId);
         } catch (RuntimeException e) {
-            closeComponents(true);
+            volumes.abandon();
             throw e;
         }
-    }
-
-    private Scrubber scrubber() {
-        Scrubber.Schedule schedule = new Scrubber.Schedule(
-                settings.get(DatanodeSettings.SCRUB_DATA_INTERVAL),
-                settings.get(DatanodeSettings.SCRUB_FILE_INTERVAL),
-                settings.get(DatanodeSettings.SCRUB_GAP),
-                settings.get(DatanodeSettings.SCRUB_BANDWIDTH),
-                settings.get(DatanodeSettings.SCRUB_SUSPECT_BANDWIDTH),
-                !settings.isSet(DatanodeSettings.SCRUB_BANDWIDTH)
-                        && !settings.isSet(DatanodeSettings.SCRUB_SUSPECT_BANDWIDTH));
-        boolean enabled = settings.get(DatanodeSettings.SCRUB_ENABLED);
-        Scrubber started =
-                Scrubber.start(containers, enabled ? volumes.working() : List.of(), schedule, clientDelay, clock);
-        metrics.gauge(
-                "ozone_datanode_scrubbed_bytes",
-                "Shows the bytes that scans for damage have read since the datanode started.",
-                started::scannedBytes);
-        metrics.gauge(
-                "ozone_datanode_damage_found",
-                "Shows the number of damaged replicas that scans have found since the datanode started.",
-                started::damaged);
-        return started;
-    }
-
-    private PeriodicTasks background(Detachment detachment) {
-        PeriodicTasks tasks = new PeriodicTasks("datanode", TASK_THREADS + roots.size(), clock, metrics);
-        security.schedule(tasks, metrics);
-        Snapshots snapshots = new Snapshots(
-                pipelines,
-                settings.get(DatanodeSettings.SNAPSHOT_BYTES),
-                settings.get(DatanodeSettings.SNAPSHOT_INTERVAL),
-                clock);
-        Duration check = settings.get(DatanodeSettings.SNAPSHOT_INTERVAL);
-        tasks.add("snapshots", check.compareTo(SNAPSHOT_CHECK) < 0 ? check : SNAPSHOT_CHECK, snapshots::run);
-        tasks.add("progress", settings.get(DatanodeSettings.DELETING_INTERVAL), pipelines::saveProgress);
-        Reclaimer reclaimer = new Reclaimer(containers, pipelines, settings.get(DatanodeSettings.DELETING_LIMIT));
-        List<Volume> working = volumes.working();
-        for (Volume volume : working) {
-            int number = working.indexOf(volume) + 1;
-            tasks.add(
-                    number == 1 ? "reclaim" : "reclaim-" + number,
-                    settings.get(DatanodeSettings.DELETING_INTERVAL),
-                    () -> reclaimer.run(volume));
-        }
-        tasks.add(
-                "duplicates",
-                settings.get(DatanodeSettings.DELETING_INTERVAL),
-                new DuplicateCleanup(
-                        containers,
-                        detachment::detach,
-                        new DiskPace(settings.get(DatanodeSettings.REPLICATION_BANDWIDTH), clientDelay, clock)));
-
-        if (settings.get(DatanodeSettings.DISK_BALANCER)) {
-            DiskBalancer balancer = new DiskBalancer(
-                    volumes,
-                    containers,
-                    detachment::detach,
-                    new DiskPace(settings.get(DatanodeSettings.DISK_BALANCER_MEGABYTES) * MEGABYTE, clientDelay, clock),
-                    settings.get(DatanodeSettings.DISK_BALANCER_THRESHOLD) / 100);
-            tasks.add("balance", settings.get(DatanodeSettings.DISK_BALANCER_INTERVAL), balancer);
-            metrics.gauge(
-                    "ozone_datanode_balanced_bytes",
-                    "Shows the bytes that the disk balancer has moved between this datanode's disks since the datanode"
-                            + " started.",
-                    balancer::movedBytes);
-        }
-        DiskWatch disks = new DiskWatch(
-                volumes.working(),
-                new DiskCheck(),
-                DaemonThreads.pool("disk-check", roots.size()),
-                settings.get(DatanodeSettings.DISK_CHECK_TIMEOUT),
-                clock,
-                containers::changed);
-        tasks.add("disks", settings.get(DatanodeSettings.DISK_CHECK_INTERVAL), disks::run);
-        metrics.gauge(
-                "ozone_datanode_failed_volumes",
-                "Shows the number of disks that the datanode does not use because they have failed.",
-                () -> volumes.report().getVolumesList().stream()
-                        .filter(VolumeReport::getFailed)
-                        .count());
-        return tasks;
+        storage = new Storage(
+                settings,
+                clusterId,
+                volumes,
+                new Storage.Front(
+                        self, security, channels, lanes, listeners, dataService, exports, clientDelay, metrics));
+        LOG.info("Datanode {} serves {} for cluster {}", self.getUuid(), address(), clusterId);
     }
 
     private HttpConsole console(Settings values) {
@@ -373,23 +213,18 @@ public final class DatanodeServer implements AutoCloseable {
 
     /** Why this datanode can't store blocks; empty when it can. */
     public Optional<String> findUnreadiness() {
-        if (!dataService.isServing()) {
+        Storage opened = storage;
+        if (opened == null) {
             return Optional.of("has not learnt its cluster id from Storage Container Manager yet");
         }
-        synchronized (this) {
-            return volumes.working().isEmpty()
-                    ? Optional.of("has no working disk; its log and 'ozone admin datanode list' say why")
-                    : Optional.empty();
-        }
+        return opened.volumes.working().isEmpty()
+                ? Optional.of("has no working disk; its log and 'ozone admin datanode list' say why")
+                : Optional.empty();
     }
 
     /** Includes missing disks. Empty until the volumes are open. */
     public synchronized List<VolumeReport> failedDisks() {
-        return volumes == null
-                ? List.of()
-                : volumes.report().getVolumesList().stream()
-                        .filter(VolumeReport::getFailed)
-                        .toList();
+        return Optional.ofNullable(storage).map(Storage::failedDisks).orElse(List.of());
     }
 
     /** The console listens on this datanode's host unless {@code hdds.datanode.http-address} is set. */
@@ -400,8 +235,10 @@ public final class DatanodeServer implements AutoCloseable {
                 : InetSocketAddress.createUnresolved(self.getHost(), configured.getPort());
     }
 
-    private synchronized int containerCount() {
-        return containers == null ? 0 : containers.all().size();
+    private int containerCount() {
+        return Optional.ofNullable(storage)
+                .map(opened -> opened.containers.all().size())
+                .orElse(0);
     }
 
     /** host:port of the data service. */
@@ -416,8 +253,8 @@ public final class DatanodeServer implements AutoCloseable {
 
     /** Lets clients in this process move block data without the network, and makes them prefer this datanode. */
     public void serveLocally() {
-        listeners.serveLocally(block -> Optional.ofNullable(containers)
-                .flatMap(loaded -> loaded.find(block.getId().getContainerId()))
+        listeners.serveLocally(block -> Optional.ofNullable(storage)
+                .flatMap(opened -> opened.containers.find(block.getId().getContainerId()))
                 .filter(replica -> !replica.isUnhealthy() && replica.stats().getBcsid() >= block.getBcsid())
                 .isPresent());
     }
@@ -433,20 +270,13 @@ public final class DatanodeServer implements AutoCloseable {
 
     /** Runs a background task now, in the calling thread: "snapshots", "progress", "reclaim" or "duplicates". */
     public void runNow(String task) throws Exception {
-        PeriodicTasks tasks;
-        synchronized (this) {
-            tasks = background;
-        }
-        if (tasks == null) {
-            throw ErrorCode.NOT_READY.failure("the datanode does not know its cluster yet");
-        }
-        tasks.runNow(task);
+        storage().tasks.runNow(task);
     }
 
     /** Hands leadership of a pipeline to another of its members. */
     public void transferLeadership(String pipelineId, String memberUuid) {
         try {
-            pipelines().transferLeadership(pipelineId, memberUuid, 5_000);
+            storage().pipelines.transferLeadership(pipelineId, memberUuid, 5_000);
         } catch (IOException e) {
             throw new OzoneException(
                     ErrorCode.IO_ERROR, "Leadership of " + pipelineId + " was not handed over: " + e, e);
@@ -457,18 +287,16 @@ public final class DatanodeServer implements AutoCloseable {
     public void handOver() {
         Pipelines running;
         synchronized (this) {
-            running = closed ? null : pipelines;
+            running = closed || storage == null ? null : storage.pipelines;
         }
         if (running != null) {
             running.handOver();
         }
     }
 
-    private synchronized Pipelines pipelines() {
-        if (pipelines == null) {
-            throw ErrorCode.NOT_READY.failure("the datanode does not know its cluster yet");
-        }
-        return pipelines;
+    private synchronized Storage storage() {
+        return Optional.ofNullable(storage)
+                .orElseThrow(() -> ErrorCode.NOT_READY.failure("the datanode does not know its cluster yet"));
     }
 
     @Override
@@ -496,7 +324,9 @@ public final class DatanodeServer implements AutoCloseable {
             } else {
                 listeners.close();
             }
-            closeComponents(killed);
+            if (storage != null) {
+                storage.close(killed);
+            }
         }
         console.close();
         lanes.close();
@@ -505,43 +335,6 @@ public final class DatanodeServer implements AutoCloseable {
         listeners.endThreads();
         metrics.close();
         tracing.close();
-    }
-
-    private void closeComponents(boolean killed) {
-        if (scrubber != null) {
-            scrubber.close();
-        }
-        if (killed && pipelines != null) {
-            // Pipelines stop first, so that the writes of the components closed below fail.
-            pipelines.abandon();
-            containers.close();
-        }
-        if (heartbeats != null) {
-            heartbeats.close();
-        }
-        if (background != null) {
-            background.close();
-        }
-        if (commands != null) {
-            commands.close();
-        }
-        if (copies != null) {
-            copies.close();
-        }
-        if (reconciler != null) {
-            reconciler.close();
-        }
-        if (pipelines != null) {
-            pipelines.close();
-        }
-        if (containers != null) {
-            containers.close();
-        }
-        if (volumes != null && killed) {
-            volumes.abandon();
-        } else if (volumes != null) {
-            volumes.close();
-        }
     }
 
     /** Chunks that wait for replication may fill a sixteenth of the heap; the rest is for everything else. */

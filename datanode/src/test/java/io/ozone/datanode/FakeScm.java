@@ -195,6 +195,25 @@ final class FakeScm extends ScmDatanodesGrpc.ScmDatanodesImplBase implements Aut
     }
 
     @Override
+    public StreamObserver<RegisterRequest> registerInPages(StreamObserver<RegisterReply> observer) {
+        RegisterRequest.Builder whole = RegisterRequest.newBuilder();
+        return new StreamObserver<>() {
+            @Override
+            public void onNext(RegisterRequest page) {
+                whole.mergeFrom(page);
+            }
+
+            @Override
+            public void onError(Throwable failure) {}
+
+            @Override
+            public void onCompleted() {
+                register(whole.build(), observer);
+            }
+        };
+    }
+
+    @Override
     public void register(RegisterRequest request, StreamObserver<RegisterReply> observer) {
         Seen seen = node(request.getDatanode().getUuid());
         synchronized (seen) {

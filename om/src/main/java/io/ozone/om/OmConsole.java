@@ -4,10 +4,14 @@ import io.ozone.common.settings.Units;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Table;
 import io.ozone.om.OmPeers.OmPeer;
+import io.ozone.om.block.BlockSource;
+import io.ozone.om.block.ServiceClaim;
 import io.ozone.om.state.OmTables;
+import io.ozone.raft.GroupClock;
 import io.ozone.raft.Peer;
 import io.ozone.raft.RaftNode;
 import io.ozone.raft.admin.GroupMembers;
+import io.ozone.server.Metrics;
 import io.ozone.server.console.ConsoleTable;
 import io.ozone.server.console.HttpConsole;
 import java.net.InetSocketAddress;
@@ -17,7 +21,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The front page of OM's console: its role in the group, and the size of the namespace. */
+/** What OM's console and metrics show: its role in the group, and the size of the namespace. */
 final class OmConsole {
     /** Most rows counted for one page view; reading them takes some milliseconds. */
     private static final int MOST_COUNTED = 10_000;
@@ -44,6 +48,46 @@ final class OmConsole {
                 .fact("Applied (term, index)", () -> node.store().applied().toText())
                 .fact("Cluster", () -> clusterId)
                 .table(this::group);
+    }
+
+    void describe(Metrics metrics, GroupClock clock, ServiceClaim claim, BlockSource blocks) {
+        metrics.gauge(
+                "ozone.om.leader", "Is 1 while this OM is the leader, and 0 otherwise.", () -> node.isLeader() ? 1 : 0);
+        metrics.gauge(
+                "ozone.om.applied.index",
+                "Shows the index of the last Raft log entry that this OM has applied.",
+                () -> node.store().applied().index());
+        metrics.gauge(
+                "ozone.om.clock.correction",
+                "Shows the seconds by which the OM group's time differs from this host's clock. The value is 0 while"
+                        + " the difference is within the tolerance.",
+                () -> clock.correctionMillis() / 1000.0);
+        metrics.gauge(
+                "ozone.om.refused",
+                "Is 1 while this OM is the leader and SCM refuses it, because SCM knows a newer state of the OM"
+                        + " service. OM then accepts no writes.",
+                () -> claim.isRefused() ? 1 : 0);
+        metrics.gauge(
+                "ozone.om.unprotected",
+                "Is 1 while this OM leads a group that SCM can't distinguish from a restored backup, because"
+                        + " its upgrade is not complete.",
+                () -> claim.isUnprotected() ? 1 : 0);
+        metrics.gauge(
+                "ozone.om.blocks.pooled",
+                "Shows the number of blocks that OM has allocated from SCM in advance and not yet assigned to a key.",
+                blocks::pooled);
+        metrics.gauge(
+                "ozone.om.members",
+                "Shows the number of members that count for the OM group's majority.",
+                () -> node.peers().size());
+        metrics.gauge(
+                "ozone.om.members.unlisted",
+                "Shows the number of members of the OM group that this OM's settings do not list.",
+                () -> members.unlisted().size());
+        metrics.gauge(
+                "ozone.om.members.missing",
+                "Shows the number of OMs in this OM's settings that are not members of the group.",
+                () -> members.countMissing());
     }
 
     private ConsoleTable group() {

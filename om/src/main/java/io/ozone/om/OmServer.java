@@ -8,10 +8,7 @@ import io.ozone.common.rpc.Channels;
 import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
-import io.ozone.common.tls.Role;
 import io.ozone.common.version.ClusterVersion;
-import io.ozone.kv.buffer.ReplicatedStoreOptions;
-import io.ozone.kv.rocks.StoreOptions;
 import io.ozone.om.admission.Admission;
 import io.ozone.om.admission.KeyAdmission;
 import io.ozone.om.admission.Limits;
@@ -25,7 +22,6 @@ import io.ozone.om.block.ContainerLocations;
 import io.ozone.om.block.Founding;
 import io.ozone.om.block.ScmCalls;
 import io.ozone.om.block.ServiceClaim;
-import io.ozone.om.command.OmStateMachine;
 import io.ozone.om.notification.DeliveryOptions;
 import io.ozone.om.notification.Notifier;
 import io.ozone.om.notification.Webhook;
@@ -41,12 +37,8 @@ import io.ozone.om.service.BlockLocator;
 import io.ozone.om.service.CallThreads;
 import io.ozone.om.service.OmService;
 import io.ozone.om.state.Names;
-import io.ozone.om.state.OmTables;
 import io.ozone.raft.GroupClock;
-import io.ozone.raft.Peer;
 import io.ozone.raft.RaftNode;
-import io.ozone.raft.RaftOptions;
-import io.ozone.raft.admin.FirstMembers;
 import io.ozone.raft.admin.GroupCalls;
 import io.ozone.raft.admin.GroupMembers;
 import io.ozone.raft.admin.Joining;
@@ -57,7 +49,6 @@ import io.ozone.server.Metrics;
 import io.ozone.server.NotServed;
 import io.ozone.server.OpenParts;
 import io.ozone.server.PeriodicTasks;
-import io.ozone.server.ServerSettings;
 import io.ozone.server.VersionFile.Entry;
 import io.ozone.server.audit.AuditLog;
 import io.ozone.server.audit.AuditedCalls;
@@ -81,7 +72,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
@@ -98,7 +88,6 @@ public final class OmServer implements AutoCloseable {
     private static final int READ_THREADS = 32;
 
     private static final String STORE_SIZE = "store-size";
-    private static final int MAX_PENDING_BYTES = 64 << 20;
     /** Synchronised clocks differ by far less, and no user notices this much in a modification time. */
     private static final Duration STAMP_TOLERANCE = Duration.ofMinutes(1);
 
@@ -224,8 +213,8 @@ public final class OmServer implements AutoCloseable {
                     scmAddresses,
                     settings.get(OmSettings.SCM_DEADLINE),
                     security.credentials()));
-            node = parts.add(startNode(
-                    settings, configured, firstMembers(settings, configured, group, onWait), group, onFailure));
+            node = parts.add(new OmReplica(settings, identity, configured, group, clock, security)
+                    .start(() -> formsGroup(configured, group, onWait), onFailure, () -> onLeading.run()));
             node.expect(configured.raftPeers());
 
             admin.serve(node);
@@ -435,15 +424,6 @@ public final class OmServer implements AutoCloseable {
                 OmSettings.defaultLayout(settings));
     }
 
-    /** The members that form a new group, this OM included; empty when a leader has to add this OM. */
-    private List<Peer> firstMembers(Settings settings, OmPeers group, GroupCalls calls, Consumer<String> onWait) {
-        return FirstMembers.of(
-                identity.raftDirectory(settings),
-                identity.raftGroup(),
-                identity.version().isRestored() ? List.of(group.self().raftPeer()) : group.raftPeers(),
-                () -> identity.version().entry() == Entry.FIRST && formsGroup(group, calls, onWait));
-    }
-
     private boolean formsGroup(OmPeers group, GroupCalls calls, Consumer<String> onWait) {
         int size = group.all().size();
         Founding founding = new Founding(identity.claim(group), size, scm);
@@ -464,57 +444,6 @@ public final class OmServer implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw ErrorCode.NOT_READY.failure("OM was stopped while it waited for the others of its group");
         }
-    }
-
-    private RaftNode<OmCommand, OmReply> startNode(
-            Settings settings,
-            OmPeers group,
-            List<Peer> firstMembers,
-            GroupCalls calls,
-            Consumer<Throwable> onFailure) {
-        Duration timeout = settings.get(OmSettings.RATIS_MINIMUM_TIMEOUT);
-        UUID id = firstMembers.isEmpty()
-                ? FirstMembers.groupToJoin(identity.raftDirectory(settings), identity.raftGroup(), calls)
-                : identity.raftGroup();
-        identity.update(stored -> stored.raftGroup().equals(id) ? stored : stored.withRaftGroup(id));
-        RaftOptions options = RaftOptions.of(
-                        id,
-                        group.self().raftPeer(),
-                        firstMembers,
-                        identity.raftDirectory(settings),
-                        identity.storeDirectory())
-                .withClock(clock)
-                .withVersionListener(active -> identity.update(stored -> stored.withClusterVersion(active)))
-                .withCredentials(security.credentials(), Role.OM)
-                .withPortSetting(OmSettings.RATIS_PORT.name())
-                .withBindHost(settings.get(ServerSettings.BIND_HOST))
-                .withGroupSize(group.all().size())
-                .withElectionTimeout(timeout)
-                .withSegmentBytes(Math.toIntExact(settings.get(OmSettings.RATIS_SEGMENT_SIZE)))
-                .withPreallocatedBytes(Math.toIntExact(settings.get(OmSettings.RATIS_PREALLOCATED_SIZE)))
-                .withSnapshotThreshold(
-                        settings.get(OmSettings.RATIS_SNAPSHOT_THRESHOLD), settings.get(OmSettings.RATIS_KEPT_ENTRIES))
-                .withMaxPending(settings.get(OmSettings.RATIS_PENDING_WRITES), MAX_PENDING_BYTES)
-                .withFailureListener(failure -> {
-                    String reason = calls.explain(failure);
-                    LOG.error(reason, failure);
-                    onFailure.accept(new OzoneException(ErrorCode.INVALID_STATE, reason, failure));
-                });
-        return RaftNode.start(
-                options,
-                OmCommand.parser(),
-                OmReply.parser(),
-                new OmStateMachine(),
-                OmTables.SCHEMA,
-                ReplicatedStoreOptions.defaults()
-                        .withStore(StoreOptions.forLargeStore()
-                                .withBlockCacheBytes(settings.get(OmSettings.STORE_CACHE))
-                                .withMaxOpenFiles(settings.get(OmSettings.STORE_OPEN_FILES)))
-                        .withMaxBufferedRows(settings.get(OmSettings.UNFLUSHED_ROWS)),
-                (leader, term) -> {
-                    LOG.info("{} the OM group in term {}", leader ? "Leads" : "No longer leads", term);
-                    onLeading.run();
-                });
     }
 
     /** A new group needs SCM's consent for the version, and the version for its first epoch. */
@@ -598,43 +527,6 @@ public final class OmServer implements AutoCloseable {
     }
 
     private HttpConsole newConsole(Settings settings) {
-        metrics.gauge(
-                "ozone.om.leader", "Is 1 while this OM is the leader, and 0 otherwise.", () -> node.isLeader() ? 1 : 0);
-        metrics.gauge(
-                "ozone.om.applied.index",
-                "Shows the index of the last Raft log entry that this OM has applied.",
-                () -> node.store().applied().index());
-        metrics.gauge(
-                "ozone.om.clock.correction",
-                "Shows the seconds by which the OM group's time differs from this host's clock. The value is 0 while"
-                        + " the difference is within the tolerance.",
-                () -> clock.correctionMillis() / 1000.0);
-        metrics.gauge(
-                "ozone.om.refused",
-                "Is 1 while this OM is the leader and SCM refuses it, because SCM knows a newer state of the OM"
-                        + " service. OM then accepts no writes.",
-                () -> claim.isRefused() ? 1 : 0);
-        metrics.gauge(
-                "ozone.om.unprotected",
-                "Is 1 while this OM leads a group that SCM can't distinguish from a restored backup, because"
-                        + " its upgrade is not complete.",
-                () -> claim.isUnprotected() ? 1 : 0);
-        metrics.gauge(
-                "ozone.om.blocks.pooled",
-                "Shows the number of blocks that OM has allocated from SCM in advance and not yet assigned to a key.",
-                blocks::pooled);
-        metrics.gauge(
-                "ozone.om.members",
-                "Shows the number of members that count for the OM group's majority.",
-                () -> node.peers().size());
-        metrics.gauge(
-                "ozone.om.members.unlisted",
-                "Shows the number of members of the OM group that this OM's settings do not list.",
-                () -> members.unlisted().size());
-        metrics.gauge(
-                "ozone.om.members.missing",
-                "Shows the number of OMs in this OM's settings that are not members of the group.",
-                () -> members.countMissing());
         HttpConsole started = new HttpConsole("Ozone Manager", settings, OmSettings.ALL, metrics)
                 .readiness(this::notReady)
                 .securedBy(security)
@@ -644,7 +536,9 @@ public final class OmServer implements AutoCloseable {
                         "/dbCheckpoint",
                         "DB_CHECKPOINT",
                         new CheckpointPage(node, identity.storeDirectory(), settings.get(OmSettings.CHECKPOINT_TOKEN)));
-        new OmConsole(node, members, peers, identity.version().clusterId()).describe(started);
+        OmConsole page = new OmConsole(node, members, peers, identity.version().clusterId());
+        page.describe(started);
+        page.describe(metrics, clock, claim, blocks);
         return settings.get(OmSettings.HTTP_ENABLED)
                 ? started.start(OmSettings.HTTP_ADDRESS.name(), peers.self().console())
                 : started;

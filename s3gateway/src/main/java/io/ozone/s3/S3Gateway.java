@@ -192,15 +192,14 @@ public final class S3Gateway implements AutoCloseable {
                 metrics));
         RequestLogs logs = new RequestLogs(settings, authorizer, store, encryption, metrics, clock);
         RequestHandler handler = new RequestHandler(
-                new HostNames(settings.get(S3Settings.DOMAIN_NAME)),
-                new Routes(operations),
-                authenticator,
-                authorizer,
-                new Permissions(operations, authorizer),
+                new RequestSteps(
+                        new HostNames(settings.get(S3Settings.DOMAIN_NAME)),
+                        new Routes(operations),
+                        authenticator,
+                        authorizer,
+                        new Permissions(operations, authorizer),
+                        new CrossOrigin(store)),
                 new Allowances(metrics, clock),
-                new CrossOrigin(store),
-                new ErrorAnswer(),
-                new RequestIds(clock),
                 new Tracing(settings, "s3g"),
                 settings.get(S3Settings.DOCUMENT_TIMEOUT),
                 clock);

@@ -28,6 +28,7 @@ import io.ozone.scm.safemode.SafeMode;
 import io.ozone.scm.safemode.UnknownContainers;
 import io.ozone.scm.service.AdminService;
 import io.ozone.scm.service.BlockService;
+import io.ozone.scm.service.ContainerAdmin;
 import io.ozone.scm.service.DatanodeService;
 import io.ozone.scm.service.Finalization;
 import io.ozone.scm.service.LeaderGate;
@@ -166,35 +167,28 @@ public final class ScmComponents {
                 repairs.containers::isCopied);
         Balancer balancer = new Balancer(settings, space, nodes, repairs.moves, clock);
         RepairStart repairStart = new RepairStart(safeMode, nodes, clock, settings.get(ScmSettings.SAFE_MODE_WAIT));
-        ScmTasks background = new ScmTasks(
-                tasks,
-                gate,
-                space,
-                nodes,
-                safeMode,
-                reconciler,
-                closer,
-                containers,
-                deletion,
-                repairs,
-                balancer,
-                repairStart,
-                commands);
-        background.schedule(settings);
-        background.scheduleLookups(lookups, racks);
+        ScmTasks background = new ScmTasks(settings, tasks, gate, space, commands);
+        background.expireHeartbeats(nodes);
+        background.reconcilePipelines(reconciler, safeMode);
+        background.closeContainers(closer, containers);
+        background.repair(repairs, repairStart, balancer);
+        background.deleteBlocks(deletion, safeMode);
+        background.lookUpRacks(lookups, racks);
+        Runnable runSoon = () -> ScmTasks.runSoon(tasks);
         finalization = new Finalization(gate, space, nodes, settings.get(ScmSettings.INITIAL_VERSION));
         leadership = new Leadership(
                 gate,
                 space,
-                ids,
-                containers,
-                pipelines,
-                watch,
-                safeMode,
-                deletion,
-                commands,
-                finalization,
-                background::begin);
+                List.of(
+                        finalization::beginNewCluster,
+                        ids::reset,
+                        containers::clear,
+                        watch::begin,
+                        safeMode::begin,
+                        deletion::begin),
+                // No task has acted yet on what datanodes reported to the follower.
+                List.of(closer::begin, repairs.containers::begin, balancer::begin, runSoon),
+                List.of(pipelines::clear, commands::clear));
 
         // Services
         BlockAllocator allocator = new BlockAllocator(pipelines, striped, containers, ids, nodes, factor -> {
@@ -204,19 +198,17 @@ public final class ScmComponents {
         OmServices services = new OmServices(version.clusterId(), log, space, timeout, clock);
         adminService = new AdminService(
                 gate,
-                space,
-                nodes,
-                pipelines,
-                new PipelineChanges(space, nodes, creation, striped, pipelines),
-                safeMode,
-                closer,
-                repairs,
-                balancer,
-                deletion,
-                finalization,
-                services,
-                background,
-                this::info);
+                this::info,
+                new AdminService.Parts(
+                        nodes,
+                        new PipelineChanges(space, nodes, creation, striped, pipelines),
+                        new ContainerAdmin(space, nodes, closer, repairs.containers, safeMode),
+                        repairs.service,
+                        balancer,
+                        deletion,
+                        finalization,
+                        services,
+                        runSoon));
         page = new ScmConsole(adminService, nodes, safeMode, gate, clock);
         datanodeService = new DatanodeService(
                 version.clusterId(),
@@ -226,7 +218,7 @@ public final class ScmComponents {
                 uuid -> log.reader().get(ScmTables.NODES, uuid).map(NodeRow::getDatanode),
                 racks,
                 commands,
-                background,
+                new ReportRouting(tasks, gate, closer, repairs.containers, deletion),
                 gate::term,
                 finalization);
         blockService = new BlockService(
@@ -331,7 +323,7 @@ public final class ScmComponents {
         return settings.isSet(ScmSettings.OWNER_CONTAINER_COUNT)
                 ? pipeline -> count
                 : pipeline -> pipeline.getMembersList().stream()
-                        .mapToInt(member -> (nodes.workingDisks(member.getUuid()) + pipelines - 1) / pipelines)
+                        .mapToInt(member -> (nodes.disks(member.getUuid()).working() + pipelines - 1) / pipelines)
                         .reduce(count, Math::max);
     }
 }

@@ -255,14 +255,9 @@ public final class ScmServer implements AutoCloseable {
         return version.clusterId();
     }
 
-    /** Whether this SCM leads and has left safe mode, so that it allocates blocks. */
-    public boolean isReady() {
-        return notReady().isEmpty();
-    }
-
-    /** As {@code ozone admin upgrade finalize}, without its check of the OMs. Only on the leader. */
+    /** Activates the newest cluster version, for a process that runs all daemons. Only on the leader. */
     public void finalizeUpgrade() {
-        components.finalization.activate(ClusterVersion.LATEST);
+        components.finalization.activateUnchecked(ClusterVersion.LATEST);
     }
 
     public GroupMembers members() {

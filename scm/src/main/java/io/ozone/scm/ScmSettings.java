@@ -314,8 +314,7 @@ public final class ScmSettings {
             ClusterVersion.LATEST,
             ClusterVersion.FIRST,
             ClusterVersion.LATEST,
-            "A new cluster starts at this cluster version, or at the lowest that the release supports. Choose a"
-                    + " lower version to rehearse an upgrade."));
+            "A new cluster starts at this cluster version, or at the lowest that the release supports."));
 
     // Security
     public static final Setting<String> SECURITY_ADDRESS = own(Setting.text(

@@ -7,7 +7,6 @@ import io.ozone.cli.Action;
 import io.ozone.cli.ErrorReport;
 import io.ozone.cli.GenConf;
 import io.ozone.cli.Group;
-import io.ozone.cli.IamGroupProvider;
 import io.ozone.cli.Terminal;
 import io.ozone.cli.VersionCommand;
 import io.ozone.cli.Word;
@@ -16,6 +15,7 @@ import io.ozone.cli.console.DaemonLogCommand;
 import io.ozone.cli.debug.DebugCommands;
 import io.ozone.cli.freon.FreonCommand;
 import io.ozone.cli.group.GetConf;
+import io.ozone.cli.iam.IamCommands;
 import io.ozone.cli.s3.S3Commands;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -77,7 +76,7 @@ public final class OzoneCommand {
                         "Work with files and directories, using the commands of 'hadoop fs'",
                         OzoneCommand::launched))
                 .add(word("s3", "Manage S3 secrets and encryption keys", S3Commands::group))
-                .add(word("iam", "Manage the users, keys, groups, roles and policies of S3", OzoneCommand::iam))
+                .add(word("iam", "Manage the users, keys, groups, roles and policies of S3", IamCommands::group))
                 .add(word(
                         "admin",
                         "Inspect and manage OM, SCM, safe mode, pipelines, datanodes and containers",
@@ -109,13 +108,6 @@ public final class OzoneCommand {
                 .example("ozone sh key put vol1/bucket1/key1 file.bin")
                 .example("ozone admin safemode status")
                 .example("ozone --daemon start|stop|status om           manage a daemon in the background");
-    }
-
-    private static Object iam() {
-        return ServiceLoader.load(IamGroupProvider.class)
-                .findFirst()
-                .<Object>map(IamGroupProvider::group)
-                .orElseGet(OzoneCommand::launched);
     }
 
     private static Object launched() {

@@ -6,7 +6,6 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
 import io.ozone.wire.security.UserAccess;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
@@ -128,11 +127,5 @@ public final class UserLogin {
     /** host:port of the OMs; for clients whose settings name none. */
     public List<String> omAddresses() {
         return omAddresses;
-    }
-
-    /** The user's name as far as it is known. */
-    public Optional<String> knownUser() {
-        Held held = current;
-        return Optional.ofNullable(user != null || held == null ? user : held.access.getUser());
     }
 }

@@ -22,7 +22,6 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -85,10 +84,6 @@ public record Pem(PrivateKey key, List<X509Certificate> certificates) {
         } catch (CertificateException e) {
             throw ErrorCode.CORRUPT.failure("A certificate can't be read: %s", e.getMessage());
         }
-    }
-
-    public Optional<PrivateKey> privateKey() {
-        return Optional.ofNullable(key);
     }
 
     /** The file's content. */

@@ -204,13 +204,4 @@ public record Trust(
                     + now.toInstant() + ": set the clocks");
         }
     }
-
-    /** @throws OzoneException PERMISSION_DENIED, as {@link #check} */
-    public Member require(X509Certificate[] chain, Date now) {
-        try {
-            return check(chain, now);
-        } catch (CertificateException e) {
-            throw new OzoneException(ErrorCode.PERMISSION_DENIED, e.getMessage(), e);
-        }
-    }
 }

@@ -109,11 +109,6 @@ public final class SecretKeys {
                 .toList();
     }
 
-    /** Whether there is a key to sign with; there is none until SCM has answered for the first time. */
-    public boolean isReady() {
-        return !generation.keys.isEmpty();
-    }
-
     /** Until when a token that is signed now can be verified; 0 while there is no key. */
     public long expiresMillis() {
         return expiryMillis.getOrDefault(generation.signing, 0L);

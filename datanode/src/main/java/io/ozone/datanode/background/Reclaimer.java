@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * Frees the space of deleted blocks in the container files.
  *
  * <p>An extent is freed when no row names it, and the pipeline does not need the entry that wrote it ({@link
- * Pipelines#reclaimableIndex}). Adjacent extents are freed as one range ({@link FreeSpace}). Freeing a range twice is
+ * io.ozone.datanode.pipeline.LogTies#reclaimableIndex}). Adjacent extents are freed as one range ({@link FreeSpace}). Freeing a range twice is
  * harmless, so an interrupted run is repeated.
  */
 public final class Reclaimer {
@@ -72,7 +72,7 @@ public final class Reclaimer {
     private Map<String, Long> reclaim(Volume volume, Map<String, Long> heldBefore) {
         Map<String, Long> indexes = new HashMap<>();
         ToLongFunction<String> reclaimable = pipeline -> indexes.computeIfAbsent(
-                pipeline, id -> pipelines.reclaimableIndex(id, volume, heldBefore.getOrDefault(id, 0L)));
+                pipeline, id -> pipelines.ties().reclaimableIndex(id, volume, heldBefore.getOrDefault(id, 0L)));
         Map<String, Long> held = new HashMap<>();
         try {
             if (!volume.isFailed()) {

@@ -130,15 +130,18 @@ final class BlockDeleter {
                 .setPrevious(transaction.getPrevious())
                 .build();
         try {
-            var unused = pipelines.delete(container.pipelineId(), entry).whenComplete((index, failure) -> {
-                proposed.remove(transaction.getId());
-                if (failure != null) {
-                    LOG.info(
-                            "Deletion {} waits to be sent again: {}",
-                            transaction.getId(),
-                            Rpc.unwrap(failure).getMessage());
-                }
-            });
+            var unused = pipelines
+                    .writes()
+                    .delete(container.pipelineId(), entry)
+                    .whenComplete((index, failure) -> {
+                        proposed.remove(transaction.getId());
+                        if (failure != null) {
+                            LOG.info(
+                                    "Deletion {} waits to be sent again: {}",
+                                    transaction.getId(),
+                                    Rpc.unwrap(failure).getMessage());
+                        }
+                    });
         } catch (OzoneException e) {
             proposed.remove(transaction.getId());
             LOG.info("Deletion {} waits to be sent again: {}", transaction.getId(), e.getMessage());

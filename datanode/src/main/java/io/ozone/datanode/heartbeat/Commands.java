@@ -173,7 +173,7 @@ public final class Commands implements AutoCloseable {
 
     private void close(CloseContainerCommand command) {
         long id = command.getContainerId();
-        pipelines.ensureShards(command.getPipelineId(), id);
+        pipelines.writes().ensureShards(command.getPipelineId(), id);
         Optional<Container> found = containers.find(id);
         if (found.isPresent()) {
             Container container = found.get();
@@ -208,7 +208,7 @@ public final class Commands implements AutoCloseable {
 
     private void proposeClose(String pipelineId, long id) {
         try {
-            pipelines.close(pipelineId, id).whenComplete((index, failure) -> {
+            pipelines.writes().close(pipelineId, id).whenComplete((index, failure) -> {
                 if (failure != null) {
                     closeFailed(id, failure);
                 }

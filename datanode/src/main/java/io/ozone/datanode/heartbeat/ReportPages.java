@@ -18,19 +18,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** Sends registrations and heartbeats, in pages when their reports of containers don't fit into one message. */
+/** Sends registrations and heartbeats in pages, because their reports of containers may not fit into one message. */
 final class ReportPages {
     private static final int PAGE_BYTES = Channels.MAX_MESSAGE_BYTES;
 
     private ReportPages() {}
 
-    /** @param timeout for each page */
+    /**
+     * Always uses pages. An SCM of release 0.2 knows none, and would otherwise count on a datanode that takes no writes.
+     *
+     * @param timeout for each page
+     */
     static ListenableFuture<RegisterReply> register(Channel scm, RegisterRequest request, Duration timeout) {
-        if (request.getSerializedSize() <= PAGE_BYTES) {
-            return ScmDatanodesGrpc.newFutureStub(scm)
-                    .withDeadlineAfter(timeout)
-                    .register(request);
-        }
         List<RegisterRequest> pages =
                 new ArrayList<>(List.of(request.toBuilder().clearContainers().build()));
         cut(request.getContainersList())

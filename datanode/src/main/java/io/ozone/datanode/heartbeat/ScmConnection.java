@@ -142,7 +142,9 @@ final class ScmConnection implements Runnable {
             failures = 0;
         } catch (RuntimeException | ExecutionException e) {
             queue.requeue(batch);
-            failed("Registration", Rpc.fromStatus(e));
+            OzoneException failure = Rpc.fromStatus(e);
+            boolean older = failure.code() == ErrorCode.NOT_IMPLEMENTED;
+            failed("Registration", older ? ClusterVersion.tooOld("SCM runs an earlier release") : failure);
             pause();
         }
     }
@@ -278,21 +280,17 @@ final class ScmConnection implements Runnable {
     }
 
     private void handle(Response response) throws InterruptedException {
-        HeartbeatReply reply = response.reply;
-        OzoneException failure = response.failure;
-        if (failure == null && !reply.getRegisterAgain() && reply.getActiveVersion() < ClusterVersion.OLDEST) {
-            failure = ClusterVersion.tooOld("SCM runs an earlier release");
-        }
-        if (failure != null) {
+        if (response.failure != null) {
             queue.requeue(response.batch);
             if (!closed) {
-                failed("Heartbeat", failure);
+                failed("Heartbeat", response.failure);
                 pause();
                 nextNanos = clock.nanos();
             }
             return;
         }
         failures = 0;
+        HeartbeatReply reply = response.reply;
         if (reply.getRegisterAgain()) {
             LOG.info("Storage Container Manager {} asks this datanode to register again", address);
             registered = false;

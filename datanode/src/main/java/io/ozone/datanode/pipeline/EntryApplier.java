@@ -92,10 +92,10 @@ final class EntryApplier {
     /** A replica with an index is created before its first entry is proposed, so entries need not name the index. */
     Optional<Container> containerOf(long containerId, int replicaIndex) {
         boolean known = snapshot.containers().contains(containerId);
-        if (!known && !snapshot.isDropped(containerId) && containers.isCopy(containerId, pipelineId)) {
-            snapshot.drop(containerId);
+        if (!known && !snapshot.isCut(containerId) && containers.isCopy(containerId, pipelineId)) {
+            snapshot.cut(containerId);
         }
-        if (snapshot.isDropped(containerId)) {
+        if (snapshot.isCut(containerId)) {
             return Optional.empty();
         }
         Container container = containers.getOrCreate(containerId, pipelineId, replicaIndex);
@@ -103,7 +103,7 @@ final class EntryApplier {
             containers.changed(containerId);
         }
         // A copy may have taken its place since the first look, and the log's extents mean nothing in that file.
-        return snapshot.isDropped(containerId) ? Optional.empty() : Optional.of(container);
+        return snapshot.isCut(containerId) ? Optional.empty() : Optional.of(container);
     }
 
     /**
@@ -292,10 +292,10 @@ final class EntryApplier {
     }
 
     private boolean close(Container container, AppliedIndex at) {
-        boolean dropped = snapshot.isDropped(container.id());
+        boolean cut = snapshot.isCut(container.id());
         synchronized (container) {
             // A replica whose entries are skipped may lack blocks, and so may one that was salvaged since.
-            return dropped || container.provenance().incomplete()
+            return cut || container.provenance().incomplete()
                     ? container.change(ReplicaState.Event.QUASI_CLOSE, Provenance.WITHOUT_LOG)
                     : container.change(
                             ReplicaState.Event.CLOSE, new Provenance("", false, at.getTerm(), at.getIndex()));
@@ -314,7 +314,7 @@ final class EntryApplier {
                 throw e;
             }
             // Full disks are a common reason for a close, and must not stop the pipeline.
-            snapshot.drop(containerId);
+            snapshot.cut(containerId);
         }
     }
 

@@ -117,7 +117,7 @@ final class LogFinisher {
             snapshot.containers().stream()
                     .filter(id ->
                             complete && !isUnhealthy(id) && !snapshot.skipped().contains(id))
-                    .forEach(snapshot::drop);
+                    .forEach(snapshot::cut);
             return Outcome.AWAITS_DISK;
         }
         boolean skipped = !snapshot.skipped().isEmpty()
@@ -154,7 +154,7 @@ final class LogFinisher {
 
     private void quasiClose(boolean complete) {
         for (Container container : containers.ofPipeline(state.pipelineId())) {
-            boolean skipped = state.snapshot().isDropped(container.id());
+            boolean skipped = state.snapshot().isCut(container.id());
             quasiClose(container, skipped ? Provenance.WITHOUT_LOG : ended(complete), false);
         }
     }

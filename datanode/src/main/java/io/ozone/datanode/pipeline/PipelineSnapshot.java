@@ -33,6 +33,9 @@ final class PipelineSnapshot {
     /** Containers that lack a block which the log has after the snapshot. Each start finds them again. */
     private final Set<Long> skipped = ConcurrentHashMap.newKeySet();
 
+    /** For the replicas that wait to be cut: the last entry that may concern them. */
+    private final Map<Long, Long> lastEntries = new ConcurrentHashMap<>();
+
     private Path path;
     private volatile AppliedFile latest = AppliedFile.NONE;
     private volatile long logBytes;
@@ -59,7 +62,7 @@ final class PipelineSnapshot {
         Container container = found.get();
         if (!container.isUnhealthy() && !container.isWrittenBy(pipelineId)) {
             // A copy has taken the replica's place, and the log's extents mean nothing in its file.
-            drop(containerId);
+            cut(containerId);
         } else if (container.isOpen()
                 && container.stats().getEnd() < latest.ends().getOrDefault(containerId, 0L)) {
             container.damage("container.db lacks rows that were on stable storage");
@@ -127,18 +130,29 @@ final class PipelineSnapshot {
     }
 
     /**
-     * Records on stable storage that entries of this container are skipped. They would otherwise create a replica
-     * again, with a part of its blocks.
+     * Records on stable storage that the log neither writes nor reads this container any more. Its entries would
+     * otherwise create a replica again, with a part of its blocks.
      */
-    synchronized void drop(long containerId) {
-        if (!isDropped(containerId)) {
+    synchronized void cut(long containerId) {
+        if (!isCut(containerId)) {
             save(latest.without(containerId));
             unsynced.removeIf(container -> container.id() == containerId);
+            lastEntries.remove(containerId);
         }
     }
 
-    boolean isDropped(long containerId) {
+    boolean isCut(long containerId) {
         return latest.dropped().contains(containerId);
+    }
+
+    /** Also goes by the id, because a replica without a readable descriptor names no pipeline. */
+    boolean isTied(Container replica) {
+        return !isCut(replica.id()) && (containers().contains(replica.id()) || replica.isWrittenBy(pipelineId));
+    }
+
+    /** The first answer holds, because the replica is not open. Only a new leader may shorten the log. */
+    long lastEntryOf(long containerId, long latestIndex) {
+        return lastEntries.merge(containerId, latestIndex, Math::min);
     }
 
     void skipped(long containerId) {
@@ -187,7 +201,7 @@ final class PipelineSnapshot {
             try {
                 if (!container.isUnhealthy()) {
                     container.data().sync();
-                } else if (!container.mayReopen() && !container.tryFlush() && !isDropped(container.id())) {
+                } else if (!container.mayReopen() && !container.tryFlush() && !isCut(container.id())) {
                     skipped(container.id());
                 }
             } catch (IOException | RuntimeException e) {

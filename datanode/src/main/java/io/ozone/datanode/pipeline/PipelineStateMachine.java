@@ -45,6 +45,7 @@ import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.SizeInBytes;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -255,7 +256,7 @@ final class PipelineStateMachine extends BaseStateMachine {
                     false);
         }
         if (!isHalted() && isBehindFollower()) {
-            halt("a follower has committed entries that this leader lacks, as after a restore from a backup");
+            halt("a follower has committed entries that this leader lacks, as after a restore from a backup", null);
         }
         if (isHalted()) {
             // Ratis takes it for a ready leader, although it does not know the extents of the entries that it has
@@ -285,13 +286,15 @@ final class PipelineStateMachine extends BaseStateMachine {
     /** Stops this member, whose entries the other members lack. */
     void diverge(String reason) {
         diverged = true;
-        halt(reason + ", as after a restore from a backup");
+        halt(reason + ", as after a restore from a backup", null);
     }
 
-    private void halt(String reason) {
+    private void halt(String reason, @Nullable Throwable cause) {
         failed = true;
-        LOG.error("Pipeline {} stops here: {}", pipelineId, reason);
-        events.pipelineFailed(pipelineId, reason);
+        if (!killed) {
+            LOG.error("Pipeline {} stops here: {}", pipelineId, reason, cause);
+            events.pipelineFailed(pipelineId, reason);
+        }
     }
 
     boolean hasDiverged() {
@@ -351,13 +354,6 @@ final class PipelineStateMachine extends BaseStateMachine {
         return known instanceof Proposal proposal ? proposal.entry() : (LogEntry) known;
     }
 
-    /** Skips further entries of a container that the pipeline has written here. */
-    void drop(long containerId) {
-        if (snapshot.containers().contains(containerId)) {
-            snapshot.drop(containerId);
-        }
-    }
-
     /** See {@link EntryApplier#containerOf}. */
     Optional<Container> containerOf(long containerId) {
         return applier.containerOf(containerId);
@@ -403,11 +399,7 @@ final class PipelineStateMachine extends BaseStateMachine {
             // After a truncation, new entries reuse the indexes of the stored log.
             reply = applier.apply(entry, at, !proposedHere && at.getIndex() <= lastAtStart);
         } catch (IOException | RuntimeException | Error e) {
-            failed = true;
-            if (!killed) {
-                LOG.error("Pipeline {} stops here: entry {} can't be applied", pipelineId, at.getIndex(), e);
-                events.pipelineFailed(pipelineId, "entry " + at.getIndex() + " can't be applied: " + e.getMessage());
-            }
+            halt("entry " + at.getIndex() + " can't be applied: " + e.getMessage(), e);
             return CompletableFuture.failedFuture(e);
         }
         data.applied(at.getIndex());
@@ -437,11 +429,7 @@ final class PipelineStateMachine extends BaseStateMachine {
         } catch (IOException | RuntimeException | Error e) {
             // After a failed sync the content of the disk is unknown. A second attempt could succeed and cover lost
             // data.
-            failed = true;
-            if (!killed) {
-                LOG.error("Pipeline {} stops here: its data can't be made durable", pipelineId, e);
-                events.pipelineFailed(pipelineId, "its data can't be made durable: " + e.getMessage());
-            }
+            halt("its data can't be made durable: " + e.getMessage(), e);
             return snapshot.index();
         }
         purge(applied.getIndex());

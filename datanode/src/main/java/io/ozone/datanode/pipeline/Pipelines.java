@@ -5,17 +5,12 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.Lanes;
-import io.ozone.common.lane.SharedBuffer;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.Units;
 import io.ozone.common.time.Clock;
 import io.ozone.common.tls.Credentials;
 import io.ozone.common.tls.Role;
-import io.ozone.common.version.ClusterVersion;
-import io.ozone.datanode.container.ChunkChanges;
-import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
-import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.Volumes;
 import io.ozone.raft.ratis.ClosingWatch;
 import io.ozone.raft.ratis.DurableReplies;
@@ -25,24 +20,19 @@ import io.ozone.raft.ratis.PeerAddresses;
 import io.ozone.server.ServerSettings;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.Pipeline;
-import io.ozone.wire.datanode.BarrierEntry;
-import io.ozone.wire.datanode.DeleteBlocksEntry;
-import io.ozone.wire.datanode.WriteRequest;
 import io.ozone.wire.scm.PipelineReport;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
-import java.util.function.ToLongFunction;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupManagementRequest;
@@ -63,9 +53,6 @@ import org.slf4j.LoggerFactory;
 /**
  * All pipelines of this datanode: one Raft server with a Raft group for each. A restart finds the groups on disk.
  * Raft's configuration carries the address of each member's data service, as the peer's client address.
- *
- * <p>Writes do not use Raft's retry cache: a chunk that is sent again is recognised by its block, offset and
- * checksum, also after a restart.
  */
 public final class Pipelines implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Pipelines.class);
@@ -73,11 +60,12 @@ public final class Pipelines implements AutoCloseable {
     private static final long HAND_OVER_MILLIS = 2_000;
 
     private final String selfId;
-    private final Volumes volumes;
     private final Containers containers;
     private final PipelineLogs logs;
     private final Clock clock;
     private final PipelineOptions options;
+    private final PipelineWrites writes;
+    private final LogTies ties;
     private final RaftServer server;
     private final MovedHosts movedHosts;
     private final DurableReplies replies;
@@ -97,11 +85,12 @@ public final class Pipelines implements AutoCloseable {
             Credentials credentials)
             throws IOException {
         this.selfId = self.getUuid();
-        this.volumes = volumes;
         this.containers = containers;
         this.logs = logs;
         this.clock = clock;
         this.options = PipelineOptions.of(settings);
+        this.writes = new PipelineWrites(this, selfId, volumes, options.smallLimitBytes(), clock);
+        this.ties = new LogTies(this, options.retention().bytes());
         this.replies = new PipelineRpc(lanes);
         this.server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(selfId))
@@ -166,6 +155,14 @@ public final class Pipelines implements AutoCloseable {
         Thread.UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();
         ExitUtils.disableSystemExit();
         Thread.setDefaultUncaughtExceptionHandler(handler);
+    }
+
+    public PipelineWrites writes() {
+        return writes;
+    }
+
+    public LogTies ties() {
+        return ties;
     }
 
     /** For the lane: takes entries from the leaders. */
@@ -329,119 +326,6 @@ public final class Pipelines implements AutoCloseable {
         }
     }
 
-    // ---------------------------------------------------------------- writing
-
-    /**
-     * Writes a chunk through the pipeline. The caller has verified the checksum.
-     *
-     * @param data is released here
-     * @return the log index of the entry that stores it, once that is applied here and stored by a majority
-     */
-    public CompletableFuture<Long> write(WriteRequest request, SharedBuffer data) {
-        try {
-            RaftServer.Division division = leader(request.getPipelineId());
-            int index = Members.replicaIndex(division);
-            if (request.getReplicaIndex() != index || request.hasStripes() != (index > 0 && request.getEndOfBlock())) {
-                throw (request.getReplicaIndex() == 0 ? ErrorCode.NOT_IMPLEMENTED : ErrorCode.INVALID_ARGUMENT)
-                        .failure(
-                                "This datanode takes the shards of index %d of pipeline %s, and the chunk, of index %d, is none; erasure coding takes a client that knows it",
-                                index, request.getPipelineId(), request.getReplicaIndex());
-            }
-            long containerId = request.getBlock().getContainerId();
-            Container container = stateMachine(request.getPipelineId())
-                    .containerOf(containerId, index)
-                    .orElseThrow(() -> ErrorCode.CONTAINER_NOT_OPEN.failure(
-                            "Container %d is closed; write to a block of an open one", containerId));
-            container.requireOpen(request.getPipelineId());
-            if (request.getSegment() == 0 && request.getOffset() == 0) {
-                ChunkChanges.requireNotDeleted(container, request.getBlock().getLocalId());
-            }
-            container.volume().requireSpace(data.length());
-            return stateMachine(request.getPipelineId())
-                    .proposer(division)
-                    .write(Proposal.chunk(request, data, container, options.smallLimitBytes(), clock.millis()));
-        } catch (RuntimeException e) {
-            return CompletableFuture.failedFuture(e);
-        }
-    }
-
-    /**
-     * Before an erasure-coded container is closed: a member without a shard of it gets an empty replica, which says so.
-     */
-    public void ensureShards(String pipelineId, long containerId) {
-        int index = leads(pipelineId) && !stateMachine(pipelineId).isHalted()
-                ? Members.replicaIndex(leader(pipelineId))
-                : 0;
-        if (index > 0) {
-            stateMachine(pipelineId).containerOf(containerId, index);
-        }
-    }
-
-    /** Closes a container on all members. Fails on a follower. */
-    public CompletableFuture<Long> close(String pipelineId, long containerId) {
-        return propose(leader(pipelineId), pipelineId, Proposal.close(containerId, clock.millis()));
-    }
-
-    /** Completes when the open replica has all writes that were acknowledged before. Fails on a follower. */
-    public CompletableFuture<Void> barrier(Container container, BarrierEntry barrier) {
-        String pipelineId = container.pipelineId();
-        return propose(leader(pipelineId), pipelineId, Proposal.barrier(barrier, clock.millis()))
-                .thenRun(() -> {
-                    if (stateMachine(pipelineId).snapshot().isDropped(container.id())) {
-                        throw ErrorCode.CONTAINER_NOT_OPEN.failure("Container %d gets no entries here", container.id());
-                    }
-                });
-    }
-
-    PipelineStateMachine stateMachine(String pipelineId) {
-        return Optional.ofNullable(stateMachines.get(pipelineId))
-                .orElseThrow(() ->
-                        ErrorCode.PIPELINE_NOT_FOUND.failure("Datanode %s has left pipeline '%s'", selfId, pipelineId));
-    }
-
-    /** Deletes blocks of an open container on all members. Fails on a follower. */
-    public CompletableFuture<Long> delete(String pipelineId, DeleteBlocksEntry blocks) {
-        return propose(leader(pipelineId), pipelineId, Proposal.delete(blocks, clock.millis()));
-    }
-
-    /** @throws OzoneException PIPELINE_NOT_FOUND, NOT_LEADER or NOT_READY */
-    private RaftServer.Division leader(String pipelineId) {
-        if (!volumes.areUpgraded()) {
-            throw ClusterVersion.tooOld("datanode " + selfId + " waits for SCM");
-        }
-        RaftServer.Division division = division(pipelineId)
-                .filter(found -> found.getInfo().isAlive())
-                .orElseThrow(() -> ErrorCode.PIPELINE_NOT_FOUND.failure(
-                        "Datanode %s is not in pipeline '%s'; ask for another block", selfId, pipelineId));
-        PipelineStateMachine stateMachine = stateMachines.get(pipelineId);
-        if (stateMachine != null
-                && stateMachine.isHalted()
-                && division.getInfo().isLeader()) {
-            throw stateMachine.halted();
-        }
-        if (isReadyLeader(division)) {
-            return division;
-        }
-        if (division.getInfo().isLeader()) {
-            throw ErrorCode.NOT_READY.failure("Pipeline %s has a new leader that is not ready yet", pipelineId);
-        }
-        throw notLeader(division, pipelineId);
-    }
-
-    static OzoneException notLeader(RaftServer.Division division, String pipelineId) {
-        RaftPeerId leader = division.getInfo().getLeaderId();
-        RaftPeer peer = leader == null ? null : division.getRaftConf().getPeer(leader);
-        String address = peer == null || division.getPeer().getId().equals(leader) ? null : peer.getClientAddress();
-        return OzoneException.notLeader(
-                "This datanode does not lead pipeline " + pipelineId
-                        + (address == null ? ", and it knows no leader" : "; the leader is at " + address),
-                address);
-    }
-
-    private CompletableFuture<Long> propose(RaftServer.Division division, String pipelineId, Proposal proposal) {
-        return stateMachine(pipelineId).proposer(division).propose(proposal);
-    }
-
     // ---------------------------------------------------------------- progress
 
     /** Looks for dead members. Call it periodically. */
@@ -460,60 +344,6 @@ public final class Pipelines implements AutoCloseable {
         stateMachines.forEach((id, stateMachine) -> division(id)
                 .filter(found -> found.getInfo().getLifeCycleState() == LifeCycle.State.RUNNING)
                 .ifPresent(found -> action.accept(stateMachine, found)));
-    }
-
-    /**
-     * Last entry whose chunk can be freed once it is deleted. A member that lacks a freed chunk must leave the pipeline
-     * ({@link Placeholders}), and may then be missed in its majority. So dead members are disregarded only when they
-     * hold up much space, or space that is needed.
-     *
-     * @param heldBytes of deleted chunks on the volume that wait for this pipeline
-     */
-    public long reclaimableIndex(String pipelineId, Volume volume, long heldBytes) {
-        long limit = options.retention().bytes();
-        return heldBytes <= limit && volume.hasRoom(limit)
-                ? unneededIndex(pipelineId)
-                : upToSnapshot(
-                        pipelineId, progress -> Math.max(progress.unneededIndex(), progress.committedByLiving()));
-    }
-
-    /**
-     * Last entry whose bytes no member can request, and that a restart does not replay. {@link Long#MAX_VALUE} for an
-     * unknown pipeline.
-     */
-    long unneededIndex(String pipelineId) {
-        return upToSnapshot(pipelineId, MemberProgress::unneededIndex);
-    }
-
-    private long upToSnapshot(String pipelineId, ToLongFunction<MemberProgress> index) {
-        Optional<RaftServer.Division> division = division(pipelineId);
-        PipelineStateMachine stateMachine = stateMachines.get(pipelineId);
-        if (division.isEmpty() || stateMachine == null) {
-            return Long.MAX_VALUE;
-        }
-        return Math.min(
-                index.applyAsLong(stateMachine.progress()),
-                stateMachine.snapshot().index());
-    }
-
-    /**
-     * The pipelines whose logs may have entries for a replica. They are also found by its id, because a replica without
-     * a readable descriptor names no pipeline.
-     */
-    List<String> writersOf(Container replica) {
-        return stateMachines.values().stream()
-                .filter(PipelineStateMachine::hasLog)
-                .filter(one -> replica.isWrittenBy(one.pipelineId())
-                        || one.snapshot().containers().contains(replica.id()))
-                .map(PipelineStateMachine::pipelineId)
-                .toList();
-    }
-
-    /** Last entry of the log, applied or not; empty when Raft has stopped for the pipeline. */
-    OptionalLong lastIndex(String pipelineId) {
-        return division(pipelineId).filter(found -> found.getInfo().isAlive()).stream()
-                .mapToLong(division -> division.getRaftLog().getNextIndex() - 1)
-                .findAny();
     }
 
     /** Last entry that is applied here; 0 for an unknown pipeline. */
@@ -543,11 +373,6 @@ public final class Pipelines implements AutoCloseable {
         }
     }
 
-    /** Makes the pipelines skip entries of a container whose replica is to be deleted. */
-    public void drop(long containerId) {
-        stateMachines.values().forEach(stateMachine -> stateMachine.drop(containerId));
-    }
-
     // ---------------------------------------------------------------- end
 
     /** Simulates a killed process: from here on nothing is applied, saved or acknowledged. */
@@ -569,11 +394,21 @@ public final class Pipelines implements AutoCloseable {
         }
     }
 
-    private static boolean isReadyLeader(RaftServer.Division division) {
+    PipelineStateMachine stateMachine(String pipelineId) {
+        return Optional.ofNullable(stateMachines.get(pipelineId))
+                .orElseThrow(() ->
+                        ErrorCode.PIPELINE_NOT_FOUND.failure("Datanode %s has left pipeline '%s'", selfId, pipelineId));
+    }
+
+    Collection<PipelineStateMachine> stateMachines() {
+        return stateMachines.values();
+    }
+
+    static boolean isReadyLeader(RaftServer.Division division) {
         return division.getInfo().isLeader() && division.getInfo().isLeaderReady();
     }
 
-    private Optional<RaftServer.Division> division(String pipelineId) {
+    Optional<RaftServer.Division> division(String pipelineId) {
         PipelineStateMachine stateMachine = stateMachines.get(pipelineId);
         if (stateMachine == null) {
             return Optional.empty();

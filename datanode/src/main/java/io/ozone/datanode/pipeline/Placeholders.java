@@ -12,12 +12,16 @@ import java.nio.ByteBuffer;
 final class Placeholders {
     private Placeholders() {}
 
-    /** A wrong length marks it. */
+    /**
+     * Zeros of the chunk's length, because a follower of release 0.2 stores them, and takes a short data file
+     * for damage. If no checksum tells them from the chunk, a wrong length marks the placeholder.
+     */
     static ByteBuffer of(WriteChunk chunk) {
-        return ByteBuffer.allocate(chunk.getExtent().getLength() == 1 ? 2 : 1);
+        int length = Math.toIntExact(chunk.getExtent().getLength());
+        ByteBuffer zeros = ByteBuffer.allocate(length);
+        return isOne(zeros, chunk) ? zeros : ByteBuffer.allocate(length == 1 ? 2 : 1);
     }
 
-    /** A leader of release 0.3 sends zeros of the chunk's length instead, if they fail its checksum. */
     static boolean isOne(ByteBuffer bytes, WriteChunk chunk) {
         if (bytes.remaining() != chunk.getExtent().getLength()) {
             return true;

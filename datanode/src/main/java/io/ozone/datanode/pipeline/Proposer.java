@@ -101,6 +101,6 @@ final class Proposer implements EntryQueue.Log<Proposal, ChunkResult> {
     }
 
     private OzoneException translate(Throwable failure) {
-        return RaftFailures.translate(failure, pipelineId, () -> Pipelines.notLeader(division, pipelineId));
+        return RaftFailures.translate(failure, pipelineId, () -> PipelineWrites.notLeader(division, pipelineId));
     }
 }

@@ -9,7 +9,7 @@ import io.ozone.datanode.container.ContentChecksum;
 import io.ozone.datanode.container.DamagedFile;
 import io.ozone.datanode.container.DeletedBlocks;
 import io.ozone.datanode.erasure.BlockList;
-import io.ozone.datanode.pipeline.Detachment;
+import io.ozone.datanode.pipeline.LogTies;
 import io.ozone.datanode.volume.DiskPace;
 import io.ozone.wire.Checksum;
 import io.ozone.wire.datanode.BlockRow;
@@ -53,21 +53,21 @@ final class Merge {
 
     private final Container container;
     private final Peers peers;
-    private final Detachment detachment;
+    private final LogTies ties;
     private final DiskPace pace;
     private final Map<Long, BlockRow> fetched = new LinkedHashMap<>();
     private final List<Long> deleted = new ArrayList<>();
     /** Extents that this merge has written, and that no row names. */
     private final Set<Extent> unused = new LinkedHashSet<>();
 
-    private boolean detached;
+    private boolean prepared;
     private boolean complete = true;
     private long restored;
 
-    Merge(Container container, Peers peers, Detachment detachment, DiskPace pace) {
+    Merge(Container container, Peers peers, LogTies ties, DiskPace pace) {
         this.container = container;
         this.peers = peers;
-        this.detachment = detachment;
+        this.ties = ties;
         this.pace = pace;
     }
 
@@ -136,7 +136,7 @@ final class Merge {
 
         if (having.stream().anyMatch(list -> list.entry().getDeleted())) {
             if (own.isPresent() || !BlockChanges.isDeleted(container, localId)) {
-                detach();
+                prepareChange();
                 deleted.add(localId);
             }
         } else if (own.isPresent()) {
@@ -151,7 +151,7 @@ final class Merge {
             List<ShardSource> holders = having.stream().map(BlockList::source).toList();
             Optional<BlockRow> row = Optional.empty();
             if (peers.suffice(holders)) {
-                detach();
+                prepareChange();
                 row = peers.fetch(localId, holders::contains, this::append);
                 row.ifPresent(block -> fetched.put(
                         localId,
@@ -161,7 +161,7 @@ final class Merge {
                 complete &= row.isPresent();
             }
             if (row.isEmpty() && listing.stream().anyMatch(list -> list.entry().getLost())) {
-                detach();
+                prepareChange();
                 complete &= BlockChanges.markLost(container, localId);
             } else if (container.isUnhealthy() && !holders.isEmpty() && !peers.suffice(holders)) {
                 judgeRemains(localId, listing, all);
@@ -176,23 +176,23 @@ final class Merge {
         }
         if (all.size() == peers.count()
                 && peers.suffice(all.stream().map(BlockList::source).toList())) {
-            detach();
+            prepareChange();
             complete &= BlockChanges.markLost(container, localId);
         } else {
             complete = false;
         }
     }
 
-    private void detach() throws IOException {
-        if (detached) {
+    private void prepareChange() throws IOException {
+        if (prepared) {
             return;
         }
-        if (!detachment.detach(container)) {
+        if (!ties.cut(container)) {
             throw ErrorCode.NOT_READY.failure("not all members of its pipeline have applied the log yet");
         }
         container.writes().writesDone().join();
         DamagedFile.reserveOldExtents(container);
-        detached = true;
+        prepared = true;
     }
 
     private ChunkRow append(long offset, Checksum checksum, ByteBuffer data) throws IOException {

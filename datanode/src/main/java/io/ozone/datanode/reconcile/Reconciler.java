@@ -5,7 +5,7 @@ import io.ozone.common.lane.Lanes;
 import io.ozone.common.time.Clock;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
-import io.ozone.datanode.pipeline.Detachment;
+import io.ozone.datanode.pipeline.LogTies;
 import io.ozone.datanode.volume.ClientDelay;
 import io.ozone.datanode.volume.DiskPace;
 import io.ozone.datanode.volume.DiskPaces;
@@ -34,7 +34,7 @@ public final class Reconciler implements AutoCloseable {
 
     private final Containers containers;
     private final Lanes lanes;
-    private final Detachment detachment;
+    private final LogTies ties;
     private final Clock clock;
     private final DiskPaces paces;
     private final ThreadPoolExecutor threads;
@@ -51,14 +51,14 @@ public final class Reconciler implements AutoCloseable {
             Containers containers,
             Collection<Volume> volumes,
             Lanes lanes,
-            Detachment detachment,
+            LogTies ties,
             long bytesPerSecond,
             DiskPaces mergePaces,
             ClientDelay delay,
             Clock clock) {
         this.containers = containers;
         this.lanes = lanes;
-        this.detachment = detachment;
+        this.ties = ties;
         this.clock = clock;
         this.paces = DiskPaces.forEachDisk(any -> new DiskPace(bytesPerSecond, delay, clock));
         this.threads = DaemonThreads.pool("reconcile", Math.max(1, volumes.size()));
@@ -114,7 +114,7 @@ public final class Reconciler implements AutoCloseable {
                             container,
                             command,
                             lanes,
-                            detachment,
+                            ties,
                             (command.getMergeOnly() ? mergePaces : paces).of(container.volume()),
                             clock,
                             () -> containers.changed(container.id()))

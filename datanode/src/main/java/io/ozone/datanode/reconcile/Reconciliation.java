@@ -12,7 +12,7 @@ import io.ozone.datanode.container.ReplicaFiles;
 import io.ozone.datanode.container.ReplicaState;
 import io.ozone.datanode.container.RowCounts;
 import io.ozone.datanode.file.DataFile;
-import io.ozone.datanode.pipeline.Detachment;
+import io.ozone.datanode.pipeline.LogTies;
 import io.ozone.datanode.scan.DiskReader;
 import io.ozone.datanode.scan.ReplicaScan;
 import io.ozone.datanode.volume.DiskPace;
@@ -47,7 +47,7 @@ final class Reconciliation {
     private final Container container;
     private final ReconcileContainerCommand command;
     private final Peers peers;
-    private final Detachment detachment;
+    private final LogTies ties;
     private final DiskPace pace;
     private final Clock clock;
     private final Runnable onDamage;
@@ -58,14 +58,14 @@ final class Reconciliation {
             Container container,
             ReconcileContainerCommand command,
             Lanes lanes,
-            Detachment detachment,
+            LogTies ties,
             DiskPace pace,
             Clock clock,
             Runnable onDamage) {
         this.container = container;
         this.command = command;
         this.peers = new Peers(container, command, lanes);
-        this.detachment = detachment;
+        this.ties = ties;
         this.pace = pace;
         this.clock = clock;
         this.onDamage = onDamage;
@@ -106,7 +106,7 @@ final class Reconciliation {
 
     private Merge.Outcome merge() throws IOException {
         try {
-            return new Merge(container, peers, detachment, pace).run();
+            return new Merge(container, peers, ties, pace).run();
         } catch (IOException e) {
             if (DataFile.showsDamage(e)) {
                 // It must not count as a copy any longer.

@@ -4,7 +4,7 @@ import io.ozone.common.lane.Lanes;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
-import io.ozone.datanode.pipeline.Detachment;
+import io.ozone.datanode.pipeline.LogTies;
 import io.ozone.server.DaemonThreads;
 import io.ozone.wire.scm.DeleteReplicaCommand;
 import java.util.Optional;
@@ -22,15 +22,15 @@ public final class ReplicaRemover implements AutoCloseable {
 
     private final Containers containers;
     private final Lanes lanes;
-    private final Detachment detachment;
+    private final LogTies ties;
     private final ThreadPoolExecutor threads = DaemonThreads.pool("replica-removal", THREADS);
     /** A repair waits for these, so they don't queue behind surplus replicas. */
     private final ThreadPoolExecutor makingRoom = DaemonThreads.pool("replica-room", THREADS);
 
-    public ReplicaRemover(Containers containers, Lanes lanes, Detachment detachment) {
+    public ReplicaRemover(Containers containers, Lanes lanes, LogTies ties) {
         this.containers = containers;
         this.lanes = lanes;
-        this.detachment = detachment;
+        this.ties = ties;
     }
 
     /**
@@ -43,7 +43,6 @@ public final class ReplicaRemover implements AutoCloseable {
         long id = command.getContainerId();
         Optional<Container> found = containers.find(id);
         if (found.isEmpty()) {
-            detachment.forget(id);
             containers.changed(id);
             return;
         }
@@ -51,7 +50,7 @@ public final class ReplicaRemover implements AutoCloseable {
         if (container.isLeaving() || container.isOpen()) {
             return;
         }
-        if (!detachment.detach(container)) {
+        if (!ties.cut(container)) {
             LOG.debug("Container {} is kept until all members of its pipeline have its entries", id);
         } else if (container.state().isOffline()) {
             // This only takes it off the list; nothing is erased.

@@ -45,7 +45,7 @@ final class ChunkWriter {
         CompletableFuture<WriteReply> reply = new CompletableFuture<>();
         long start = System.nanoTime();
         budget.acquire(bytes, () -> {
-            pipelines.write(request, data).whenComplete((index, failure) -> {
+            pipelines.writes().write(request, data).whenComplete((index, failure) -> {
                 budget.release(bytes);
                 if (failure != null) {
                     reply.completeExceptionally(failure);

@@ -62,7 +62,7 @@ public final class DataService extends DatanodeDataGrpc.DatanodeDataImplBase {
         backend = new Backend(containers, pipelines, new ChunkWriter(pipelines, budget, delay), suspects);
     }
 
-    public boolean isServing() {
+    private boolean isServing() {
         Backend current = backend;
         return current != null && current.writer != null;
     }

@@ -28,6 +28,7 @@ final class FindEndCall {
         }
         // Not in the thread that applies the log.
         return pipelines
+                .writes()
                 .barrier(container, barrier.build())
                 .handleAsync(
                         (nothing, failure) -> read(container, request.getBlock(), failure == null),

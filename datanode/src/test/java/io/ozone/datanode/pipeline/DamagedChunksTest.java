@@ -104,11 +104,11 @@ class DamagedChunksTest extends OneMemberPipeline {
 
     @Test
     void aRepeatedCloseDoesNotCallASalvagedReplicaComplete() {
-        pipelines.close(id, 1).join();
+        pipelines.writes().close(id, 1).join();
         container().damage("it has lost rows");
         container().change(ReplicaState.Event.SALVAGE, Provenance.WITHOUT_LOG);
 
-        pipelines.close(id, 1).join();
+        pipelines.writes().close(id, 1).join();
 
         assertThat(container().state()).isEqualTo(ReplicaState.QUASI_CLOSED);
         assertThat(container().provenance().incomplete()).isTrue();
@@ -117,7 +117,7 @@ class DamagedChunksTest extends OneMemberPipeline {
     @Test
     void aReplayedCloseDoesNotHideTheDamage() throws IOException {
         byte[] open = Files.readAllBytes(descriptor());
-        pipelines.close(id, 1).join();
+        pipelines.writes().close(id, 1).join();
         kill();
         Files.write(descriptor(), open);
         damageFirstChunk();
@@ -204,7 +204,7 @@ class DamagedChunksTest extends OneMemberPipeline {
                         ChecksumType.CHECKSUM_NONE, 16 << 10, data(LARGE + 1).asReadOnlyByteBuffer()))
                 .setEndOfBlock(true)
                 .build();
-        pipelines.write(request, SharedBuffer.wrap(data(LARGE + 1))).join();
+        pipelines.writes().write(request, SharedBuffer.wrap(data(LARGE + 1))).join();
     }
 
     private Path descriptor() {
@@ -222,7 +222,7 @@ class DamagedChunksTest extends OneMemberPipeline {
     }
 
     private void assertOnlyFirstBlockIsDamaged() throws IOException {
-        pipelines.close(id, 1).join();
+        pipelines.writes().close(id, 1).join();
         kill();
         start("a");
         assertThat(container().isUnhealthy()).isTrue();

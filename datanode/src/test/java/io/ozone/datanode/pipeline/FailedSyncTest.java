@@ -127,6 +127,7 @@ class FailedSyncTest implements PipelineEvents {
 
     private void write(long local, int length) {
         pipelines
+                .writes()
                 .write(
                         WriteRequest.newBuilder()
                                 .setPipelineId(pipeline.getId())
@@ -185,7 +186,7 @@ class FailedSyncTest implements PipelineEvents {
         container().change(ReplicaState.Event.DAMAGE);
         container().change(ReplicaState.Event.RECORD);
         duringSync = () -> {
-            pipelines.drop(1);
+            pipelines.stateMachine(pipeline.getId()).snapshot().cut(1);
             containers.delete(containers.get(1));
         };
 

@@ -49,12 +49,14 @@ class LateChunkTest extends OneMemberPipeline {
     }
 
     private CompletableFuture<Long> startDeletion(long localId) {
-        return pipelines.delete(
-                id,
-                DeleteBlocksEntry.newBuilder()
-                        .setContainerId(1)
-                        .setTransactionId(1)
-                        .addLocalIds(localId)
-                        .build());
+        return pipelines
+                .writes()
+                .delete(
+                        id,
+                        DeleteBlocksEntry.newBuilder()
+                                .setContainerId(1)
+                                .setTransactionId(1)
+                                .addLocalIds(localId)
+                                .build());
     }
 }

@@ -178,7 +178,7 @@ abstract class OneMemberPipeline implements PipelineEvents {
                 .setOffset(offset)
                 .setEndOfBlock(last)
                 .build();
-        return pipelines.write(request, SharedBuffer.wrap(data(length)));
+        return pipelines.writes().write(request, SharedBuffer.wrap(data(length)));
     }
 
     Container container() {

@@ -159,6 +159,7 @@ class PipelineLogsTest extends OneMemberPipeline {
     @Test
     void aDiskThatHasFailedGetsAllSkippedEntriesWhenItWorksAgain() throws IOException {
         pipelines
+                .writes()
                 .delete(
                         id,
                         DeleteBlocksEntry.newBuilder()
@@ -226,7 +227,7 @@ class PipelineLogsTest extends OneMemberPipeline {
 
     @Test
     void aCloseThroughRaftRecordsItsEntry() {
-        long index = pipelines.close(id, 1).join();
+        long index = pipelines.writes().close(id, 1).join();
 
         assertThat(container().report().getLogTerm()).isEqualTo(1);
         assertThat(container().report().getLogIndex()).isEqualTo(index);
@@ -237,7 +238,7 @@ class PipelineLogsTest extends OneMemberPipeline {
     void aCloseThatRaftHasNotAppliedOnlyQuasiCloses() throws IOException {
         Path descriptor = dataFile.resolveSibling("1.container");
         byte[] open = Files.readAllBytes(descriptor);
-        pipelines.close(id, 1).join();
+        pipelines.writes().close(id, 1).join();
         Files.write(descriptor, open);
         restartWithoutApplying();
 
@@ -335,21 +336,21 @@ class PipelineLogsTest extends OneMemberPipeline {
     @Test
     void anOfflineReplicaKeepsItsEntriesWhileItsLogIsNotFinished() throws IOException {
         pipelines.snapshot(id);
-        await().until(() -> pipelines.unneededIndex(id) >= pipelines.appliedIndex(id));
+        await().until(() -> pipelines.ties().unneededIndex(id) >= pipelines.appliedIndex(id));
         container().change(ReplicaState.Event.LOSE_LOG);
         pipelines.close();
-        assertThat(new Detachment(pipelines).detach(container())).isFalse();
+        assertThat(pipelines.ties().cut(container())).isFalse();
     }
 
     @Test
     void aDamagedReplicaKeepsTheEntriesThatItsRunningPipelineHasNotApplied() throws IOException {
         pipelines.snapshot(id);
-        await().until(() -> pipelines.unneededIndex(id) >= pipelines.appliedIndex(id));
+        await().until(() -> pipelines.ties().unneededIndex(id) >= pipelines.appliedIndex(id));
         containers.close();
         assertThatThrownBy(() -> write(SMALL + 1)).isInstanceOf(CompletionException.class);
         container().damage("its file can't be written");
 
-        assertThat(new Detachment(pipelines).detach(container())).isFalse();
+        assertThat(pipelines.ties().cut(container())).isFalse();
         assertThat(pipelines.unfinished()).as("Raft still runs").isEmpty();
     }
 
@@ -359,11 +360,11 @@ class PipelineLogsTest extends OneMemberPipeline {
         hide(descriptor);
         start("a");
         await().until(() -> pipelines.leads(id));
-        Detachment detachment = new Detachment(pipelines);
-        assertThat(detachment.detach(container())).isFalse();
+        LogTies ties = pipelines.ties();
+        assertThat(ties.cut(container())).isFalse();
 
         pipelines.remove(id);
-        assertThat(detachment.detach(container())).isTrue();
+        assertThat(ties.cut(container())).isTrue();
         failed.clear();
         restartWith(descriptor);
         assertFinishedWithAllBlocks();
@@ -484,6 +485,7 @@ class PipelineLogsTest extends OneMemberPipeline {
         write(LARGE + 1);
         write(SMALL + 1);
         pipelines
+                .writes()
                 .delete(
                         id,
                         DeleteBlocksEntry.newBuilder()

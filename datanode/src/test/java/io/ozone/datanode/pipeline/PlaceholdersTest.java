@@ -22,6 +22,14 @@ class PlaceholdersTest {
     }
 
     @Test
+    void aPlaceholderFillsTheExtentOfAChunkWithChecksums() {
+        WriteChunk chunk = chunkOf(ByteBuffer.allocate(30_000).put(2_000, (byte) 1));
+
+        assertThat(Placeholders.of(chunk).remaining()).isEqualTo(30_000);
+        assertThat(Placeholders.isOne(Placeholders.of(chunk), chunk)).isTrue();
+    }
+
+    @Test
     void aPlaceholderIsRecognizedWhenTheValuesOfItsChecksumAreNotChecked() {
         WriteChunk.Builder chunk = chunkOf(ByteBuffer.allocate(3_000).put(2_000, (byte) 1)).toBuilder();
         chunk.getChecksumBuilder().setType(ChecksumType.CHECKSUM_NONE);

@@ -73,7 +73,7 @@ class ReclaimerTest extends OneMemberPipeline {
 
     @Test
     void aLargeChunkBehindTheClosingEntryIsFreed() throws IOException {
-        pipelines.close(id, 1).join();
+        pipelines.writes().close(id, 1).join();
         long before = pagesWithData();
         long position = container().writes().allocateBlocks(LARGE);
         container()
@@ -84,7 +84,7 @@ class ReclaimerTest extends OneMemberPipeline {
                 .setBlock(block(7))
                 .setExtent(Extent.newBuilder().setPosition(position).setLength(LARGE))
                 .build();
-        long index = pipelines.close(id, 1).join();
+        long index = pipelines.writes().close(id, 1).join();
         ChunkChanges.addChunks(
                 container(),
                 List.of(late),
@@ -166,7 +166,7 @@ class ReclaimerTest extends OneMemberPipeline {
     /** After a restart, a closed replica has the rows of entries that the pipeline has not applied again. */
     @Test
     void aDeletedChunkWaitsForItsEntryEvenIfThePipelineIsBehind() {
-        pipelines.close(id, 1).join();
+        pipelines.writes().close(id, 1).join();
         BlockRow row = container().block(block(LARGE), 0);
 
         BlockChanges.delete(container(), new BlockDeletion(List.of((long) LARGE), 1, 0), id, 0, null);
@@ -306,7 +306,7 @@ class ReclaimerTest extends OneMemberPipeline {
                 .setTransactionId(++transaction)
                 .addLocalIds(length)
                 .build();
-        pipelines.delete(id, entry).join();
+        pipelines.writes().delete(id, entry).join();
         reclaim(container().volume());
     }
 

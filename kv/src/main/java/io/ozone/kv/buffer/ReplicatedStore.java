@@ -247,11 +247,6 @@ public final class ReplicatedStore implements AppliedStore, AutoCloseable {
         return rocks.property("rocksdb.live-sst-files-size") > options.store().blockCacheBytes();
     }
 
-    /** Compacts a table's files, which frees the space of deleted rows. May take long. */
-    public void compact(Table<?, ?> table) {
-        rocks.compact(family(table), null, null);
-    }
-
     /** Number of applied rows that are not in RocksDB yet, for metrics. */
     public long bufferedRows() {
         return buffer.bufferedRows();

@@ -82,11 +82,6 @@ public final class Store implements Reader, AutoCloseable {
         return new Table<>(family, Codec.BYTES, Codec.BYTES);
     }
 
-    /** A cheap estimate of a table's number of rows. */
-    public long estimateRows(Table<?, ?> table) {
-        return rocks.property(rocks.family(table), "rocksdb.estimate-num-keys");
-    }
-
     public Batch batch() {
         return new Batch(rocks);
     }

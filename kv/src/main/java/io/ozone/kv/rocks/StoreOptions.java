@@ -42,10 +42,6 @@ public record StoreOptions(long writeBufferBytes, long blockCacheBytes, int maxO
         return new StoreOptions(16L << 20, Math.max(128L << 20, memoryBytes / 16), files, 1);
     }
 
-    public StoreOptions withWriteBufferBytes(long bytes) {
-        return new StoreOptions(bytes, blockCacheBytes, maxOpenFiles, disks);
-    }
-
     /** @param bytes 0 = no change */
     public StoreOptions withBlockCacheBytes(long bytes) {
         return bytes == 0 ? this : new StoreOptions(writeBufferBytes, bytes, maxOpenFiles, disks);

@@ -68,7 +68,7 @@ public final class VersionFollower {
             int version = Math.min(ClusterVersion.LATEST, atOnce ? reply.getOfScm() : reply.getOfDatanodes());
             Optional<String> obstacle = version > node.version()
                     ? findMemberWithout(version, atOnce)
-                    : Optional.of("OM waits for SCM and the datanodes, whose logs say more");
+                    : Optional.of("OM waits for SCM, and the logs of the datanodes say why");
             obstacle.ifPresent(reason -> awaited = reason);
             if (obstacle.isEmpty()) {
                 new Proposals(node)

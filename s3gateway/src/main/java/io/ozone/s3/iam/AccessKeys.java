@@ -53,11 +53,6 @@ public final class AccessKeys {
                 .toList();
     }
 
-    /** The keys of all users, sorted by user. */
-    public static List<IdentityRow> all(Rows rows) {
-        return rows.all(IdentityNames.KEYS);
-    }
-
     public static IdentityRow get(Rows rows, String user, String accessId) {
         return rows.find(IdentityNames.key(user, accessId))
                 .filter(key -> key.getKey().getUser().equals(user))

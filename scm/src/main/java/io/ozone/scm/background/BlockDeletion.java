@@ -339,8 +339,8 @@ public final class BlockDeletion {
                 && space.datanodes().keySet().stream()
                         .filter(uuid -> nodes.operationalState(uuid) != OperationalState.DECOMMISSIONED)
                         .anyMatch(uuid -> !nodes.healthy(uuid)
-                                || nodes.hasFailedDisk(uuid)
-                                || nodes.keepsUnusedReplica(uuid, one.containerId));
+                                || nodes.disks(uuid).anyFailed()
+                                || nodes.disks(uuid).keepUnusedReplica(one.containerId));
     }
 
     /** A replica that was replaced by an older copy since the confirmation must delete again. */

@@ -207,7 +207,7 @@ public final class Balancer {
             return state;
         }
         return state
-                + (!full && !nodes.hasRoom(usage.uuid(), 0)
+                + (!full && !nodes.disks(usage.uuid()).haveRoom(0)
                         ? "; its disks take no containers"
                         : "; no closed, healthy container "
                                 + (full ? "of it fits an emptier datanode" : "of a fuller datanode fits it")

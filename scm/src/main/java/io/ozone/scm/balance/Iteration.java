@@ -118,7 +118,7 @@ final class Iteration {
                     : targets.stream()
                             .filter(target -> target.shareWith(size) <= source.shareWith(-size)
                                     && isWithinLimits(source, target, size))
-                            .filter(target -> nodes.hasRoom(target.uuid(), size)
+                            .filter(target -> nodes.disks(target.uuid()).haveRoom(size)
                                     && moves.suits(id, source.uuid(), target.datanode))
                             .findFirst();
             if (found.isPresent()) {

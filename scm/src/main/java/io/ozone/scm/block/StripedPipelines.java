@@ -114,7 +114,8 @@ public final class StripedPipelines {
 
     private Stream<Datanode> fit(Set<String> excluded) {
         return nodes.usable().stream()
-                .filter(datanode -> nodes.hasRoom(datanode.getUuid(), 0) && !excluded.contains(datanode.getUuid()));
+                .filter(datanode ->
+                        nodes.disks(datanode.getUuid()).haveRoom(0) && !excluded.contains(datanode.getUuid()));
     }
 
     /** @param excluded ids of pipelines and datanodes */
@@ -128,7 +129,9 @@ public final class StripedPipelines {
             return Optional.of("has a member that leaves service");
         }
         List<Datanode> members = writable.describe(row).getMembersList();
-        if (health.complete() && members.stream().anyMatch(member -> !nodes.hasRoom(member.getUuid(), 0))) {
+        if (health.complete()
+                && members.stream()
+                        .anyMatch(member -> !nodes.disks(member.getUuid()).haveRoom(0))) {
             return Optional.of("has a member without room");
         }
         Placement racks = placement.of(row.getReplication());

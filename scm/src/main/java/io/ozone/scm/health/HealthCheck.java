@@ -201,7 +201,7 @@ public final class HealthCheck {
     private List<String> unheardMembers(ContainerRow row, List<Replica> replicas) {
         return membersWithoutReplica(row, replicas)
                 .filter(uuid -> nodes.health(uuid).orElse(NodeHealth.DEAD) == NodeHealth.DEAD
-                        || nodes.hasFailedDisk(uuid)
+                        || nodes.disks(uuid).anyFailed()
                         || nodes.keptLogs(uuid).contains(row.getPipelineId())
                         || watch.isStuckInLog(row.getPipelineId(), uuid))
                 .toList();

@@ -14,11 +14,9 @@ import io.ozone.wire.scm.OperationalState;
 import io.ozone.wire.scm.PipelineFailure;
 import io.ozone.wire.scm.PipelineReport;
 import io.ozone.wire.scm.RegisterRequest;
-import io.ozone.wire.scm.VolumeReport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +30,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
  * The datanodes that have registered since this SCM started: their health, replicas and pipelines.
@@ -43,8 +40,6 @@ import org.roaringbitmap.longlong.Roaring64Bitmap;
 public final class Nodes {
     /** While a cluster starts, its datanodes register within this time of each other. */
     private static final long ARRIVAL_NANOS = Duration.ofSeconds(10).toNanos();
-    /** The reports of what a log has written may arrive this long after the news that the log is finished. */
-    private static final long LAST_REPORTS_NANOS = Duration.ofSeconds(5).toNanos();
     /** A datanode that could not create a pipeline gets no new one for this long. */
     private static final long CREATION_PAUSE_NANOS = Duration.ofSeconds(10).toNanos();
     /** A restarted datanode registers again within this time. */
@@ -111,7 +106,11 @@ public final class Nodes {
         }
 
         Node node = new Node(
-                request.getDatanode(), names.number(uuid), request.getNode(), byId(request.getPipelinesList()));
+                replicas,
+                request.getDatanode(),
+                names.number(uuid),
+                request.getNode(),
+                byId(request.getPipelinesList()));
         node.versions = ClusterVersion.of(request.getVersions());
         node.process = request.getProcess();
         node.reportNumber = request.getNumber();
@@ -127,7 +126,7 @@ public final class Nodes {
                     node.replicas.or(before.replicas.clone());
                 }
             }
-            putAll(node, request.getContainersList(), gone);
+            node.putAll(request.getContainersList(), gone);
         }
         return new Changes(true, request.getContainersList(), gone);
     }
@@ -164,11 +163,11 @@ public final class Nodes {
                 node.report = heartbeat.getNode();
             }
             List<Long> gone = new ArrayList<>(heartbeat.getGoneContainersList());
-            List<ContainerReport> changed = replicas(node, heartbeat, gone);
+            List<ContainerReport> changed = node.takeReplicas(heartbeat, gone);
             reportedIds.add(changed);
             Map<String, PipelineReport> pipelines = byId(heartbeat.getPipelinesList());
             boolean moved = returned | !pipelines.equals(node.pipelines) | failed(heartbeat);
-            logs(node, heartbeat);
+            node.takeLogs(heartbeat);
             node.pipelines = pipelines;
             node.copying = Set.copyOf(heartbeat.getCopyingList());
             node.copySteps = heartbeat.getCopyProgressList().stream()
@@ -255,7 +254,7 @@ public final class Nodes {
     public List<Datanode> usable() {
         return nodes.values().stream()
                 .filter(node -> health(node) == NodeHealth.HEALTHY
-                        && hasDisk(node)
+                        && !node.disks().allFailed()
                         && operationalState(node.datanode.getUuid()) == OperationalState.IN_SERVICE)
                 .map(node -> node.datanode)
                 .sorted(Comparator.comparing(Datanode::getUuid))
@@ -439,52 +438,14 @@ public final class Nodes {
         }
     }
 
-    /** Whether a disk of the datanode can take a new container of this size. */
-    public boolean hasRoom(String uuid, long bytes) {
-        Node node = nodes.get(uuid);
-        return node != null
-                && (node.report.getVolumesCount() == 0
-                        || node.report.getVolumesList().stream()
-                                .anyMatch(volume -> !volume.getFailed()
-                                        && !volume.getReadOnly()
-                                        && !volume.getSlow()
-                                        && volume.getRemaining() - bytes >= volume.getReserve()));
-    }
-
-    public int workingDisks(String uuid) {
-        Node node = nodes.get(uuid);
-        return node == null
-                ? 0
-                : (int) node.report.getVolumesList().stream()
-                        .filter(volume -> !volume.getFailed())
-                        .count();
-    }
-
-    public boolean hasFailedDisk(String uuid) {
-        Node node = nodes.get(uuid);
-        return node != null && node.report.getVolumesList().stream().anyMatch(VolumeReport::getFailed);
-    }
-
-    public boolean keepsUnusedReplica(String uuid, long containerId) {
-        Node node = nodes.get(uuid);
-        return node != null
-                && node.report.getVolumesList().stream()
-                        .anyMatch(volume -> Collections.binarySearch(volume.getUnusedReplicasList(), containerId) >= 0);
-    }
-
-    /** The containers of which the datanode keeps a second replica, which it does not report. */
-    public List<Long> unusedReplicas(String uuid) {
-        Node node = nodes.get(uuid);
-        return node == null
-                ? List.of()
-                : node.report.getVolumesList().stream()
-                        .flatMap(volume -> volume.getUnusedReplicasList().stream())
-                        .toList();
-    }
-
     /** Drops what is remembered of a pipeline that is gone. */
     public void forgetPipeline(String pipelineId) {
         failures.remove(pipelineId);
+    }
+
+    public Disks disks(String uuid) {
+        Node node = nodes.get(uuid);
+        return node == null ? new Disks(false, List.of()) : node.disks();
     }
 
     /** Host and port of a datanode, for messages; its UUID when it is unknown. */
@@ -492,18 +453,6 @@ public final class Nodes {
         NodeRow row = rows.get().get(uuid);
         Datanode known = datanode(uuid).orElse(row == null ? null : row.getDatanode());
         return known == null ? uuid : known.getHost() + ":" + known.getDataPort();
-    }
-
-    /** Share of its capacity that a datanode has used; 1 when it is unknown. */
-    public double usedShare(String uuid) {
-        Node node = nodes.get(uuid);
-        long capacity = 0;
-        long remaining = 0;
-        for (VolumeReport volume : node == null ? List.<VolumeReport>of() : node.report.getVolumesList()) {
-            capacity += volume.getCapacity();
-            remaining += volume.getRemaining();
-        }
-        return capacity == 0 ? 1 : 1 - (double) remaining / capacity;
     }
 
     /** The datanodes that have registered since this SCM started. */
@@ -575,26 +524,10 @@ public final class Nodes {
         node.replaced = false;
     }
 
-    /** A datanode that has reported no disks yet counts as having one. */
-    private static boolean hasDisk(Node node) {
-        return node.report.getVolumesCount() == 0
-                || node.report.getVolumesList().stream().anyMatch(volume -> !volume.getFailed());
-    }
-
     private static Map<String, PipelineReport> byId(List<PipelineReport> reports) {
         Map<String, PipelineReport> byId = new HashMap<>();
         reports.forEach(report -> byId.put(report.getPipelineId(), report));
         return byId;
-    }
-
-    private static void logs(Node node, Heartbeat heartbeat) {
-        // The time counts from the first heartbeat that does not list the pipeline.
-        Stream.concat(node.lastFailures.stream(), heartbeat.getFailedPipelinesList().stream())
-                .forEach(failure -> node.failedPipelines.put(failure.getPipelineId(), node.heartbeatNanos));
-        node.failedPipelines.values().removeIf(nanos -> node.heartbeatNanos - nanos > LAST_REPORTS_NANOS);
-        node.lastFailures = heartbeat.getFailedPipelinesList();
-        node.keptLogs = Set.copyOf(heartbeat.getKeptLogsList());
-        node.logsReported = true;
     }
 
     private boolean failed(Heartbeat heartbeat) {
@@ -605,47 +538,5 @@ public final class Nodes {
             changed |= before == null;
         }
         return changed;
-    }
-
-    private List<ContainerReport> replicas(Node node, Heartbeat heartbeat, List<Long> gone) {
-        heartbeat.getGoneContainersList().forEach(id -> dropReplica(node, id));
-        if (heartbeat.getFullContainerReport()) {
-            return putAll(node, heartbeat.getContainersList(), gone);
-        }
-        List<ContainerReport> changed = new ArrayList<>();
-        for (ContainerReport report : heartbeat.getContainersList()) {
-            node.replicas.addLong(report.getContainerId());
-            node.reportedMillis.put(report.getContainerId(), node.heartbeatMillis);
-            if (replicas.put(node.number, report)) {
-                changed.add(report);
-            }
-        }
-        return changed;
-    }
-
-    /** Replaces a datanode's replicas; returns the reports that have changed, and adds the missing to {@code gone}. */
-    private List<ContainerReport> putAll(Node node, List<ContainerReport> reports, List<Long> gone) {
-        Roaring64Bitmap missing = node.replicas.clone();
-        reports.forEach(report -> missing.removeLong(report.getContainerId()));
-        missing.forEach((long id) -> {
-            dropReplica(node, id);
-            gone.add(id);
-        });
-        node.allReportedMillis = node.heartbeatMillis;
-        node.reportedMillis.clear();
-        List<ContainerReport> changed = new ArrayList<>();
-        for (ContainerReport report : reports) {
-            node.replicas.addLong(report.getContainerId());
-            if (replicas.put(node.number, report)) {
-                changed.add(report);
-            }
-        }
-        return changed;
-    }
-
-    private void dropReplica(Node node, long id) {
-        node.replicas.removeLong(id);
-        node.reportedMillis.remove(id);
-        replicas.remove(node.number, id);
     }
 }

@@ -157,9 +157,9 @@ public final class PipelineWatch {
                 && nodes.holdsBetweenReports(
                         uuid,
                         () -> !hasOwnReplica(containerId, uuid)
-                                && !nodes.hasFailedDisk(uuid)
+                                && !nodes.disks(uuid).anyFailed()
                                 && !nodes.hasUnappliedLog(uuid, pipelineId)
-                                && !nodes.keepsUnusedReplica(uuid, containerId));
+                                && !nodes.disks(uuid).keepUnusedReplica(containerId));
     }
 
     private boolean hasOwnReplica(long containerId, String uuid) {
@@ -183,7 +183,7 @@ public final class PipelineWatch {
     public boolean mayReportAllSoon(String pipelineId, String uuid) {
         long now = nodes.watchedNanos();
         long since = missingSince.getOrDefault(new Membership(pipelineId, uuid), now);
-        return !nodes.hasFailedDisk(uuid)
+        return !nodes.disks(uuid).anyFailed()
                 && !nodes.keptLogs(uuid).contains(pipelineId)
                 && nodes.hasUnappliedLog(uuid, pipelineId)
                 && (!nodes.hasReportedLogs(uuid) || now - since < LONGEST_FINISH.toNanos());

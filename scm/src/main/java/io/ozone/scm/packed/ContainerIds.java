@@ -25,10 +25,6 @@ public final class ContainerIds {
         }
     }
 
-    public synchronized long size() {
-        return ids.getLongCardinality();
-    }
-
     /** The ids that are in this set now; the caller may change it. */
     public synchronized Roaring64Bitmap copy() {
         return ids.clone();

@@ -289,7 +289,7 @@ public final class ContainerRepair {
     /** In a cluster of three datanodes, the copy that replaces a damaged replica can only be where that one is. */
     private void makeRoom(ContainerRow row, Verdict verdict, List<Replica> replicas) {
         boolean everywhere = nodes.usable().stream()
-                .filter(datanode -> nodes.hasRoom(datanode.getUuid(), row.getUsedBytes()))
+                .filter(datanode -> nodes.disks(datanode.getUuid()).haveRoom(row.getUsedBytes()))
                 .allMatch(datanode ->
                         replicas.stream().anyMatch(replica -> replica.datanode().equals(datanode)));
         if (everywhere && !copies.isRunning(row.getId())) {

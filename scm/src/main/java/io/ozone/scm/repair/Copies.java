@@ -295,7 +295,7 @@ final class Copies {
         Set<String> unfit = new HashSet<>(own.keySet());
         replicas.forEach(replica -> unfit.add(replica.uuid()));
         incomingBytes.forEach((uuid, bytes) -> {
-            if (!nodes.hasRoom(uuid, bytes + row.getUsedBytes())) {
+            if (!nodes.disks(uuid).haveRoom(bytes + row.getUsedBytes())) {
                 unfit.add(uuid);
             }
         });

@@ -54,11 +54,12 @@ final class EmptyContainers {
     /** Begins a run, and passes on the containers that need not be held any longer. */
     void follow(LongConsumer released) {
         unused = nodes.uuids().stream()
-                .flatMap(uuid -> Stream.concat(nodes.unusedReplicas(uuid).stream(), nodes.copying(uuid).stream()))
+                .flatMap(uuid ->
+                        Stream.concat(nodes.disks(uuid).unusedReplicas().stream(), nodes.copying(uuid).stream()))
                 .collect(Collectors.toSet());
         unheard = space.datanodes().keySet().stream()
                 .filter(uuid -> nodes.operationalState(uuid) != OperationalState.DECOMMISSIONED)
-                .anyMatch(uuid -> !nodes.healthy(uuid) || nodes.hasFailedDisk(uuid) || endsPipeline(uuid));
+                .anyMatch(uuid -> !nodes.healthy(uuid) || nodes.disks(uuid).anyFailed() || endsPipeline(uuid));
         if (!unheard) {
             held.forEach((long id) -> released.accept(id));
             held.clear();

@@ -84,7 +84,7 @@ final class ReleaseCheck {
     private boolean reportsAll(Leaver leaver) {
         return nodes.datanode(leaver.uuid).isPresent()
                 && (!leaver.needsProof()
-                        || !(nodes.hasFailedDisk(leaver.uuid)
+                        || !(nodes.disks(leaver.uuid).anyFailed()
                                 || nodes.finishesLog(leaver.uuid)
                                 || !nodes.keptLogs(leaver.uuid).isEmpty()));
     }
@@ -95,7 +95,7 @@ final class ReleaseCheck {
      */
     Set<Long> containers(Leaver leaver) {
         Set<Long> containers = new LinkedHashSet<>(nodes.containersOf(leaver.uuid));
-        containers.addAll(nodes.unusedReplicas(leaver.uuid));
+        containers.addAll(nodes.disks(leaver.uuid).unusedReplicas());
         pipelines(leaver.uuid).stream()
                 .filter(this::onlyWaitsForContainers)
                 .forEach(pipeline -> containers.addAll(space.containersOf(pipeline.getId())));
@@ -139,7 +139,7 @@ final class ReleaseCheck {
                     "SCM closes it when another pipeline can take the writes. If there are too few datanodes for one,"
                             + " add a datanode, or stop writes with 'ozone admin pipeline close'");
         }
-        if (leaver.needsProof() && nodes.keepsUnusedReplica(leaver.uuid, row.getId())) {
+        if (leaver.needsProof() && nodes.disks(leaver.uuid).keepUnusedReplica(row.getId())) {
             return finding(
                     row,
                     verdict.health(),
@@ -258,7 +258,7 @@ final class ReleaseCheck {
     private boolean isEverywhere(ContainerRow row, List<Replica> replicas) {
         return !nodes.awaitsMore()
                 && nodes.usable().stream()
-                        .filter(datanode -> nodes.hasRoom(datanode.getUuid(), row.getUsedBytes()))
+                        .filter(datanode -> nodes.disks(datanode.getUuid()).haveRoom(row.getUsedBytes()))
                         .allMatch(datanode -> replicas.stream()
                                 .anyMatch(replica -> replica.uuid().equals(datanode.getUuid())));
     }

@@ -215,7 +215,7 @@ final class Removals {
                                 other.index() == replica.index() && other.service() == OperationalState.IN_SERVICE))
                 .max(Comparator.comparing((Replica replica) -> -crowding(row, without(staying, replica)))
                         .thenComparing(replica -> replica.uuid().equals(preferred.get(row.getId())))
-                        .thenComparing(replica -> nodes.usedShare(replica.uuid()))
+                        .thenComparing(replica -> nodes.disks(replica.uuid()).usedShare())
                         .thenComparing(Replica::uuid));
     }
 

@@ -35,7 +35,7 @@ public final class Repairs {
                 clock,
                 settings.isSet(ScmSettings.REPLICATION_LIMIT)
                         ? uuid -> limit
-                        : uuid -> Math.max(limit, 2 * nodes.workingDisks(uuid)),
+                        : uuid -> Math.max(limit, 2 * nodes.disks(uuid).working()),
                 settings.get(ScmSettings.REPLICATION_TIMEOUT),
                 settings.get(ScmSettings.REPLICATION_RETRY));
         Removals removals =

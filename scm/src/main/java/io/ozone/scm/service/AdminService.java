@@ -2,21 +2,15 @@ package io.ozone.scm.service;
 
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
-import io.ozone.common.rpc.Channels;
 import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.scm.background.BlockDeletion;
-import io.ozone.scm.background.ContainerCloser;
 import io.ozone.scm.balance.Balancer;
-import io.ozone.scm.block.WritablePipelines;
 import io.ozone.scm.node.Nodes;
-import io.ozone.scm.repair.Repairs;
+import io.ozone.scm.repair.ContainerRepair;
+import io.ozone.scm.repair.ServiceChanges;
 import io.ozone.scm.safemode.SafeMode;
-import io.ozone.scm.state.BlockSpace;
-import io.ozone.scm.state.ContainerRows;
 import io.ozone.server.security.Identity;
-import io.ozone.wire.ContainerState;
-import io.ozone.wire.Datanode;
 import io.ozone.wire.Pipeline;
 import io.ozone.wire.scm.AdoptContainersReply;
 import io.ozone.wire.scm.AdoptContainersRequest;
@@ -27,12 +21,8 @@ import io.ozone.wire.scm.ChangePipelinesRequest;
 import io.ozone.wire.scm.CloseContainerReply;
 import io.ozone.wire.scm.CloseContainerRequest;
 import io.ozone.wire.scm.ClusterVersionReply;
-import io.ozone.wire.scm.ContainerHealth;
-import io.ozone.wire.scm.ContainerInfo;
-import io.ozone.wire.scm.ContainerReport;
 import io.ozone.wire.scm.ContainerReportReply;
 import io.ozone.wire.scm.ContainerReportRequest;
-import io.ozone.wire.scm.ContainerRow;
 import io.ozone.wire.scm.CreatePipelineReply;
 import io.ozone.wire.scm.CreatePipelineRequest;
 import io.ozone.wire.scm.DeletionSummaryReply;
@@ -50,10 +40,8 @@ import io.ozone.wire.scm.ListDatanodesRequest;
 import io.ozone.wire.scm.ListPipelinesReply;
 import io.ozone.wire.scm.ListPipelinesRequest;
 import io.ozone.wire.scm.OverviewRequest;
-import io.ozone.wire.scm.PipelineRow;
 import io.ozone.wire.scm.ReconcileContainersReply;
 import io.ozone.wire.scm.ReconcileContainersRequest;
-import io.ozone.wire.scm.ReplicaInfo;
 import io.ozone.wire.scm.ReplicationManagerReply;
 import io.ozone.wire.scm.ReplicationManagerRequest;
 import io.ozone.wire.scm.RestoreStatus;
@@ -68,67 +56,51 @@ import io.ozone.wire.scm.SetOperationalStateReply;
 import io.ozone.wire.scm.SetOperationalStateRequest;
 import io.ozone.wire.scm.SuppressContainersReply;
 import io.ozone.wire.scm.SuppressContainersRequest;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 
-/** The gRPC service for administrators, tools and clients. */
+/** The gRPC service for administrators, tools and clients. It hands each call to the part that has the answer. */
 public final class AdminService extends ScmAdminGrpc.ScmAdminImplBase {
-    private static final int MAX_CONTAINERS = 4096;
-    private static final int DEFAULT_SAMPLE = 100;
-    private static final int SCANNED_IN_CALL = 20_000;
-
-    private final LeaderGate gate;
-    private final BlockSpace space;
-    private final Nodes nodes;
-    private final WritablePipelines pipelines;
-    private final PipelineChanges pipelineChanges;
-    private final SafeMode safeMode;
-    private final ContainerCloser containers;
-    private final Repairs repairs;
-    private final Balancer balancer;
-    private final BlockDeletion deletion;
-    private final Finalization finalization;
-    private final OmServices services;
-    private final Background background;
-    private final Supplier<ScmInfo> info;
-
-    /** SCM's background tasks. */
-    public interface Background {
-        /** Runs all tasks as soon as the task thread is free. */
-        void runSoon();
-    }
-
-    public AdminService(
-            LeaderGate gate,
-            BlockSpace space,
+    /** @param runSoon runs all background tasks as soon as their thread is free */
+    public record Parts(
             Nodes nodes,
-            WritablePipelines pipelines,
-            PipelineChanges pipelineChanges,
-            SafeMode safeMode,
-            ContainerCloser containers,
-            Repairs repairs,
+            PipelineChanges pipelines,
+            ContainerAdmin containers,
+            ServiceChanges departures,
             Balancer balancer,
             BlockDeletion deletion,
             Finalization finalization,
             OmServices services,
-            Background background,
-            Supplier<ScmInfo> info) {
-        this.finalization = finalization;
-        this.services = services;
+            Runnable runSoon) {}
+
+    private final LeaderGate gate;
+    private final Supplier<ScmInfo> info;
+    private final Parts parts;
+    private final SafeMode safeMode;
+    private final ContainerRepair repair;
+
+    public AdminService(LeaderGate gate, Supplier<ScmInfo> info, Parts parts) {
         this.gate = gate;
-        this.space = space;
-        this.nodes = nodes;
-        this.pipelines = pipelines;
-        this.pipelineChanges = pipelineChanges;
-        this.safeMode = safeMode;
-        this.containers = containers;
-        this.repairs = repairs;
-        this.balancer = balancer;
-        this.deletion = deletion;
-        this.background = background;
         this.info = info;
+        this.parts = parts;
+        safeMode = parts.containers.safeMode();
+        repair = parts.containers.repair();
+    }
+
+    private <T> void read(StreamObserver<T> observer, Supplier<T> work) {
+        UnaryCalls.answer(observer, () -> {
+            gate.require(ScmEndpoints.CLIENT);
+            return work.get();
+        });
+    }
+
+    /** The background tasks take the next steps of a change. */
+    private <T> void change(StreamObserver<T> observer, Supplier<T> work) {
+        read(observer, () -> {
+            T reply = work.get();
+            parts.runSoon.run();
+            return reply;
+        });
     }
 
     @Override
@@ -138,152 +110,92 @@ public final class AdminService extends ScmAdminGrpc.ScmAdminImplBase {
 
     @Override
     public void getOverview(OverviewRequest request, StreamObserver<ScmOverview> observer) {
-        UnaryCalls.answer(observer, () -> {
-            gate.require(ScmEndpoints.CLIENT);
-            return vacantAfter(request.getScanAfter())
-                    .addAllDatanodes(nodes.describe())
-                    .addAllPipelines(pipelines())
-                    .setContainers(
-                            repairs.containers.report(DEFAULT_SAMPLE, ContainerHealth.CONTAINER_HEALTH_UNSPECIFIED, 0))
-                    .setSafeMode(safeMode.status())
-                    .addAllDeletions(deletion.stages())
-                    .setRepair(repairs.containers.status())
-                    .build();
-        });
-    }
-
-    /** An open container that has lost all its replicas looks like one that was never written. Only OM's keys tell. */
-    private ScmOverview.Builder vacantAfter(long after) {
-        ScmOverview.Builder overview = ScmOverview.newBuilder().setScanned(after);
-        for (int i = 0; i < SCANNED_IN_CALL; i++) {
-            ContainerRow row = space.containers().higher(overview.getScanned()).orElse(null);
-            if (row == null) {
-                return overview.clearScanned();
-            }
-            boolean withoutData = switch (row.getState()) {
-                case CONTAINER_CLOSING, CONTAINER_DELETING, CONTAINER_DELETED -> true;
-                case CONTAINER_CLOSED -> row.getBcsid() == 0;
-                default -> false;
-            };
-            if (withoutData
-                    && !row.getSuppressed()
-                    && nodes.replicas(row.getId()).isEmpty()) {
-                overview.addVacant(row.getId());
-            }
-            overview.setScanned(row.getId());
-        }
-        return overview;
-    }
-
-    @Override
-    public void listPipelines(ListPipelinesRequest request, StreamObserver<ListPipelinesReply> observer) {
-        UnaryCalls.answer(observer, () -> {
-            gate.require(ScmEndpoints.CLIENT);
-            return ListPipelinesReply.newBuilder().addAllPipelines(pipelines()).build();
-        });
+        read(
+                observer,
+                () -> parts.containers
+                        .vacantAfter(request.getScanAfter())
+                        .addAllDatanodes(parts.nodes.describe())
+                        .addAllPipelines(pipelines())
+                        .setContainers(parts.containers.report(ContainerReportRequest.getDefaultInstance()))
+                        .setSafeMode(safeMode.status())
+                        .addAllDeletions(parts.deletion.stages())
+                        .setRepair(repair.status())
+                        .build());
     }
 
     /** The oldest first; empty while this SCM does not lead. */
     public List<Pipeline> pipelines() {
-        return space.pipelines().stream()
-                .sorted(Comparator.comparing(PipelineRow::getCreatedMillis).thenComparing(PipelineRow::getId))
-                .map(pipelines::describe)
-                .toList();
+        return parts.pipelines.list();
+    }
+
+    @Override
+    public void listPipelines(ListPipelinesRequest request, StreamObserver<ListPipelinesReply> observer) {
+        read(
+                observer,
+                () -> ListPipelinesReply.newBuilder()
+                        .addAllPipelines(pipelines())
+                        .build());
     }
 
     @Override
     public void createPipeline(CreatePipelineRequest request, StreamObserver<CreatePipelineReply> observer) {
-        UnaryCalls.answer(observer, () -> {
-            gate.require(ScmEndpoints.CLIENT);
+        change(observer, () -> {
             safeMode.requireOff();
-            Pipeline created = pipelineChanges.create(request.getReplication());
-            background.runSoon();
-            return CreatePipelineReply.newBuilder().setPipeline(created).build();
+            return CreatePipelineReply.newBuilder()
+                    .setPipeline(parts.pipelines.create(request.getReplication()))
+                    .build();
         });
     }
 
     @Override
     public void changePipelines(ChangePipelinesRequest request, StreamObserver<ChangePipelinesReply> observer) {
-        UnaryCalls.answer(observer, () -> {
-            gate.require(ScmEndpoints.CLIENT);
-            List<String> changed = pipelineChanges.change(request);
-            background.runSoon();
-            return ChangePipelinesReply.newBuilder().addAllIds(changed).build();
-        });
+        change(
+                observer,
+                () -> ChangePipelinesReply.newBuilder()
+                        .addAllIds(parts.pipelines.change(request))
+                        .build());
     }
 
     @Override
     public void listContainers(ListContainersRequest request, StreamObserver<ListContainersReply> observer) {
-        UnaryCalls.answer(observer, () -> {
-            gate.require(ScmEndpoints.CLIENT);
-            int limit = request.getLimit() <= 0 ? MAX_CONTAINERS : Math.min(request.getLimit(), MAX_CONTAINERS);
-            ContainerState state = request.getState();
-            ListContainersReply.Builder reply = ListContainersReply.newBuilder();
-            long bytes = 0;
-            ContainerRows rows = space.containers();
-            for (ContainerRow row = rows.higher(request.getStartAfter()).orElse(null);
-                    row != null;
-                    row = rows.higher(row.getId()).orElse(null)) {
-                if (state != ContainerState.CONTAINER_STATE_UNSPECIFIED && row.getState() != state) {
-                    continue;
-                }
-                if (reply.getContainersCount() == limit || bytes > Channels.MAX_MESSAGE_BYTES / 2) {
-                    reply.setTruncated(true);
-                    break;
-                }
-                ContainerInfo info = describe(row);
-                bytes += info.getSerializedSize();
-                reply.addContainers(info);
-            }
-            return reply.build();
-        });
+        read(observer, () -> parts.containers.list(request));
     }
 
     @Override
     public void listDatanodes(ListDatanodesRequest request, StreamObserver<ListDatanodesReply> observer) {
-        UnaryCalls.answer(observer, () -> {
-            gate.require(ScmEndpoints.CLIENT);
-            return ListDatanodesReply.newBuilder()
-                    .addAllDatanodes(nodes.describe())
-                    .build();
-        });
+        read(
+                observer,
+                () -> ListDatanodesReply.newBuilder()
+                        .addAllDatanodes(parts.nodes.describe())
+                        .build());
     }
 
     @Override
     public void getSafeMode(SafeModeRequest request, StreamObserver<SafeModeStatus> observer) {
-        UnaryCalls.answer(observer, () -> {
-            gate.require(ScmEndpoints.CLIENT);
-            return safeMode.status();
-        });
+        read(observer, safeMode::status);
     }
 
     @Override
     public void exitSafeMode(ExitSafeModeRequest request, StreamObserver<SafeModeStatus> observer) {
-        UnaryCalls.answer(observer, () -> {
-            gate.require(ScmEndpoints.CLIENT);
-            SafeModeStatus status = safeMode.exit();
-            background.runSoon();
-            return status;
-        });
+        change(observer, safeMode::exit);
     }
 
     @Override
     public void finalizeUpgrade(FinalizeUpgradeRequest request, StreamObserver<ClusterVersionReply> observer) {
-        UnaryCalls.answer(observer, () -> {
-            gate.require(ScmEndpoints.CLIENT);
-            finalization.activate(ClusterVersion.LATEST);
-            return finalization.describe();
+        change(observer, () -> {
+            parts.finalization.activate(ClusterVersion.LATEST);
+            return parts.finalization.describe();
         });
     }
 
     @Override
     public void getRestoreStatus(RestoreStatusRequest request, StreamObserver<RestoreStatus> observer) {
-        UnaryCalls.answer(observer, this::restoreStatus);
+        read(observer, parts.services::restoreStatus);
     }
 
     @Override
     public void confirmRestore(RestoreStatusRequest request, StreamObserver<RestoreStatus> observer) {
-        UnaryCalls.answer(observer, () -> {
+        change(observer, () -> {
             if (Identity.ofCall()
                     .filter(caller -> !caller.delegationId().isEmpty())
                     .isPresent()) {
@@ -291,63 +203,33 @@ public final class AdminService extends ScmAdminGrpc.ScmAdminImplBase {
                         "A restore can revive cancelled tokens, so holders of tokens can't confirm it. Use Kerberos, or"
                                 + " the host of an OM or SCM");
             }
-            if (restoreStatus().getRestoredMillis() > 0) {
-                space.confirmRestore();
-                background.runSoon();
-            }
-            return restoreStatus();
+            return parts.services.confirmRestore();
         });
-    }
-
-    private RestoreStatus restoreStatus() {
-        gate.require(ScmEndpoints.CLIENT);
-        return RestoreStatus.newBuilder()
-                .setRestoredMillis(space.restoredMillis())
-                .addAllOmServices(services.rows().stream()
-                        .filter(row -> !row.getReplaced())
-                        .toList())
-                .build();
     }
 
     @Override
     public void closeContainer(CloseContainerRequest request, StreamObserver<CloseContainerReply> observer) {
-        UnaryCalls.answer(observer, () -> {
-            gate.require(ScmEndpoints.CLIENT);
-            containers.close(request.getContainerId());
-            background.runSoon();
+        change(observer, () -> {
+            parts.containers.closer().close(request.getContainerId());
             return CloseContainerReply.getDefaultInstance();
         });
     }
 
     @Override
     public void getContainerReport(ContainerReportRequest request, StreamObserver<ContainerReportReply> observer) {
-        UnaryCalls.answer(observer, () -> {
-            gate.require(ScmEndpoints.CLIENT);
-            int sample = request.getSample() <= 0 ? DEFAULT_SAMPLE : Math.min(request.getSample(), MAX_CONTAINERS);
-            return repairs.containers.report(sample, request.getHealth(), request.getStartAfter());
-        });
+        read(observer, () -> parts.containers.report(request));
     }
 
     @Override
     public void inspectContainers(InspectContainersRequest request, StreamObserver<InspectContainersReply> observer) {
-        UnaryCalls.answer(observer, () -> {
-            gate.require(ScmEndpoints.CLIENT);
-            InspectContainersReply.Builder reply = InspectContainersReply.newBuilder();
-            for (long id : request.getIdsList()) {
-                reply.addFindings(repairs.containers.inspect(id))
-                        .addContainers(describe(space.container(id).orElseThrow()));
-            }
-            return reply.build();
-        });
+        read(observer, () -> parts.containers.inspect(request.getIdsList()));
     }
 
     @Override
     public void suppressContainers(
             SuppressContainersRequest request, StreamObserver<SuppressContainersReply> observer) {
-        UnaryCalls.answer(observer, () -> {
-            gate.require(ScmEndpoints.CLIENT);
-            repairs.containers.suppress(request.getIdsList(), request.getSuppressed());
-            background.runSoon();
+        change(observer, () -> {
+            repair.suppress(request.getIdsList(), request.getSuppressed());
             return SuppressContainersReply.getDefaultInstance();
         });
     }
@@ -355,123 +237,75 @@ public final class AdminService extends ScmAdminGrpc.ScmAdminImplBase {
     @Override
     public void reconcileContainers(
             ReconcileContainersRequest request, StreamObserver<ReconcileContainersReply> observer) {
-        UnaryCalls.answer(observer, () -> {
-            gate.require(ScmEndpoints.CLIENT);
-            if (request.getIdsCount() > MAX_CONTAINERS) {
-                throw ErrorCode.INVALID_ARGUMENT.failure(
-                        "%d containers are too many at once; name up to %d", request.getIdsCount(), MAX_CONTAINERS);
-            }
-            repairs.containers.reconcile(request.getIdsList());
-            background.runSoon();
+        change(observer, () -> {
+            parts.containers.reconcile(request.getIdsList());
             return ReconcileContainersReply.getDefaultInstance();
         });
     }
 
     @Override
     public void adoptContainers(AdoptContainersRequest request, StreamObserver<AdoptContainersReply> observer) {
-        UnaryCalls.answer(observer, () -> {
-            gate.require(ScmEndpoints.CLIENT);
-            AdoptContainersReply reply = safeMode.adopt(request, reports -> {
-                containers.reported(reports);
-                repairs.containers.reported(reports);
-            });
-            background.runSoon();
-            return reply;
-        });
+        change(observer, () -> parts.containers.adopt(request));
     }
 
     @Override
     public void controlReplicationManager(
             ReplicationManagerRequest request, StreamObserver<ReplicationManagerReply> observer) {
-        UnaryCalls.answer(observer, () -> {
-            gate.require(ScmEndpoints.CLIENT);
+        change(observer, () -> {
             switch (request.getAction()) {
-                case START -> repairs.containers.setStopped(false);
-                case STOP -> repairs.containers.setStopped(true);
+                case START -> repair.setStopped(false);
+                case STOP -> repair.setStopped(true);
                 default -> {
                     // The reply has the status.
                 }
             }
-            background.runSoon();
-            return repairs.containers.status();
+            return repair.status();
         });
     }
 
     @Override
     public void controlBalancer(BalancerRequest request, StreamObserver<BalancerStatus> observer) {
-        UnaryCalls.answer(observer, () -> {
-            gate.require(ScmEndpoints.CLIENT);
+        read(observer, () -> {
             switch (request.getAction()) {
-                case START -> balancer.start(request.getOptions());
-                case STOP -> balancer.stop();
+                case START -> parts.balancer.start(request.getOptions());
+                case STOP -> parts.balancer.stop();
                 default -> {
-                    return balancer.status();
+                    return parts.balancer.status();
                 }
             }
-            background.runSoon();
-            return balancer.status();
+            parts.runSoon.run();
+            return parts.balancer.status();
         });
     }
 
     @Override
     public void setOperationalState(
             SetOperationalStateRequest request, StreamObserver<SetOperationalStateReply> observer) {
-        UnaryCalls.answer(observer, () -> {
-            gate.require(ScmEndpoints.CLIENT);
-            SetOperationalStateReply reply = SetOperationalStateReply.newBuilder()
-                    .addAllDatanodes(repairs.service.change(request))
-                    .build();
-            background.runSoon();
-            return reply;
-        });
+        change(
+                observer,
+                () -> SetOperationalStateReply.newBuilder()
+                        .addAllDatanodes(parts.departures.change(request))
+                        .build());
     }
 
     @Override
     public void getDepartures(DepartureRequest request, StreamObserver<DepartureReply> observer) {
-        UnaryCalls.answer(observer, () -> {
-            gate.require(ScmEndpoints.CLIENT);
-            return DepartureReply.newBuilder()
-                    .addAllDepartures(repairs.service.departures(request.getDatanodesList()))
-                    .build();
-        });
+        read(
+                observer,
+                () -> DepartureReply.newBuilder()
+                        .addAllDepartures(parts.departures.departures(request.getDatanodesList()))
+                        .build());
     }
 
     @Override
     public void getDeletions(DeletionSummaryRequest request, StreamObserver<DeletionSummaryReply> observer) {
-        UnaryCalls.answer(observer, () -> {
-            gate.require(ScmEndpoints.CLIENT);
-            if (deletion.stages().isEmpty()) {
+        read(observer, () -> {
+            if (parts.deletion.stages().isEmpty()) {
                 throw ErrorCode.NOT_READY.failure("This SCM has just begun to lead; ask again in a few seconds");
             }
             return DeletionSummaryReply.newBuilder()
-                    .addAllStages(deletion.stages())
+                    .addAllStages(parts.deletion.stages())
                     .build();
         });
-    }
-
-    /** A container's row has its size only once it is closed; until then the size is that of its fullest replica. */
-    private ContainerInfo describe(ContainerRow row) {
-        ContainerRow.Builder shown = row.toBuilder();
-        long reportedMillis = row.getUsedBytes() > 0 ? row.getStateChangedMillis() : 0;
-        ContainerInfo.Builder container = ContainerInfo.newBuilder();
-        for (Map.Entry<String, ContainerReport> replica :
-                nodes.replicas(row.getId()).entrySet()) {
-            String uuid = replica.getKey();
-            ContainerReport report = replica.getValue();
-            long thisMillis = nodes.reportedMillis(uuid, row.getId());
-            if (report.getUsedBytes() > shown.getUsedBytes()) {
-                reportedMillis = thisMillis;
-            } else if (report.getUsedBytes() == shown.getUsedBytes()) {
-                reportedMillis = Math.max(reportedMillis, thisMillis);
-            }
-            shown.setUsedBytes(Math.max(shown.getUsedBytes(), report.getUsedBytes()));
-            shown.setKeyCount(Math.max(shown.getKeyCount(), report.getKeyCount()));
-            container.addReplicas(ReplicaInfo.newBuilder()
-                    .setDatanode(nodes.datanode(uuid)
-                            .orElseGet(() -> Datanode.newBuilder().setUuid(uuid).build()))
-                    .setReport(report)
-                    .setReportedMillis(thisMillis));
-        }
-        return container.setRow(shown).setReportedMillis(reportedMillis).build();
     }
 }

@@ -2,6 +2,7 @@ package io.ozone.scm.service;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.common.settings.Units;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.scm.node.Nodes;
@@ -80,6 +81,14 @@ public final class Finalization {
         }
     }
 
+    /** For a process that runs all daemons of its cluster, so that no absent one can have another release. */
+    public void activateUnchecked(int version) {
+        gate.require(ScmEndpoints.CLIENT);
+        if (version() < version) {
+            space.setVersion(version);
+        }
+    }
+
     /** Returns the obstacle, if there is one. */
     private Optional<String> tryToActivate(int version) {
         Stream<Datanode> older = live().filter(info -> !ClusterVersion.supports(info.getVersions(), version))
@@ -101,8 +110,8 @@ public final class Finalization {
         return space.pipelines().stream()
                 .filter(pipeline -> pipeline.getState() != PipelineState.PIPELINE_CLOSED)
                 .flatMap(pipeline -> pipeline.getMembersList().stream())
-                .filter(member -> nodes.datanode(member.getUuid()).isEmpty()
-                        && !space.datanodes().containsKey(member.getUuid()));
+                .filter(member ->
+                        nodes.isAwaited(member.getUuid()) && !space.datanodes().containsKey(member.getUuid()));
     }
 
     int version() {
@@ -111,11 +120,13 @@ public final class Finalization {
 
     ClusterVersionReply describe() {
         int own = space.version();
+        int ofDatanodes = live().mapToInt(
+                        info -> ClusterVersion.of(info.getVersions()).getActive())
+                .reduce(own, Math::min);
         return ClusterVersionReply.newBuilder()
                 .setOfScm(own)
-                .setOfDatanodes(live().mapToInt(
-                                info -> ClusterVersion.of(info.getVersions()).getActive())
-                        .reduce(own, Math::min))
+                // A datanode takes no writes below the oldest version, so OM need not wait for an absent one.
+                .setOfDatanodes(Math.max(ofDatanodes, Math.min(own, ClusterVersion.OLDEST)))
                 .build();
     }
 

@@ -12,6 +12,7 @@ import io.ozone.wire.scm.DeleteBlocksRequest;
 import io.ozone.wire.scm.OmClaim;
 import io.ozone.wire.scm.OmClaimReply;
 import io.ozone.wire.scm.OmServiceRow;
+import io.ozone.wire.scm.RestoreStatus;
 import io.ozone.wire.scm.ScmCommand;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,6 +60,22 @@ public final class OmServices {
         this.timeout = timeout;
         this.clock = clock;
         this.nextWarningNanos = clock.nanos();
+    }
+
+    /** What an administrator checks after a restore of SCM. */
+    RestoreStatus restoreStatus() {
+        return RestoreStatus.newBuilder()
+                .setRestoredMillis(space.restoredMillis())
+                .addAllOmServices(
+                        rows().stream().filter(row -> !row.getReplaced()).toList())
+                .build();
+    }
+
+    RestoreStatus confirmRestore() {
+        if (space.restoredMillis() > 0) {
+            space.confirmRestore();
+        }
+        return restoreStatus();
     }
 
     /**

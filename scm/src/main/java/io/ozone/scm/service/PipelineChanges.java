@@ -18,10 +18,11 @@ import io.ozone.wire.PipelineState;
 import io.ozone.wire.Replication;
 import io.ozone.wire.scm.ChangePipelinesRequest;
 import io.ozone.wire.scm.PipelineRow;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 
-/** What administrators do to pipelines. The reconciler then takes the next steps. */
+/** What administrators ask about pipelines, and do to them. The reconciler then takes the next steps. */
 public final class PipelineChanges {
     /** An action's result, and the states in which it is possible. */
     private record Change(Set<PipelineState> from, PipelineState to) {}
@@ -43,6 +44,14 @@ public final class PipelineChanges {
         this.creation = creation;
         this.striped = striped;
         this.writable = writable;
+    }
+
+    /** The oldest first; empty while this SCM does not lead. */
+    public List<Pipeline> list() {
+        return space.pipelines().stream()
+                .sorted(Comparator.comparing(PipelineRow::getCreatedMillis).thenComparing(PipelineRow::getId))
+                .map(writable::describe)
+                .toList();
     }
 
     /** @throws io.ozone.common.error.OzoneException NOT_ENOUGH_DATANODES */

@@ -46,7 +46,8 @@ public final class RackAwarePlacement implements Placement {
     @Override
     public List<Datanode> choose(int count, Collection<Datanode> existing, Collection<String> excluded, long bytes) {
         List<Datanode> free = new ArrayList<>(nodes.usable());
-        free.removeIf(datanode -> excluded.contains(datanode.getUuid()) || !nodes.hasRoom(datanode.getUuid(), bytes));
+        free.removeIf(datanode -> excluded.contains(datanode.getUuid())
+                || !nodes.disks(datanode.getUuid()).haveRoom(bytes));
         List<Datanode> copies = new ArrayList<>(existing);
         List<Datanode> chosen = new ArrayList<>();
         while (chosen.size() < count && !free.isEmpty()) {
@@ -71,7 +72,10 @@ public final class RackAwarePlacement implements Placement {
     Datanode emptierOfTwo(List<Datanode> free) {
         Datanode one = free.get(random.nextInt(free.size()));
         Datanode other = free.get(random.nextInt(free.size()));
-        return nodes.usedShare(one.getUuid()) <= nodes.usedShare(other.getUuid()) ? one : other;
+        return nodes.disks(one.getUuid()).usedShare()
+                        <= nodes.disks(other.getUuid()).usedShare()
+                ? one
+                : other;
     }
 
     @Override

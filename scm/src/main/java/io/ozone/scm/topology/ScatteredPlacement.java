@@ -19,7 +19,8 @@ record ScatteredPlacement(RackAwarePlacement racks, Nodes nodes, ErasureCode cod
     @Override
     public List<Datanode> choose(int count, Collection<Datanode> existing, Collection<String> excluded, long bytes) {
         List<Datanode> free = new ArrayList<>(nodes.usable());
-        free.removeIf(datanode -> excluded.contains(datanode.getUuid()) || !nodes.hasRoom(datanode.getUuid(), bytes));
+        free.removeIf(datanode -> excluded.contains(datanode.getUuid())
+                || !nodes.disks(datanode.getUuid()).haveRoom(bytes));
         List<Datanode> all = new ArrayList<>(existing);
         while (all.size() < existing.size() + count && !free.isEmpty()) {
             Map<String, Long> taken = byRack(all);

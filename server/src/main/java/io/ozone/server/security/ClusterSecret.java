@@ -95,10 +95,6 @@ public final class ClusterSecret {
         mac.update(part.toByteArray());
     }
 
-    public boolean confirms(ByteString proof, String purpose, ByteString... parts) {
-        return MessageDigest.isEqual(proof.toByteArray(), prove(purpose, parts).toByteArray());
-    }
-
     /** Adds the proof to a request for a certificate. */
     public SignRequest proved(SignRequest request) {
         SignRequest.Builder bare = request.toBuilder().clearSecretProof();

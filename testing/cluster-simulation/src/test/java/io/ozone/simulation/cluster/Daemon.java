@@ -103,7 +103,7 @@ final class Daemon {
 
     /** What is left of deleted replicas and of unfinished copies. */
     List<Path> leftovers() {
-        return ((Volumes) Fields.read(server, "volumes"))
+        return ((Volumes) Fields.read(server, "storage", "volumes"))
                 .working().stream()
                         .flatMap(volume -> Stream.of(volume.deletedContainers(), volume.incomingContainers()))
                         .flatMap(directory -> Directories.list(directory).stream())
@@ -112,8 +112,8 @@ final class Daemon {
 
     private Optional<Container> replica(long container) {
         return isUp()
-                ? Optional.ofNullable((Containers) Fields.read(server, "containers"))
-                        .flatMap(all -> all.find(container))
+                ? Optional.ofNullable(Fields.read(server, "storage"))
+                        .flatMap(storage -> ((Containers) Fields.read(storage, "containers")).find(container))
                 : Optional.empty();
     }
 

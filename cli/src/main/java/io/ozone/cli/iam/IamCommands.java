@@ -1,14 +1,14 @@
-package io.ozone.cluster.iam;
+package io.ozone.cli.iam;
 
 import static io.ozone.cli.Word.word;
 
 import io.ozone.cli.Group;
-import io.ozone.cli.IamGroupProvider;
 
 /** The commands of {@code ozone iam}. */
-public final class IamCommands implements IamGroupProvider {
-    @Override
-    public Group group() {
+public final class IamCommands {
+    private IamCommands() {}
+
+    public static Group group() {
         return new Group("Manage who may use the S3 endpoint. The commands need an administrator of OM.")
                 .add(word("user", "Create, list, change and delete users", UserCommands::group))
                 .add(word("key", "Create, list, rotate and delete access keys", KeyCommands::group))

@@ -3,6 +3,6 @@
  * as a library. Start with {@code IamCommands}.
  */
 @NullMarked
-package io.ozone.cluster.iam;
+package io.ozone.cli.iam;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.ozone.cluster.iam;
+package io.ozone.cli.iam;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

@@ -1,8 +1,8 @@
-package io.ozone.cluster.iam;
+package io.ozone.cli.iam;
 
+import io.ozone.cli.ShellWords;
 import io.ozone.client.KeyInfo;
 import io.ozone.client.OzoneClient;
-import io.ozone.cluster.Launcher;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.snapshot.SnapshotPath;
@@ -105,7 +105,7 @@ final class Explain extends IamAction {
             }
         } else {
             s3 = new Explanation(false, "S3 has no user " + name, false, List.of());
-            notes.add("To create the user: ozone iam user create " + Launcher.quote(name));
+            notes.add("To create the user: ozone iam user create " + ShellWords.quote(name));
         }
         print(action, s3, query.getOperation() == NativeOperation.NO_OPERATION ? null : ofOm);
     }
@@ -173,7 +173,7 @@ final class Explain extends IamAction {
                 && iam.run(rows -> AccessKeys.of(rows, name)).stream()
                         .noneMatch(key -> KeyCommands.isActive(key.getKey()))) {
             notes.add("The user has no active key, so it can't sign requests. To create one: ozone iam key create "
-                    + Launcher.quote(name));
+                    + ShellWords.quote(name));
         }
         return Optional.of(Rights.of(principal));
     }
@@ -215,13 +215,13 @@ final class Explain extends IamAction {
         if (who.equals(ANONYMOUS)) {
             return "Only a bucket's policy or an S3 ACL can allow requests without a signature.";
         }
-        String holder = " --" + kind.noun() + " " + Launcher.quote(name);
+        String holder = " --" + kind.noun() + " " + ShellWords.quote(name);
         // The folder of the key, because a grant for the key's name would also cover all longer names.
         Place folder =
                 new Place(place.bucket(), place.key().substring(0, place.key().lastIndexOf('/') + 1));
         return Access.including(action)
                 .map(access -> "To allow it in all of " + folder + ": ozone iam grant " + access.text() + " "
-                        + Launcher.quote(folder.toString()) + holder)
+                        + ShellWords.quote(folder.toString()) + holder)
                 .orElse("To allow it, write a policy with an Allow for " + action
                         + ", and run: ozone iam policy attach POLICY" + holder);
     }

@@ -1,4 +1,4 @@
-package io.ozone.cluster.iam;
+package io.ozone.cli.iam;
 
 import static io.ozone.cli.Word.word;
 

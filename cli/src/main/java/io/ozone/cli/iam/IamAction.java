@@ -1,4 +1,4 @@
-package io.ozone.cluster.iam;
+package io.ozone.cli.iam;
 
 import io.ozone.cli.Action;
 import io.ozone.cli.Connection;
