@@ -5,7 +5,7 @@ package io.ozone.kv;
  * soon.
  */
 public interface Snapshot extends Reader, AutoCloseable {
-    /** The last log entry whose effects the snapshot contains; {@link Applied#NONE} for a plain {@code Store}. */
+    /** The last log entry whose effects the snapshot contains. */
     Applied applied();
 
     @Override

@@ -30,6 +30,7 @@ import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.protocol.exceptions.TimeoutIOException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.IOUtils;
+import org.apache.ratis.util.function.CheckedSupplier;
 
 /**
  * An operator's requests to the group: change its members, transfer leadership, take a snapshot. They block until
@@ -38,7 +39,7 @@ import org.apache.ratis.util.IOUtils;
  * <p>Changes of members run one at a time: Ratis compares only ids, so one change could undo another's new address.
  */
 public final class Membership {
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final long APPEND_INTERVAL_MILLIS = 500;
 
     private final RaftServer server;
@@ -65,11 +66,7 @@ public final class Membership {
                 .toList();
     }
 
-    void transferLeadership(String peerId) {
-        transferLeadership(peerId, TIMEOUT);
-    }
-
-    private void transferLeadership(String peerId, Duration timeout) {
+    void transferLeadership(String peerId, Duration timeout) {
         requireMember(peerId);
         if (isSilent(peerId)) {
             // Ratis would wait for the peer, and reject all commands meanwhile.
@@ -162,12 +159,11 @@ public final class Membership {
         change(current, wanted);
     }
 
-    /** Transfers leadership to the member that has most of the log; when that fails, to the next one. */
-    void transferLeadership() {
-        transferLeadership(TIMEOUT);
-    }
-
-    /** @param timeout for each member */
+    /**
+     * Transfers leadership to the member that has most of the log; when that fails, to the next one.
+     *
+     * @param timeout for each member
+     */
     void transferLeadership(Duration timeout) {
         List<String> others = voters().stream()
                 .map(member -> member.getId().toString())
@@ -281,14 +277,10 @@ public final class Membership {
         return division.getMemberId().getGroupId();
     }
 
-    private interface Request {
-        RaftClientReply send() throws IOException;
-    }
-
-    private RaftClientReply check(Request request) {
+    private RaftClientReply check(CheckedSupplier<RaftClientReply, IOException> request) {
         RaftClientReply reply;
         try {
-            reply = request.send();
+            reply = request.get();
         } catch (IOException e) {
             throw RatisErrors.translate(server.getId().toString(), e);
         }

@@ -128,18 +128,17 @@ final class PeerReplies extends DurableReplies {
                 : request instanceof RequestVoteRequestProto vote
                         ? vote.getServerRequest()
                         : request instanceof InstallSnapshotRequestProto snapshot ? snapshot.getServerRequest() : null;
-        if (header != null
-                && !header.getReplyId().toStringUtf8().equals(options.self().id())) {
-            throw new IOException("the request is for peer %s, but %s runs at %s"
-                    .formatted(
-                            header.getReplyId().toStringUtf8(),
-                            options.self().id(),
-                            options.self().address()));
+        if (header == null) {
+            return;
         }
-        if (header != null) {
-            senders.requireKnown(header, division);
-            staging.admit(request);
+        String addressee = header.getReplyId().toStringUtf8();
+        Peer self = options.self();
+        if (!addressee.equals(self.id())) {
+            throw new IOException(
+                    "the request is for peer %s, but %s runs at %s".formatted(addressee, self.id(), self.address()));
         }
+        senders.requireKnown(header, division);
+        staging.admit(request);
     }
 
     @Override

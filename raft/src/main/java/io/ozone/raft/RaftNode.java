@@ -409,10 +409,11 @@ public final class RaftNode<C extends MessageLite, R extends MessageLite> implem
 
     /** The leader with its address; empty when it is not known. */
     public Optional<Peer> leader() {
-        Optional<String> id = leaderId();
-        return peers().stream()
-                .filter(peer -> id.isPresent() && peer.id().equals(id.get()))
-                .findFirst();
+        return leaderId().flatMap(this::member);
+    }
+
+    private Optional<Peer> member(String id) {
+        return peers().stream().filter(peer -> peer.id().equals(id)).findFirst();
     }
 
     /** This peer. */
@@ -427,7 +428,7 @@ public final class RaftNode<C extends MessageLite, R extends MessageLite> implem
 
     /** Whether this peer is one of {@link #peers}. Otherwise it waits to be added, or was removed. */
     public boolean isMember() {
-        return peers().stream().anyMatch(peer -> peer.id().equals(options.self().id()));
+        return member(self().id()).isPresent();
     }
 
     /** Whether this peer has log entries of the group, or a store with their effects. */
@@ -437,7 +438,7 @@ public final class RaftNode<C extends MessageLite, R extends MessageLite> implem
 
     /** Transfers leadership. Only on the leader; returns when the other peer leads. */
     public void transferLeadership(String peerId) {
-        membership.transferLeadership(peerId);
+        membership.transferLeadership(peerId, Membership.TIMEOUT);
     }
 
     /**
@@ -445,7 +446,7 @@ public final class RaftNode<C extends MessageLite, R extends MessageLite> implem
      * leads.
      */
     public void transferLeadership() {
-        membership.transferLeadership();
+        membership.transferLeadership(Membership.TIMEOUT);
     }
 
     /**

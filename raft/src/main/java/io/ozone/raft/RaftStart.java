@@ -1,5 +1,6 @@
 package io.ozone.raft;
 
+import com.google.common.base.Throwables;
 import com.google.protobuf.MessageLite;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
@@ -16,7 +17,6 @@ import io.ozone.raft.storage.ShutdownState;
 import io.ozone.raft.storage.StoreFiles;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.OptionalLong;
@@ -144,17 +144,18 @@ public final class RaftStart {
             replies.staging().recover(division);
             server.start();
             marker.start();
-            requireNoGap(options, replica, server);
+            requireNoGap(options, replica.store(), division);
             membership.requireKnown(node.peers(), lastLogged >= 0);
             node.followMovedHosts();
             return node;
         } catch (ExitUtils.ExitException e) {
             shutdown.request(ShutdownState.Requested.KILL);
             server.close();
+            String reason = Throwables.getRootCause(e).getMessage();
             throw new OzoneException(
                     ErrorCode.CONFIGURATION,
                     "Raft (%s) can't listen on %s: %s"
-                            .formatted(options.portSetting(), options.self().address(), rootMessage(e)),
+                            .formatted(options.portSetting(), options.self().address(), reason),
                     e);
         } catch (IOException | RuntimeException e) {
             shutdown.request(ShutdownState.Requested.KILL);
@@ -163,23 +164,14 @@ public final class RaftStart {
         }
     }
 
-    private static String rootMessage(Throwable failure) {
-        Throwable root = failure;
-        while (root.getCause() != null) {
-            root = root.getCause();
-        }
-        return root.getMessage();
-    }
-
     /**
      * Checks that there is no gap between the store and the log. After a power failure during the installation of a
      * snapshot the log may begin after the store's position. The replica would then wait forever for entries that no
      * peer sends.
      */
-    private static void requireNoGap(RaftOptions options, Replica<?, ?, ReplicatedStore> replica, RaftServer server)
-            throws IOException {
-        long start = server.getDivision(groupId(options)).getRaftLog().getStartIndex();
-        long durable = replica.store().durable().index();
+    private static void requireNoGap(RaftOptions options, ReplicatedStore store, RaftServer.Division division) {
+        long start = division.getRaftLog().getStartIndex();
+        long durable = store.durable().index();
         if (start > durable + 1) {
             throw ErrorCode.CORRUPT.failure(
                     "the log in %s begins at %d but the store in %s ends at %d: remove this peer from the group, delete"
@@ -206,9 +198,7 @@ public final class RaftStart {
      * earlier process ended before this one began, so it is enough that this process is older than a lease.
      */
     private static void waitOutLease(RaftOptions options) throws IOException {
-        if (options.isSinglePeer()
-                || !Files.exists(
-                        options.raftDirectory().resolve(options.groupId().toString()))) {
+        if (options.isSinglePeer() || options.isNewGroup()) {
             return;
         }
         Duration age = Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime());

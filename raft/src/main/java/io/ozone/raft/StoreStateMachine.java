@@ -140,17 +140,15 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
     @Override
     public TransactionContext preAppendTransaction(TransactionContext transaction) throws IOException {
         long term = ((CommandMessage) transaction.getClientRequest().getMessage()).term();
-        if (term != CommandMessage.ANY_TERM
-                && term
-                        != getServer()
-                                .join()
-                                .getDivision(getGroupId())
-                                .getInfo()
-                                .getCurrentTerm()) {
+        if (term != CommandMessage.ANY_TERM && term != division().getInfo().getCurrentTerm()) {
             throw new StateMachineException(
                     "the term has changed", RatisErrors.notLeader(getId().toString(), null), false);
         }
         return transaction;
+    }
+
+    private RaftServer.Division division() throws IOException {
+        return getServer().join().getDivision(getGroupId());
     }
 
     @Override
@@ -329,8 +327,7 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
             return;
         }
         try {
-            leaderEvents.ready(
-                    getServer().join().getDivision(getGroupId()).getInfo().getCurrentTerm());
+            leaderEvents.ready(division().getInfo().getCurrentTerm());
         } catch (IOException e) {
             throw new UncheckedIOException("the group leads but is not there", e);
         }
@@ -357,8 +354,7 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
             return;
         }
         try {
-            membership.requireMayLead(
-                    getServer().join().getDivision(getGroupId()).getRaftConf());
+            membership.requireMayLead(division().getRaftConf());
         } catch (OzoneException e) {
             shutdown.fail("beginning to lead failed", e);
             // Keeps Ratis from committing an entry that the real leader would have to replace.

@@ -98,7 +98,7 @@ class PeerRepliesTest {
                         members.stream().map(Membership::toRatis).toList()))
                 .setStateMachine(new Machine())
                 .setProperties(RatisProperties.of(options))
-                .setParameters(replies.parameters())
+                .setParameters(replies.parameters(null, null))
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .build();
         marker = new LogMarker(

@@ -51,9 +51,9 @@ final class DoubleBuffer {
 
     DoubleBuffer(int tableCount, ReplicatedStoreOptions options, Applied applied, Failure failure) {
         this.tableCount = tableCount;
-        this.maxRows = options.maxBufferedRows();
-        this.maxBytes = options.maxBufferedBytes();
-        this.lingerNanos = options.lingerTime().toNanos();
+        this.maxRows = options.limits().maxBufferedRows();
+        this.maxBytes = options.limits().maxBufferedBytes();
+        this.lingerNanos = options.limits().lingerTime().toNanos();
         this.failure = failure;
         this.applied = applied;
         this.retired = applied;

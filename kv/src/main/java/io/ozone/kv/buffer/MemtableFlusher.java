@@ -18,8 +18,8 @@ final class MemtableFlusher implements Runnable {
     MemtableFlusher(AppliedRocks disk, Failure failure, ReplicatedStoreOptions options, Runnable afterFailure) {
         this.disk = disk;
         this.failure = failure;
-        this.intervalNanos = options.flushInterval().toNanos();
-        this.maxBytes = options.flushBytes();
+        this.intervalNanos = options.limits().flushInterval().toNanos();
+        this.maxBytes = options.limits().flushBytes();
         this.afterFailure = afterFailure;
     }
 

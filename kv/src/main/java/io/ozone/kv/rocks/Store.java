@@ -2,12 +2,10 @@ package io.ozone.kv.rocks;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
-import io.ozone.kv.Applied;
 import io.ozone.kv.Codec;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Schema;
-import io.ozone.kv.Snapshot;
 import io.ozone.kv.Table;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,16 +58,17 @@ public final class Store implements Reader, AutoCloseable {
 
     @Override
     public <K, V> Cursor<K, V> scan(Table<K, V> table, K prefix, K startAfter) {
-        return StoreSnapshot.scan(rocks, table, prefix, startAfter, null);
+        return scan(table, KeyRange.of(table.keys(), prefix, startAfter));
     }
 
     /** The rows from one key up to, but without, another. Deleted rows behind the range cost nothing. */
     public <K, V> Cursor<K, V> scanRange(Table<K, V> table, K from, K to) {
-        return StoreSnapshot.scan(
-                rocks,
-                table,
-                new KeyRange(table.keys().encode(from), table.keys().encode(to)),
-                null);
+        return scan(table, new KeyRange(table.keys().encode(from), table.keys().encode(to)));
+    }
+
+    private <K, V> Cursor<K, V> scan(Table<K, V> table, KeyRange range) {
+        RowSource rows = rocks.scan(rocks.family(table), range, null);
+        return new MergeCursor<>(table, range, List.of(rows), () -> {});
     }
 
     /** Names of all tables on disk, sorted. */
@@ -114,10 +113,6 @@ public final class Store implements Reader, AutoCloseable {
         return "Store(" + rocks.directory() + ")";
     }
 
-    public Snapshot snapshot() {
-        return new StoreSnapshot(rocks, rocks.pin(), Applied.NONE);
-    }
-
     /**
      * Brings everything written before the call to stable storage, all tables as of the same moment. Calls that come
      * together share the work.
@@ -147,7 +142,7 @@ public final class Store implements Reader, AutoCloseable {
         rocks.compact(rocks.family(table), null, null);
     }
 
-    /** Flushes and closes the store. Open cursors and snapshots become invalid. Closing again does nothing. */
+    /** Flushes and closes the store. Open cursors become invalid. Closing again does nothing. */
     @Override
     public void close() {
         try {

@@ -15,6 +15,9 @@ import io.ozone.kv.Cursor;
 import io.ozone.kv.Schema;
 import io.ozone.kv.Snapshot;
 import io.ozone.kv.Table;
+import io.ozone.kv.Tx;
+import io.ozone.kv.buffer.ReplicatedStore;
+import io.ozone.kv.buffer.ReplicatedStoreOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -146,13 +149,32 @@ class StoreTest {
     @Test
     void aSnapshotStaysAsItWas() {
         put("a");
-        try (Snapshot snapshot = store.snapshot()) {
-            put("b");
+        try (ReplicatedStore replicated = reopenAsReplicated();
+                Snapshot snapshot = replicated.snapshot()) {
+            Tx tx = replicated.begin();
+            tx.put(NAMES, "b", "b");
+            replicated.commit(tx, new Applied(1, 1));
             assertThat(keys(snapshot, null, null)).containsExactly("a");
             assertThat(snapshot.contains(NAMES, "b")).isFalse();
             assertThat(snapshot.applied()).isEqualTo(Applied.NONE);
+            assertThat(replicated.reader().contains(NAMES, "b")).isTrue();
         }
-        assertThat(store.contains(NAMES, "b")).isTrue();
+    }
+
+    @Test
+    void aSnapshotOfAClosedStoreAnswersNotReady() {
+        put("a");
+        ReplicatedStore replicated = reopenAsReplicated();
+        try (Snapshot snapshot = replicated.snapshot()) {
+            replicated.close();
+            refused(ErrorCode.NOT_READY, "closed", () -> snapshot.get(NAMES, "a"));
+        }
+    }
+
+    /** Without a buffer, snapshots read from RocksDB alone. */
+    private ReplicatedStore reopenAsReplicated() {
+        store.close();
+        return ReplicatedStore.open(directory, SCHEMA, ReplicatedStoreOptions.writeThrough());
     }
 
     @Test
@@ -259,15 +281,12 @@ class StoreTest {
         put("a", "b");
         Cursor<String, String> cursor = store.scan(NAMES, "a", null);
         cursor.next();
-        Snapshot snapshot = store.snapshot();
         store.close();
         refused(ErrorCode.NOT_READY, "closed", cursor::next);
         refused(ErrorCode.NOT_READY, "closed", cursor::value);
-        refused(ErrorCode.NOT_READY, "closed", () -> snapshot.get(NAMES, "a"));
         refused(ErrorCode.NOT_READY, "closed", () -> store.get(NAMES, "a"));
         refused(ErrorCode.NOT_READY, "closed", () -> store.scan(NAMES, null, null));
         cursor.close();
-        snapshot.close();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.ozone.raft.admin;
 
+import com.google.common.base.Throwables;
 import com.google.common.collect.Maps;
 import com.google.common.util.concurrent.ListenableFuture;
 import io.grpc.Channel;
@@ -70,12 +71,8 @@ public final class GroupCalls implements AutoCloseable {
     /**
      * @param clusterId the cluster that this peer belongs to; empty = not known yet
      * @param endpoints host:port of the other peers' {@link RaftAdminService}
+     * @param credentials of a secure cluster; null = connections are plain
      */
-    public GroupCalls(String clusterId, Peer self, List<String> endpoints) {
-        this(clusterId, self, endpoints, null);
-    }
-
-    /** @param credentials of a secure cluster; null = connections are plain */
     public GroupCalls(String clusterId, Peer self, List<String> endpoints, Credentials credentials) {
         this.channels = new Channels(credentials);
         this.clusterId = clusterId;
@@ -259,10 +256,7 @@ public final class GroupCalls implements AutoCloseable {
         if (failure instanceof OzoneException known) {
             return known.getMessage();
         }
-        Throwable root = failure;
-        while (root.getCause() != null) {
-            root = root.getCause();
-        }
+        Throwable root = Throwables.getRootCause(failure);
         return root instanceof IOException io ? IoReason.of(io) : root.toString();
     }
 

@@ -49,11 +49,6 @@ public class DurableReplies implements InvocationHandler {
     private final FollowerAppends appends = new FollowerAppends();
     private RaftServer server;
 
-    /** {@link #parameters(Credentials, Role)} of a cluster without security. */
-    public final Parameters parameters() {
-        return parameters(null, null);
-    }
-
     /**
      * For {@code RaftServer.Builder.setParameters}, together with {@link #RPC}.
      *

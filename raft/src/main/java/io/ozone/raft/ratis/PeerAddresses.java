@@ -27,18 +27,17 @@ public final class PeerAddresses {
     /** Reconnects to the peers whose address has changed. Peers that the server has never heard of are skipped. */
     public static void update(RaftServer server, Collection<RaftPeer> peers) {
         PeerProxyMap<?> proxies = ((RaftServerRpcWithProxy<?, ?>) server.getServerRpc()).getProxies();
-        try {
-            for (RaftPeer peer : peers) {
-                Object entry = ((Map<?, ?>) ENTRIES.get(proxies)).get(peer.getId());
-                String before = entry == null ? peer.getAddress() : ((RaftPeer) PEER.get(entry)).getAddress();
-                if (!peer.getAddress().equals(before)) {
-                    PEER.set(entry, peer);
-                    proxies.resetProxy(peer.getId());
-                    LOG.info("Peer {} has moved from {} to {}", peer.getId(), before, peer.getAddress());
-                }
+        for (RaftPeer peer : peers) {
+            Object entry = ((Map<?, ?>) RatisInternals.read(ENTRIES, proxies)).get(peer.getId());
+            if (entry == null) {
+                continue;
             }
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException("the fields were made accessible", e);
+            String before = ((RaftPeer) RatisInternals.read(PEER, entry)).getAddress();
+            if (!peer.getAddress().equals(before)) {
+                RatisInternals.write(PEER, entry, peer);
+                proxies.resetProxy(peer.getId());
+                LOG.info("Peer {} has moved from {} to {}", peer.getId(), before, peer.getAddress());
+            }
         }
     }
 }

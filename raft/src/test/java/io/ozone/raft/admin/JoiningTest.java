@@ -104,7 +104,7 @@ class JoiningTest {
                 ports.keySet().stream()
                         .filter(other -> !other.equals(id))
                         .map(other -> doorOf(group.peer(other)).orElseThrow())
-                        .toList());
+                        .toList(), null);
     }
 
     /** Starts a peer as the daemons do. */
@@ -407,7 +407,7 @@ class JoiningTest {
                                 .build()))
                 .hasMessageContaining("is outdated");
         assertThat(partial.getInfo().getLifeCycleState()).isEqualTo(LifeCycle.State.STARTING);
-        GroupCalls nobody = new GroupCalls(CLUSTER, group.peer(wiped), List.of());
+        GroupCalls nobody = new GroupCalls(CLUSTER, group.peer(wiped), List.of(), null);
         try (Joining alone = Joining.begin(group.node(wiped), group.raftDirectory(wiped), nobody, false)) {
             awaitFirstAttempt(alone);
             assertThat(group.raftDirectory(wiped).resolve("member")).doesNotExist();
@@ -706,14 +706,14 @@ class JoiningTest {
         group.ask("put a 1");
         Peer stranger = group.define("p2");
         try (GroupCalls foreign = new GroupCalls(
-                "CID-2", stranger, List.of(doorOf(group.peer("p1")).orElseThrow()))) {
+                "CID-2", stranger, List.of(doorOf(group.peer("p1")).orElseThrow()), null)) {
             refused(ErrorCode.WRONG_CLUSTER, () -> foreign.add(group.groupId, false));
             refused(ErrorCode.WRONG_CLUSTER, foreign::groupExists);
             // Those who ask about their own members only leave such a peer out.
             assertThat(foreign.statuses()).isEmpty();
         }
         try (GroupCalls unlisted = new GroupCalls(
-                CLUSTER, stranger, List.of(doorOf(group.peer("p1")).orElseThrow()))) {
+                CLUSTER, stranger, List.of(doorOf(group.peer("p1")).orElseThrow()), null)) {
             assertThat(unlisted.groupExists()).isTrue();
             refused(ErrorCode.INVALID_ARGUMENT, () -> unlisted.add(group.groupId, false));
             // A member of the group that a restore has replaced.

@@ -79,7 +79,7 @@ class DurableVotesTest {
                     }
                 })
                 .setProperties(RatisProperties.of(options))
-                .setParameters(replies.parameters())
+                .setParameters(replies.parameters(null, null))
                 .build();
         ratis.start();
         for (RaftGroupId id : List.of(hit, other)) {

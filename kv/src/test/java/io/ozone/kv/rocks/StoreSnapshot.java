@@ -7,7 +7,7 @@ import io.ozone.kv.Table;
 import java.util.List;
 import java.util.Optional;
 
-/** A snapshot of RocksDB alone. */
+/** A snapshot of RocksDB alone, for tests that open {@link Rocks} without a store. */
 final class StoreSnapshot implements Snapshot {
     private final Rocks rocks;
     private final Pin pin;
@@ -27,14 +27,7 @@ final class StoreSnapshot implements Snapshot {
 
     @Override
     public <K, V> Cursor<K, V> scan(Table<K, V> table, K prefix, K startAfter) {
-        return scan(rocks, table, prefix, startAfter, pin);
-    }
-
-    static <K, V> Cursor<K, V> scan(Rocks rocks, Table<K, V> table, K prefix, K startAfter, Pin pin) {
-        return scan(rocks, table, KeyRange.of(table.keys(), prefix, startAfter), pin);
-    }
-
-    static <K, V> Cursor<K, V> scan(Rocks rocks, Table<K, V> table, KeyRange range, Pin pin) {
+        KeyRange range = KeyRange.of(table.keys(), prefix, startAfter);
         RowSource rows = rocks.scan(rocks.family(table), range, pin);
         return new MergeCursor<>(table, range, List.of(rows), () -> {});
     }
