@@ -1,7 +1,6 @@
 package io.ozone.scm.background;
 
 import io.ozone.common.erasure.Schemes;
-import io.ozone.common.error.ErrorCode;
 import io.ozone.scm.ScmSettings.UnknownContainerAction;
 import io.ozone.scm.health.ClosingProof;
 import io.ozone.scm.health.HealthCheck;
@@ -58,7 +57,7 @@ public final class ContainerCloser {
     private final HealthCheck health;
     private final ClosingProof proof;
     private final PipelineWatch watch;
-    private final CommandQueues commands;
+    private final DatanodeCommands commands;
     private final UnknownContainerAction unknownAction;
     private final long fullBytes;
     private final CheckQueue changed = new CheckQueue();
@@ -83,7 +82,7 @@ public final class ContainerCloser {
         this.health = health;
         this.proof = proof;
         this.watch = watch;
-        this.commands = commands;
+        this.commands = new DatanodeCommands(commands);
         this.unknownAction = unknownAction;
         this.fullBytes = fullBytes;
     }
@@ -128,8 +127,7 @@ public final class ContainerCloser {
 
     /** Closes a container for an administrator; it is at least CLOSING when this returns. */
     public void close(long id) {
-        ContainerRow row = space.container(id)
-                .orElseThrow(() -> ErrorCode.CONTAINER_NOT_FOUND.failure("There is no container %d", id));
+        ContainerRow row = space.requireContainer(id);
         if (isOpen(row)) {
             startClosing(row);
         }
@@ -158,8 +156,7 @@ public final class ContainerCloser {
         }
         LOG.debug("Datanodes {} report container {}, which this SCM has no row of", holders, id);
         if (unknownAction == UnknownContainerAction.DELETE) {
-            holders.forEach(
-                    uuid -> commands.offer(uuid, DatanodeCommands.deleteKey(id), DatanodeCommands.deleteIfEmpty(id)));
+            holders.forEach(uuid -> commands.deleteIfEmpty(uuid, id));
         }
     }
 
@@ -209,7 +206,7 @@ public final class ContainerCloser {
         PipelineRow pipeline = space.pipeline(row.getPipelineId()).orElseThrow();
         List<Datanode> members = pipeline.getMembersList();
         if (members.stream().anyMatch(member -> isThere(pipeline, member))) {
-            members.forEach(member -> tellClose(member.getUuid(), row.getId(), pipeline.getId(), false));
+            members.forEach(member -> commands.closeContainer(member.getUuid(), row.getId(), pipeline.getId()));
         } else if (pipeline.getState() == PipelineState.PIPELINE_CLOSED) {
             withoutPipeline(row, pipeline, replicas);
         }
@@ -224,7 +221,7 @@ public final class ContainerCloser {
         PipelineRow pipeline = space.pipeline(row.getPipelineId()).orElseThrow();
         pipeline.getMembersList().stream()
                 .filter(member -> isThere(pipeline, member) && !replicas.containsKey(member.getUuid()))
-                .forEach(member -> tellClose(member.getUuid(), row.getId(), pipeline.getId(), false));
+                .forEach(member -> commands.closeContainer(member.getUuid(), row.getId(), pipeline.getId()));
         closed(row, replicas);
         List<ContainerReport> done = replicas.values().stream()
                 .filter(replica -> replica.getState() == ContainerState.CONTAINER_CLOSED)
@@ -292,7 +289,7 @@ public final class ContainerCloser {
             space.container(row.getId()).ifPresent(quasi -> quasiClosed(quasi, nodes.replicas(row.getId())));
             return;
         }
-        replicas.keySet().forEach(uuid -> tellClose(uuid, row.getId(), "", false));
+        replicas.keySet().forEach(uuid -> commands.closeContainer(uuid, row.getId(), ""));
     }
 
     private void quasiClosed(ContainerRow row, Map<String, ContainerReport> replicas) {
@@ -305,12 +302,12 @@ public final class ContainerCloser {
         Optional<ContainerReport> complete = proof.completeReplica(row, health.replicas(row.getId()));
         replicas.forEach((uuid, replica) -> {
             if (isWritable(replica)) {
-                tellClose(uuid, row.getId(), "", false);
+                commands.closeContainer(uuid, row.getId(), "");
             } else if (complete.isPresent()
                     && replica.getState() == ContainerState.CONTAINER_QUASI_CLOSED
                     && ClosingProof.covers(
                             replica, complete.get().getBcsid(), complete.get().getLogTerm())) {
-                tellClose(uuid, row.getId(), "", true);
+                commands.forceClose(uuid, row.getId());
             }
         });
     }
@@ -326,12 +323,12 @@ public final class ContainerCloser {
             switch (state) {
                 case CONTAINER_OPEN, CONTAINER_CLOSING -> {
                     waiting = true;
-                    tellClose(replica.getKey(), row.getId(), replica.getValue().getPipelineId(), false);
+                    commands.closeContainer(replica.getKey(), row.getId(), replica.getValue().getPipelineId());
                 }
                 case CONTAINER_QUASI_CLOSED -> {
                     if (complete) {
                         waiting = true;
-                        tellClose(replica.getKey(), row.getId(), "", true);
+                        commands.forceClose(replica.getKey(), row.getId());
                     }
                 }
                 default -> LOG.trace("Replica of container {} at {} is {}", row.getId(), replica.getKey(), state);
@@ -342,11 +339,6 @@ public final class ContainerCloser {
         } else {
             lagging.remove(row.getId());
         }
-    }
-
-    private void tellClose(String uuid, long id, String pipelineId, boolean force) {
-        commands.offer(
-                uuid, DatanodeCommands.containerKey(id, force), DatanodeCommands.closeContainer(id, pipelineId, force));
     }
 
     private void apply(long id, ContainerEvent event, ContainerReport report) {

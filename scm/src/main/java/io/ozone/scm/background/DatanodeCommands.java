@@ -1,65 +1,54 @@
 package io.ozone.scm.background;
 
+import io.ozone.scm.node.CommandQueues;
 import io.ozone.wire.Pipeline;
 import io.ozone.wire.scm.CloseContainerCommand;
 import io.ozone.wire.scm.DatanodeCommand;
 import io.ozone.wire.scm.DeleteReplicaCommand;
 import io.ozone.wire.scm.TransferPipelineCommand;
 
-/** Builds commands for datanodes, and the keys by which the queues recognise a repeated command. */
+/** Queues commands for datanodes, each with the key by which the queues recognise a repeated command. */
 final class DatanodeCommands {
-    private DatanodeCommands() {}
+    private final CommandQueues queues;
 
-    static DatanodeCommand createPipeline(Pipeline pipeline) {
-        return DatanodeCommand.newBuilder().setCreatePipeline(pipeline).build();
+    DatanodeCommands(CommandQueues queues) {
+        this.queues = queues;
     }
 
-    static DatanodeCommand closePipeline(String id) {
-        return DatanodeCommand.newBuilder().setClosePipeline(id).build();
+    void createPipeline(String uuid, Pipeline pipeline) {
+        offer(uuid, "create " + pipeline.getId(), DatanodeCommand.newBuilder().setCreatePipeline(pipeline));
+    }
+
+    void closePipeline(String uuid, String id) {
+        offer(uuid, "close " + id, DatanodeCommand.newBuilder().setClosePipeline(id));
     }
 
     /** @param pipelineId empty when the pipeline is removed; the datanode then quasi-closes its replica as it is */
-    static DatanodeCommand closeContainer(long id, String pipelineId, boolean force) {
-        return DatanodeCommand.newBuilder()
-                .setCloseContainer(CloseContainerCommand.newBuilder()
-                        .setContainerId(id)
-                        .setPipelineId(pipelineId)
-                        .setForce(force))
-                .build();
+    void closeContainer(String uuid, long id, String pipelineId) {
+        CloseContainerCommand.Builder close =
+                CloseContainerCommand.newBuilder().setContainerId(id).setPipelineId(pipelineId);
+        offer(uuid, "container " + id, DatanodeCommand.newBuilder().setCloseContainer(close));
     }
 
-    static DatanodeCommand deleteIfEmpty(long id) {
-        return DatanodeCommand.newBuilder()
-                .setDeleteReplica(
-                        DeleteReplicaCommand.newBuilder().setContainerId(id).setOnlyIfEmpty(true))
-                .build();
+    void forceClose(String uuid, long id) {
+        CloseContainerCommand.Builder close =
+                CloseContainerCommand.newBuilder().setContainerId(id).setForce(true);
+        offer(uuid, "force " + id, DatanodeCommand.newBuilder().setCloseContainer(close));
     }
 
-    static DatanodeCommand transferLeadership(String pipelineId, String uuid) {
-        return DatanodeCommand.newBuilder()
-                .setTransferLeadership(TransferPipelineCommand.newBuilder()
-                        .setPipelineId(pipelineId)
-                        .setDatanodeUuid(uuid))
-                .build();
+    void deleteIfEmpty(String uuid, long id) {
+        DeleteReplicaCommand.Builder delete =
+                DeleteReplicaCommand.newBuilder().setContainerId(id).setOnlyIfEmpty(true);
+        offer(uuid, "delete " + id, DatanodeCommand.newBuilder().setDeleteReplica(delete));
     }
 
-    static String leaderKey(String pipelineId) {
-        return "leader " + pipelineId;
+    void transferLeadership(String leader, String pipelineId, String next) {
+        TransferPipelineCommand.Builder transfer =
+                TransferPipelineCommand.newBuilder().setPipelineId(pipelineId).setDatanodeUuid(next);
+        offer(leader, "leader " + pipelineId, DatanodeCommand.newBuilder().setTransferLeadership(transfer));
     }
 
-    static String createKey(String pipelineId) {
-        return "create " + pipelineId;
-    }
-
-    static String closeKey(String pipelineId) {
-        return "close " + pipelineId;
-    }
-
-    static String containerKey(long id, boolean force) {
-        return (force ? "force " : "container ") + id;
-    }
-
-    static String deleteKey(long id) {
-        return "delete " + id;
+    private void offer(String uuid, String key, DatanodeCommand.Builder command) {
+        queues.offer(uuid, key, command.build());
     }
 }

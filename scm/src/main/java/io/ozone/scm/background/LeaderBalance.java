@@ -2,7 +2,6 @@ package io.ozone.scm.background;
 
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.time.Clock;
-import io.ozone.scm.node.CommandQueues;
 import io.ozone.scm.node.Nodes;
 import io.ozone.scm.state.BlockSpace;
 import io.ozone.wire.Datanode;
@@ -24,14 +23,14 @@ final class LeaderBalance {
 
     private final BlockSpace space;
     private final Nodes nodes;
-    private final CommandQueues commands;
+    private final DatanodeCommands commands;
     private final Clock clock;
     /** Pipelines that were just handed over, with their next leader: datanodes still report the old one. */
     private final Map<String, HandOver> handedOver = new HashMap<>();
 
     private record HandOver(String leader, long nanos) {}
 
-    LeaderBalance(BlockSpace space, Nodes nodes, CommandQueues commands, Clock clock) {
+    LeaderBalance(BlockSpace space, Nodes nodes, DatanodeCommands commands, Clock clock) {
         this.space = space;
         this.nodes = nodes;
         this.commands = commands;
@@ -54,10 +53,7 @@ final class LeaderBalance {
                 .orElseThrow();
         if (!next.equals(leader)) {
             handedOver.put(row.getId(), new HandOver(next, clock.nanos()));
-            commands.offer(
-                    leader,
-                    DatanodeCommands.leaderKey(row.getId()),
-                    DatanodeCommands.transferLeadership(row.getId(), next));
+            commands.transferLeadership(leader, row.getId(), next);
         }
     }
 

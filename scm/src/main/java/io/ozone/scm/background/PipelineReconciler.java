@@ -50,7 +50,7 @@ public final class PipelineReconciler {
     private final BlockSpace space;
     private final Nodes nodes;
     private final PipelineWatch watch;
-    private final CommandQueues commands;
+    private final DatanodeCommands commands;
     private final WritablePipelines writable;
     private final PipelineCreation creation;
     private final StripedPipelines striped;
@@ -79,12 +79,12 @@ public final class PipelineReconciler {
         this.space = space;
         this.nodes = nodes;
         this.watch = watch;
-        this.commands = commands;
+        this.commands = new DatanodeCommands(commands);
         this.writable = writable;
         this.creation = creation;
         this.striped = striped;
         this.clock = clock;
-        this.leaders = new LeaderBalance(space, nodes, commands, clock);
+        this.leaders = new LeaderBalance(space, nodes, this.commands, clock);
         this.allocatedTimeoutMillis = allocatedTimeout.toMillis();
         this.destroyNanos = destroyTimeout.toNanos();
     }
@@ -139,10 +139,7 @@ public final class PipelineReconciler {
     private void tellMembers(PipelineRow row) {
         for (Datanode member : row.getMembersList()) {
             if (nodes.pipeline(member.getUuid(), row.getId()).isEmpty()) {
-                commands.offer(
-                        member.getUuid(),
-                        DatanodeCommands.createKey(row.getId()),
-                        DatanodeCommands.createPipeline(writable.describe(row)));
+                commands.createPipeline(member.getUuid(), writable.describe(row));
             }
         }
     }
@@ -194,10 +191,7 @@ public final class PipelineReconciler {
             boolean there = nodes.pipeline(member.getUuid(), row.getId()).isPresent();
             reported |= there && nodes.healthy(member.getUuid());
             if (there || nodes.failures(row.getId()).containsKey(member.getUuid())) {
-                commands.offer(
-                        member.getUuid(),
-                        DatanodeCommands.closeKey(row.getId()),
-                        DatanodeCommands.closePipeline(row.getId()));
+                commands.closePipeline(member.getUuid(), row.getId());
             }
         }
         if (!reported && !containers) {
@@ -210,10 +204,7 @@ public final class PipelineReconciler {
 
     private void finalizeContainers(PipelineRow row) {
         for (long id : space.containersOf(row.getId())) {
-            boolean open = space.container(id)
-                    .filter(container -> container.getState() == ContainerState.CONTAINER_OPEN)
-                    .isPresent();
-            if (open) {
+            if (space.hasState(id, ContainerState.CONTAINER_OPEN)) {
                 space.transition(ContainerTransitionCommand.newBuilder()
                         .setId(id)
                         .setEvent(ContainerEvent.FINALIZE)
@@ -225,17 +216,14 @@ public final class PipelineReconciler {
     private void dropUnknown() {
         for (String id : nodes.failedPipelines()) {
             if (space.pipeline(id).isEmpty()) {
-                nodes.failures(id)
-                        .keySet()
-                        .forEach(uuid -> commands.offer(
-                                uuid, DatanodeCommands.closeKey(id), DatanodeCommands.closePipeline(id)));
+                nodes.failures(id).keySet().forEach(uuid -> commands.closePipeline(uuid, id));
                 nodes.forgetPipeline(id);
             }
         }
         for (String uuid : nodes.uuids()) {
             for (String id : nodes.pipelinesOf(uuid)) {
                 if (space.pipeline(id).isEmpty()) {
-                    commands.offer(uuid, DatanodeCommands.closeKey(id), DatanodeCommands.closePipeline(id));
+                    commands.closePipeline(uuid, id);
                 }
             }
         }

@@ -45,8 +45,8 @@ public final class Locations {
 
     private Pipeline pipeline(ContainerRow row) {
         Map<String, ContainerReport> replicas = nodes.replicas(row.getId());
-        Optional<PipelineRow> own = space.pipeline(row.getPipelineId());
-        if (own.isPresent() && own.get().getState() != PipelineState.PIPELINE_CLOSED) {
+        Optional<PipelineRow> own = space.unclosedPipeline(row.getPipelineId());
+        if (own.isPresent()) {
             Pipeline pipeline = pipelines.describe(own.get());
             return withMembers(pipeline.toBuilder(), pipeline.getMembersList(), replicas);
         }

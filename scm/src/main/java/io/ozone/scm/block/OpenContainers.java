@@ -112,23 +112,20 @@ public final class OpenContainers {
                 .filter(this::isOpen)
                 .sorted()
                 .toList();
-        return new Ring(new CopyOnWriteArrayList<>(open), new AtomicInteger());
+        return new Ring(open);
     }
 
     private boolean isOpen(long id) {
-        return space.container(id)
-                .filter(row -> row.getState() == ContainerState.CONTAINER_OPEN)
-                .isPresent();
+        return space.hasState(id, ContainerState.CONTAINER_OPEN);
     }
 
     /** Containers are added under the ring's lock; reading needs no lock. */
     private final class Ring {
         final CopyOnWriteArrayList<Long> ids;
-        final AtomicInteger turn;
+        final AtomicInteger turn = new AtomicInteger();
 
-        Ring(CopyOnWriteArrayList<Long> ids, AtomicInteger turn) {
-            this.ids = ids;
-            this.turn = turn;
+        Ring(List<Long> open) {
+            this.ids = new CopyOnWriteArrayList<>(open);
         }
 
         OptionalLong next(Set<Long> excluded) {

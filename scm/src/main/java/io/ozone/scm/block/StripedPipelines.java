@@ -153,9 +153,7 @@ public final class StripedPipelines {
             boolean served = kept.stream().anyMatch(row -> avoids(row.getId(), row.getMembersList(), excluded));
             boolean full = kept.size() >= MOST_TO_WANTED * wanted;
             if (placement.isSettled(nodes.usable())
-                    && (!served
-                            || kept.size() < wanted
-                            || !full && findIdle(kept, excluded).isPresent())) {
+                    && (!served || kept.size() < wanted || !full && hasIdle(kept, excluded))) {
                 create(code, excluded).ifPresent(row -> {
                     created.add(row);
                     if (full) {
@@ -182,12 +180,10 @@ public final class StripedPipelines {
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
-    /** A datanode that would get no writes. */
-    private Optional<Datanode> findIdle(List<PipelineRow> kept, Set<String> excluded) {
+    /** Whether a datanode would get no writes. */
+    private boolean hasIdle(List<PipelineRow> kept, Set<String> excluded) {
         Set<String> busy = members(kept);
-        return fit(excluded)
-                .filter(datanode -> !busy.contains(datanode.getUuid()))
-                .findFirst();
+        return fit(excluded).anyMatch(datanode -> !busy.contains(datanode.getUuid()));
     }
 
     /** For an administrator. */

@@ -7,7 +7,6 @@ import io.ozone.scm.node.Nodes;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.scm.DatanodeInfo;
 import io.ozone.wire.scm.NodeHealth;
-import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -52,6 +51,6 @@ public final class TooFewDatanodes {
     }
 
     private static String address(Datanode datanode) {
-        return Units.format(InetSocketAddress.createUnresolved(datanode.getHost(), datanode.getDataPort()));
+        return Units.format(datanode.getHost(), datanode.getDataPort());
     }
 }

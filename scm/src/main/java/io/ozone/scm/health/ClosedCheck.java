@@ -29,7 +29,7 @@ final class ClosedCheck {
     }
 
     Verdict check(ContainerRow row, List<Replica> replicas) {
-        return isPlain(row, replicas) ? HealthCheck.healthy() : checkAll(row, replicas);
+        return isPlain(row, replicas) ? HealthCheck.HEALTHY : checkAll(row, replicas);
     }
 
     /**
@@ -58,9 +58,7 @@ final class ClosedCheck {
 
     Verdict checkAll(ContainerRow row, List<Replica> replicas) {
         List<Replica> whole = whole(row, replicas);
-        List<Replica> counted = whole.stream()
-                .filter(replica -> replica.serves() || replica.rests())
-                .toList();
+        List<Replica> counted = whole.stream().filter(Replica::stays).toList();
         List<Replica> sources = whole.stream().filter(Replica::isReachable).toList();
         if (counted.isEmpty() && sources.isEmpty()) {
             return lost(row, replicas);
@@ -136,7 +134,7 @@ final class ClosedCheck {
                     List.of(),
                     0);
         }
-        return HealthCheck.healthy();
+        return HealthCheck.HEALTHY;
     }
 
     private static Verdict underReplicated(
@@ -183,7 +181,7 @@ final class ClosedCheck {
                 : "If its disk has failed, try to mount that again. Restore the keys that still can't be read from a backup";
         List<Replica> staying = damaged.stream()
                 .filter(replica -> replica.hasBlocks() && !replica.isDamaged())
-                .filter(replica -> replica.serves() || replica.rests())
+                .filter(Replica::stays)
                 .toList();
         List<Replica> sources = staying.size() < factor && !row.getSuppressed() ? remains(row, damaged) : List.of();
         return new Verdict(
@@ -245,7 +243,7 @@ final class ClosedCheck {
     }
 
     private static String flaw(ContainerRow row, Replica replica) {
-        if (replica.state() == ContainerState.CONTAINER_UNHEALTHY) {
+        if (replica.isDamaged()) {
             return "is damaged";
         }
         if (replica.report().getBcsid() < row.getBcsid()) {

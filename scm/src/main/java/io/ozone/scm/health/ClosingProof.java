@@ -45,14 +45,14 @@ public final class ClosingProof {
             return Optional.empty();
         }
         List<Replica> proving = replicas.stream().filter(ClosingProof::proves).toList();
-        long origins = proving.stream().map(ClosingProof::origin).distinct().count();
+        long origins = proving.stream().map(Replica::origin).distinct().count();
         int half = row.getReplication().getFactor() / 2;
         if (origins > half) {
             return proving.stream().map(Replica::report).max(BY_LOG);
         }
         Set<String> ended = replicas.stream()
                 .filter(ClosingProof::hasEnded)
-                .map(ClosingProof::origin)
+                .map(Replica::origin)
                 .collect(Collectors.toSet());
         List<String> without = withoutReplica(row, replicas);
         boolean allHeard =
@@ -70,7 +70,7 @@ public final class ClosingProof {
 
     /** Members that have ended the pipeline and have never had a replica. */
     private List<String> withoutReplica(ContainerRow row, Collection<Replica> replicas) {
-        Set<String> writers = replicas.stream().map(ClosingProof::origin).collect(Collectors.toSet());
+        Set<String> writers = replicas.stream().map(Replica::origin).collect(Collectors.toSet());
         // Rows of cluster version 2 don't name the pipeline, and copies never do.
         return Stream.concat(
                         Stream.of(row.getEndedPipelineId()),
@@ -101,11 +101,5 @@ public final class ClosingProof {
         return replica.isReachable()
                 && (report.getState() == ContainerState.CONTAINER_QUASI_CLOSED
                         || report.getState() == ContainerState.CONTAINER_CLOSED);
-    }
-
-    /** The pipeline member from whose log the replica was made. */
-    static String origin(Replica replica) {
-        String origin = replica.report().getOrigin();
-        return origin.isEmpty() ? replica.uuid() : origin;
     }
 }

@@ -7,11 +7,9 @@ import io.ozone.scm.state.BlockSpace;
 import io.ozone.scm.topology.Placement;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.Datanode;
-import io.ozone.wire.PipelineState;
 import io.ozone.wire.scm.ContainerHealth;
 import io.ozone.wire.scm.ContainerReport;
 import io.ozone.wire.scm.ContainerRow;
-import io.ozone.wire.scm.NodeHealth;
 import io.ozone.wire.scm.PipelineRow;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +21,7 @@ import java.util.stream.Stream;
 public final class HealthCheck {
     static final String MERGE = "SCM has datanodes merge them; their logs say what delays that";
     static final String REMOVE = "SCM has them deleted once their blocks are on the others";
-    private static final Verdict HEALTHY = Verdict.of(ContainerHealth.CONTAINER_HEALTHY, "", "");
+    static final Verdict HEALTHY = Verdict.of(ContainerHealth.CONTAINER_HEALTHY, "", "");
 
     private final BlockSpace space;
     private final Nodes nodes;
@@ -85,9 +83,7 @@ public final class HealthCheck {
     }
 
     private Verdict writable(ContainerRow row, List<Replica> replicas) {
-        boolean served = space.pipeline(row.getPipelineId())
-                .filter(pipeline -> pipeline.getState() != PipelineState.PIPELINE_CLOSED)
-                .isPresent();
+        boolean served = space.unclosedPipeline(row.getPipelineId()).isPresent();
         List<String> unheard = unheardMembers(row, replicas);
         if (mayHaveOnlyCopies(row, replicas, unheard, served)) {
             return Verdict.of(
@@ -127,9 +123,7 @@ public final class HealthCheck {
     }
 
     private Verdict writableStriped(ContainerRow row, List<Replica> replicas, boolean served) {
-        List<Replica> lost = replicas.stream()
-                .filter(replica -> !replica.isReachable() || replica.state() == ContainerState.CONTAINER_UNHEALTHY)
-                .toList();
+        List<Replica> lost = replicas.stream().filter(HealthCheck::isLost).toList();
         // With a dead member or a replica that does not close, the container never gets to StripedCheck.
         List<String> emptied = served || replicas.isEmpty() ? List.of() : emptiedMembers(row, replicas);
         if (lost.size() + emptied.size() > row.getReplication().getCode().getParity()) {
@@ -200,7 +194,7 @@ public final class HealthCheck {
     /** Members of the container's pipeline that have reported no replica, and may have one. */
     private List<String> unheardMembers(ContainerRow row, List<Replica> replicas) {
         return membersWithoutReplica(row, replicas)
-                .filter(uuid -> nodes.health(uuid).orElse(NodeHealth.DEAD) == NodeHealth.DEAD
+                .filter(uuid -> nodes.isDead(uuid)
                         || nodes.disks(uuid).anyFailed()
                         || nodes.keptLogs(uuid).contains(row.getPipelineId())
                         || watch.isStuckInLog(row.getPipelineId(), uuid))
@@ -231,10 +225,11 @@ public final class HealthCheck {
 
     /** Or on dead datanodes. Such a container never closes. */
     private static boolean areAllDamaged(List<Replica> replicas) {
-        return !replicas.isEmpty()
-                && replicas.stream()
-                        .allMatch(replica ->
-                                !replica.isReachable() || replica.state() == ContainerState.CONTAINER_UNHEALTHY);
+        return !replicas.isEmpty() && replicas.stream().allMatch(HealthCheck::isLost);
+    }
+
+    private static boolean isLost(Replica replica) {
+        return !replica.isReachable() || replica.isDamaged();
     }
 
     private static Verdict deleted(ContainerRow row, List<Replica> replicas) {
@@ -276,10 +271,6 @@ public final class HealthCheck {
                         ? "Start the datanodes that 'ozone admin datanode list' shows as STALE or DEAD, and mount the disks that it"
                                 + " shows as failed. If they are lost, restore the container's keys from a backup"
                         : "Start one of these datanodes with its disks");
-    }
-
-    static Verdict healthy() {
-        return HEALTHY;
     }
 
     static String names(List<Replica> replicas) {

@@ -51,13 +51,11 @@ public final class QuasiClosedCheck {
                 .toList();
         Map<String, List<Replica>> byOrigin = closed.stream()
                 .sorted(Comparator.comparingLong(replica -> -replica.report().getBcsid()))
-                .collect(Collectors.groupingBy(ClosingProof::origin, LinkedHashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(Replica::origin, LinkedHashMap::new, Collectors.toList()));
         int factor = row.getReplication().getFactor();
         int wanted = Math.min(bestCopies, factor);
         for (List<Replica> copies : byOrigin.values()) {
-            List<Replica> staying = copies.stream()
-                    .filter(copy -> copy.serves() || copy.rests())
-                    .toList();
+            List<Replica> staying = copies.stream().filter(Replica::stays).toList();
             if (staying.size() < wanted) {
                 return verdict(
                         row,
@@ -79,7 +77,7 @@ public final class QuasiClosedCheck {
             List<Replica> staying,
             int missing,
             List<Replica> sources) {
-        Set<String> heard = reachable.stream().map(ClosingProof::origin).collect(Collectors.toCollection(TreeSet::new));
+        Set<String> heard = reachable.stream().map(Replica::origin).collect(Collectors.toCollection(TreeSet::new));
         return new Verdict(
                 health,
                 "its pipeline ended early, and of its members only " + names(heard) + " left a replica; "

@@ -1,7 +1,9 @@
 package io.ozone.scm.health;
 
+import io.ozone.common.erasure.Schemes;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.Datanode;
+import io.ozone.wire.Replication;
 import io.ozone.wire.scm.ContainerReport;
 import io.ozone.wire.scm.NodeHealth;
 import io.ozone.wire.scm.OperationalState;
@@ -9,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A replica as its datanode last reported it, with the state of that datanode. */
 public record Replica(Datanode datanode, ContainerReport report, NodeHealth health, OperationalState service) {
@@ -45,6 +48,16 @@ public record Replica(Datanode datanode, ContainerReport report, NodeHealth heal
         return service == OperationalState.ENTERING_MAINTENANCE || service == OperationalState.IN_MAINTENANCE;
     }
 
+    /** Whether the datanode is in service or in maintenance, so that its replica can count as a copy. */
+    public boolean stays() {
+        return serves() || rests();
+    }
+
+    /** The pipeline member from whose log the replica was made. */
+    public String origin() {
+        return report.getOrigin().isEmpty() ? uuid() : report.getOrigin();
+    }
+
     /** The same for replicas with the same blocks; 0 = not known. */
     long digest() {
         return report.getDataChecksum();
@@ -74,6 +87,21 @@ public record Replica(Datanode datanode, ContainerReport report, NodeHealth heal
                 .map(Replica::index)
                 .filter(index -> index > 0)
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Copies, or different indexes with an erasure code. */
+    public static long count(Replication replication, Stream<Replica> replicas) {
+        Stream<Integer> indexes = replicas.map(Replica::index);
+        return (Schemes.isStriped(replication) ? indexes.distinct() : indexes).count();
+    }
+
+    /** The latest deletion transaction that a reachable replica has applied; 0 = none. */
+    public static long lastDeletion(List<Replica> replicas) {
+        return replicas.stream()
+                .filter(Replica::isReachable)
+                .mapToLong(replica -> replica.report.getDeletedTransaction())
+                .max()
+                .orElse(0);
     }
 
     /** Host name, and what is special about datanode and replica. */

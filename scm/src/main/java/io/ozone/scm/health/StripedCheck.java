@@ -49,15 +49,9 @@ final class StripedCheck {
         List<Replica> closed =
                 only(replicas, replica -> replica.state() == ContainerState.CONTAINER_CLOSED && replica.index() > 0);
         // When all have missed a deletion, those that have missed the fewest are the best there are.
-        long deleted = Math.min(
-                row.getDeletedTransaction(),
-                closed.stream()
-                        .filter(Replica::isReachable)
-                        .mapToLong(replica -> replica.report().getDeletedTransaction())
-                        .max()
-                        .orElse(0));
+        long deleted = Math.min(row.getDeletedTransaction(), Replica.lastDeletion(closed));
         List<Replica> whole = only(closed, replica -> replica.report().getDeletedTransaction() >= deleted);
-        this.counted = only(whole, replica -> replica.serves() || replica.rests());
+        this.counted = only(whole, Replica::stays);
         this.sources = only(whole, Replica::isReachable);
     }
 
@@ -142,7 +136,7 @@ final class StripedCheck {
                         "some blocks are not on all indexes, as after a failed write",
                         "SCM has the missing shards computed where that is possible",
                         List.of())
-                : HealthCheck.healthy();
+                : HealthCheck.HEALTHY;
     }
 
     /** So many indexes are without blocks, or were never written, that no block could be computed from the others. */

@@ -90,15 +90,8 @@ final class Node {
         if (heartbeat.getFullContainerReport()) {
             return putAll(heartbeat.getContainersList(), gone);
         }
-        List<ContainerReport> changed = new ArrayList<>();
-        for (ContainerReport report : heartbeat.getContainersList()) {
-            replicas.addLong(report.getContainerId());
-            reportedMillis.put(report.getContainerId(), heartbeatMillis);
-            if (all.put(number, report)) {
-                changed.add(report);
-            }
-        }
-        return changed;
+        heartbeat.getContainersList().forEach(report -> reportedMillis.put(report.getContainerId(), heartbeatMillis));
+        return put(heartbeat.getContainersList());
     }
 
     /** As {@link #takeReplicas}, for a complete list. */
@@ -111,6 +104,10 @@ final class Node {
         });
         allReportedMillis = heartbeatMillis;
         reportedMillis.clear();
+        return put(reports);
+    }
+
+    private List<ContainerReport> put(List<ContainerReport> reports) {
         List<ContainerReport> changed = new ArrayList<>();
         for (ContainerReport report : reports) {
             replicas.addLong(report.getContainerId());

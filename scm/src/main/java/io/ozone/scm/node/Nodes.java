@@ -201,6 +201,11 @@ public final class Nodes {
         return node != null && health(node) == NodeHealth.HEALTHY;
     }
 
+    /** Also true for a datanode that has not registered since this SCM started. */
+    public boolean isDead(String uuid) {
+        return health(uuid).orElse(NodeHealth.DEAD) == NodeHealth.DEAD;
+    }
+
     /** Monotonic time that stands still while this SCM is paused. */
     public long watchedNanos() {
         return watched.nanos();

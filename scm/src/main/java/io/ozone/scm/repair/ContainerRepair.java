@@ -120,14 +120,6 @@ public final class ContainerRepair {
         return copies.isRunning(containerId);
     }
 
-    boolean mayBeDeleted(long containerId, Replica replica) {
-        return replica.report().getLeaving() || removals.mayBeRunning(containerId, replica.uuid());
-    }
-
-    boolean mayObeyEarlierLeader(String uuid) {
-        return removals.mayObeyEarlierLeader(uuid);
-    }
-
     /** Whether all containers were checked since this SCM began to lead. */
     boolean hasCheckedAll() {
         return !startOver && fullCheckMillis > 0;
@@ -303,7 +295,7 @@ public final class ContainerRepair {
 
     /** @throws io.ozone.common.error.OzoneException CONTAINER_NOT_FOUND */
     public void suppress(List<Long> ids, boolean suppressed) {
-        ids.forEach(this::row);
+        ids.forEach(space::requireContainer);
         space.suppress(ids, suppressed);
         ids.forEach(changed::add);
     }
@@ -350,13 +342,8 @@ public final class ContainerRepair {
 
     /** @throws io.ozone.common.error.OzoneException CONTAINER_NOT_FOUND */
     public ContainerFinding inspect(long id) {
-        ContainerRow row = row(id);
+        ContainerRow row = space.requireContainer(id);
         return describe(row, health.check(row));
-    }
-
-    private ContainerRow row(long id) {
-        return space.container(id)
-                .orElseThrow(() -> ErrorCode.CONTAINER_NOT_FOUND.failure("There is no container %d", id));
     }
 
     /**
@@ -368,7 +355,7 @@ public final class ContainerRepair {
     public void reconcile(List<Long> ids) {
         Map<ContainerRow, List<Replica>> found = new LinkedHashMap<>();
         for (long id : ids) {
-            ContainerRow row = row(id);
+            ContainerRow row = space.requireContainer(id);
             if (row.getState() != ContainerState.CONTAINER_CLOSED) {
                 throw ErrorCode.INVALID_STATE.failure(
                         "Container %d is %s; only replicas of a closed one can be compared", id, row.getState());

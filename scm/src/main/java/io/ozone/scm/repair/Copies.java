@@ -1,5 +1,7 @@
 package io.ozone.scm.repair;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.time.Clock;
 import io.ozone.scm.health.Replica;
@@ -39,6 +41,7 @@ final class Copies {
     private static final int MOST_RESTARTS = 3;
 
     private static final class Copy {
+        final long containerId;
         final Datanode target;
         final String source;
         final long bytes;
@@ -49,7 +52,8 @@ final class Copies {
         long advancedNanos;
         int restarts;
 
-        Copy(Datanode target, String source, long bytes, DatanodeCommand command, long startedNanos) {
+        Copy(long containerId, Datanode target, String source, long bytes, DatanodeCommand command, long startedNanos) {
+            this.containerId = containerId;
             this.target = target;
             this.source = source;
             this.bytes = bytes;
@@ -85,7 +89,7 @@ final class Copies {
     private final long retryNanos;
     private final Map<Long, Map<String, Copy>> running = new HashMap<>();
     /** Copies in which a datanode takes part, as target or source. */
-    private final Map<String, Integer> load = new HashMap<>();
+    private final Multiset<String> load = HashMultiset.create();
     /** Bytes that datanodes are to receive. */
     private final Map<String, Long> incomingBytes = new HashMap<>();
     /** Datanodes that failed as target or source, until when they are not used again for this container. */
@@ -128,7 +132,7 @@ final class Copies {
         count = 0;
         for (String uuid : nodes.uuids()) {
             Datanode target = nodes.datanode(uuid).orElseThrow();
-            nodes.copying(uuid).forEach(id -> add(id, new Copy(target, uuid, 0, null, clock.nanos())));
+            nodes.copying(uuid).forEach(id -> add(new Copy(id, target, uuid, 0, null, clock.nanos())));
         }
     }
 
@@ -164,9 +168,9 @@ final class Copies {
      * @return what copies wait for that could not be started; empty = nothing
      */
     String reconcile(ContainerRow row, Verdict verdict, List<Replica> replicas) {
-        Map<String, Copy> own = running.getOrDefault(row.getId(), Map.of());
+        Map<String, Copy> own = byTarget(row.getId());
         if (verdict.missing() == 0) {
-            List.copyOf(own.values()).forEach(copy -> cancel(row.getId(), copy));
+            List.copyOf(own.values()).forEach(this::cancel);
             return "";
         }
         if (Schemes.isStriped(row.getReplication())) {
@@ -186,7 +190,7 @@ final class Copies {
         own.values().forEach(copy -> existing.add(copy.target));
         Set<String> unfit = unfit(row, replicas, own);
         Set<String> unavailable = new HashSet<>(unfit);
-        load.keySet().stream().filter(uuid -> !isFree(uuid)).forEach(unavailable::add);
+        load.elementSet().stream().filter(uuid -> !isFree(uuid)).forEach(unavailable::add);
         List<Datanode> targets = placement.choose(wanted, existing, unavailable, row.getUsedBytes());
         if (!isSpread(row, existing, targets)
                 && (verdict.health() == ContainerHealth.CONTAINER_MIS_REPLICATED
@@ -206,12 +210,12 @@ final class Copies {
 
     private String reconcileIndexes(ContainerRow row, Verdict verdict, List<Replica> replicas) {
         List<Integer> wanted = new ArrayList<>(verdict.indexes());
-        for (Copy copy : List.copyOf(running.getOrDefault(row.getId(), Map.of()).values())) {
+        for (Copy copy : List.copyOf(byTarget(row.getId()).values())) {
             if (copy.index() == 0) {
                 return "it waits for a copy that an earlier leader has begun";
             }
             if (!wanted.remove((Integer) copy.index())) {
-                cancel(row.getId(), copy);
+                cancel(copy);
             }
         }
         // There may be datanodes for only some. A damaged or leaving replica still has its index for most blocks.
@@ -249,14 +253,14 @@ final class Copies {
         if ((copied ? same : free).isEmpty()) {
             return "the copy waits until a datanode that has a replica is done with others";
         }
-        Map<String, Copy> own = running.getOrDefault(row.getId(), Map.of());
+        Map<String, Copy> own = byTarget(row.getId());
         List<Datanode> others = new ArrayList<>();
         verdict.whole().stream()
                 .filter(replica -> replica.index() != index)
                 .forEach(replica -> others.add(replica.datanode()));
         own.values().forEach(copy -> others.add(copy.target));
         Set<String> unavailable = unfit(row, replicas, own);
-        load.keySet().stream().filter(uuid -> !isFree(uuid)).forEach(unavailable::add);
+        load.elementSet().stream().filter(uuid -> !isFree(uuid)).forEach(unavailable::add);
         Placement racks = placement.of(row.getReplication());
         int factor = row.getReplication().getFactor();
         long crowding = racks.crowding(others, factor);
@@ -280,7 +284,7 @@ final class Copies {
         return verdict.sources().stream()
                 .filter(replica -> isFree(replica.uuid()) && !isAvoided(row.getId(), replica.uuid()))
                 .sorted(Comparator.comparing((Replica replica) -> replica.health() != NodeHealth.HEALTHY)
-                        .thenComparing(replica -> load.getOrDefault(replica.uuid(), 0)))
+                        .thenComparing(replica -> load.count(replica.uuid())))
                 .toList();
     }
 
@@ -306,7 +310,7 @@ final class Copies {
     }
 
     private boolean isFree(String uuid) {
-        return load.getOrDefault(uuid, 0) < perDatanode.applyAsInt(uuid);
+        return load.count(uuid) < perDatanode.applyAsInt(uuid);
     }
 
     private boolean isAvoided(long containerId, String uuid) {
@@ -318,40 +322,45 @@ final class Copies {
                 ? copy.getSources(0)
                 : copy.getShards(0).getDatanode();
         Copy started = new Copy(
+                copy.getContainerId(),
                 target,
                 source.getUuid(),
                 copy.getUsedBytes(),
                 DatanodeCommand.newBuilder().setCopyContainer(copy).build(),
                 clock.nanos());
-        add(copy.getContainerId(), started);
-        send(copy.getContainerId(), started);
+        add(started);
+        send(started);
     }
 
     boolean isRunning(long containerId, String target) {
-        return running.getOrDefault(containerId, Map.of()).containsKey(target);
+        return byTarget(containerId).containsKey(target);
     }
 
     /** Does nothing when that copy has ended. */
     void cancel(long containerId, String target) {
         if (isRunning(containerId, target)) {
-            cancel(containerId, running.get(containerId).get(target));
+            cancel(byTarget(containerId).get(target));
         }
     }
 
-    private void add(long containerId, Copy copy) {
-        running.computeIfAbsent(containerId, id -> new HashMap<>()).put(copy.target.getUuid(), copy);
-        load.merge(copy.target.getUuid(), 1, Integer::sum);
-        load.merge(copy.source, 1, Integer::sum);
+    private Map<String, Copy> byTarget(long containerId) {
+        return running.getOrDefault(containerId, Map.of());
+    }
+
+    private void add(Copy copy) {
+        running.computeIfAbsent(copy.containerId, id -> new HashMap<>()).put(copy.target.getUuid(), copy);
+        load.add(copy.target.getUuid());
+        load.add(copy.source);
         incomingBytes.merge(copy.target.getUuid(), copy.bytes, Long::sum);
         count++;
     }
 
-    private void send(long containerId, Copy copy) {
+    private void send(Copy copy) {
         if (copy.command == null) {
             // An earlier leader's copy, which the datanode has ended without a result.
-            forget(containerId, copy);
+            forget(copy);
         } else {
-            commands.offer(copy.target.getUuid(), "copy " + containerId, copy.command);
+            commands.offer(copy.target.getUuid(), "copy " + copy.containerId, copy.command);
         }
     }
 
@@ -366,14 +375,14 @@ final class Copies {
                 if (nodes.replicas(id).containsKey(uuid)) {
                     copied++;
                     copiedBytes += copy.bytes;
-                    forget(id, copy);
-                } else if (nodes.health(uuid).orElse(NodeHealth.DEAD) == NodeHealth.DEAD) {
-                    forget(id, copy);
+                    forget(copy);
+                } else if (nodes.isDead(uuid)) {
+                    forget(copy);
                 } else if (now - copy.advancedNanos >= timeoutNanos) {
-                    fail(id, copy, "it made no progress in time");
-                    cancel(id, copy);
+                    fail(copy, "it made no progress in time");
+                    cancel(copy);
                 } else if (!nodes.copying(uuid).contains(id)) {
-                    send(id, copy);
+                    send(copy);
                 }
             }
         }
@@ -381,25 +390,25 @@ final class Copies {
 
     /** A datanode could not make a copy. */
     void failed(String uuid, CopyFailure failure) {
-        Copy copy = running.getOrDefault(failure.getContainerId(), Map.of()).get(uuid);
+        Copy copy = byTarget(failure.getContainerId()).get(uuid);
         if (copy == null) {
             return;
         }
-        fail(failure.getContainerId(), copy, failure.getReason());
+        fail(copy, failure.getReason());
         if (!failure.getDamagedSource().isEmpty()) {
             avoid(failure.getContainerId(), failure.getDamagedSource());
         }
-        forget(failure.getContainerId(), copy);
+        forget(copy);
     }
 
-    private void fail(long containerId, Copy copy, String reason) {
+    private void fail(Copy copy, String reason) {
         failed++;
-        avoid(containerId, copy.target.getUuid());
+        avoid(copy.containerId, copy.target.getUuid());
         synchronized (failures) {
             if (failures.size() == MOST_FAILURES) {
                 failures.removeFirst();
             }
-            failures.add("Container " + containerId + " could not be copied to " + copy.target.getHost() + ":"
+            failures.add("Container " + copy.containerId + " could not be copied to " + copy.target.getHost() + ":"
                     + copy.target.getDataPort() + ": " + reason);
         }
     }
@@ -408,29 +417,25 @@ final class Copies {
         avoidUntilNanos.put(new Attempt(containerId, uuid), clock.nanos() + retryNanos);
     }
 
-    private void cancel(long containerId, Copy copy) {
+    private void cancel(Copy copy) {
         commands.offer(
                 copy.target.getUuid(),
-                "cancel " + containerId,
-                DatanodeCommand.newBuilder().setCancelCopy(containerId).build());
-        forget(containerId, copy);
+                "cancel " + copy.containerId,
+                DatanodeCommand.newBuilder().setCancelCopy(copy.containerId).build());
+        forget(copy);
     }
 
-    private void forget(long containerId, Copy copy) {
-        commands.withdraw(copy.target.getUuid(), "copy " + containerId);
-        Map<String, Copy> own = running.get(containerId);
+    private void forget(Copy copy) {
+        commands.withdraw(copy.target.getUuid(), "copy " + copy.containerId);
+        Map<String, Copy> own = running.get(copy.containerId);
         own.remove(copy.target.getUuid());
         if (own.isEmpty()) {
-            running.remove(containerId);
+            running.remove(copy.containerId);
         }
-        release(copy.target.getUuid());
-        release(copy.source);
+        load.remove(copy.target.getUuid());
+        load.remove(copy.source);
         incomingBytes.computeIfPresent(
-                copy.target.getUuid(), (uuid, bytes) -> load.containsKey(uuid) ? bytes - copy.bytes : null);
+                copy.target.getUuid(), (uuid, bytes) -> load.contains(uuid) ? bytes - copy.bytes : null);
         count--;
-    }
-
-    private void release(String uuid) {
-        load.computeIfPresent(uuid, (key, copies) -> copies == 1 ? null : copies - 1);
     }
 }

@@ -1,12 +1,13 @@
 package io.ozone.scm.repair;
 
+import static io.ozone.scm.health.Replica.lastDeletion;
+
 import io.ozone.common.time.Clock;
 import io.ozone.scm.health.Replica;
 import io.ozone.scm.health.Verdict;
 import io.ozone.scm.node.Nodes;
 import io.ozone.scm.state.BlockSpace;
 import io.ozone.wire.ContainerState;
-import io.ozone.wire.PipelineState;
 import io.ozone.wire.scm.ContainerEvent;
 import io.ozone.wire.scm.ContainerRow;
 import io.ozone.wire.scm.ContainerTransitionCommand;
@@ -84,9 +85,7 @@ final class EmptyContainers {
     private boolean endsPipeline(String uuid) {
         return nodes.finishesLog(uuid)
                 || nodes.pipelinesOf(uuid).stream()
-                        .anyMatch(id -> space.pipeline(id)
-                                .filter(row -> row.getState() != PipelineState.PIPELINE_CLOSED)
-                                .isEmpty());
+                        .anyMatch(id -> space.unclosedPipeline(id).isEmpty());
     }
 
     /** Takes the next step for a container whose verdict is EMPTY. */
@@ -105,13 +104,6 @@ final class EmptyContainers {
         } else if (row.getState() == ContainerState.CONTAINER_DELETING) {
             transition(row.getId(), ContainerEvent.CLEANUP, 0);
         }
-    }
-
-    private static long lastDeletion(List<Replica> empty) {
-        return empty.stream()
-                .mapToLong(replica -> replica.report().getDeletedTransaction())
-                .max()
-                .orElse(0);
     }
 
     private void transition(long id, ContainerEvent event, long deletedTransaction) {

@@ -46,16 +46,12 @@ final class Findings {
         hindrances.clear();
     }
 
+    /** @param verdict not a healthy one */
     synchronized void put(long id, Verdict verdict) {
         Roaring64Bitmap level = byLevel.get(Math.min(verdict.lives(), LEVELS - 1));
-        Roaring64Bitmap same = verdict.isHealthy()
-                ? null
-                : byHealth.computeIfAbsent(verdict.health(), health -> new Roaring64Bitmap());
-        if (same != null && same.contains(id) && level.contains(id)) {
-            return;
-        }
-        remove(id);
-        if (same != null) {
+        Roaring64Bitmap same = byHealth.computeIfAbsent(verdict.health(), health -> new Roaring64Bitmap());
+        if (!same.contains(id) || !level.contains(id)) {
+            remove(id);
             same.addLong(id);
             level.addLong(id);
         }

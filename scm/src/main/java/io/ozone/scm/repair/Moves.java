@@ -86,8 +86,7 @@ public final class Moves {
         List<Datanode> after = Stream.concat(
                         Stream.of(target),
                         health.replicas(containerId).stream()
-                                .filter(replica ->
-                                        !replica.uuid().equals(source) && (replica.serves() || replica.rests()))
+                                .filter(replica -> !replica.uuid().equals(source) && replica.stays())
                                 .map(Replica::datanode))
                 .toList();
         return !nodes.replicas(containerId).containsKey(target.getUuid())

@@ -39,14 +39,22 @@ final class ReleaseCheck {
     private final Nodes nodes;
     private final HealthCheck health;
     private final ContainerRepair repair;
+    private final Removals removals;
     private final int maintenanceMinimum;
 
     /** @param maintenanceMinimum copies that must be in service while others are in maintenance */
-    ReleaseCheck(BlockSpace space, Nodes nodes, HealthCheck health, ContainerRepair repair, int maintenanceMinimum) {
+    ReleaseCheck(
+            BlockSpace space,
+            Nodes nodes,
+            HealthCheck health,
+            ContainerRepair repair,
+            Removals removals,
+            int maintenanceMinimum) {
         this.space = space;
         this.nodes = nodes;
         this.health = health;
         this.repair = repair;
+        this.removals = removals;
         this.maintenanceMinimum = maintenanceMinimum;
     }
 
@@ -107,9 +115,7 @@ final class ReleaseCheck {
                             .isEmpty())
                     .forEach(containers::add);
             space.inTransition().stream()
-                    .filter(id -> space.container(id)
-                            .filter(row -> row.getState() == ContainerState.CONTAINER_QUASI_CLOSED)
-                            .isPresent())
+                    .filter(id -> space.hasState(id, ContainerState.CONTAINER_QUASI_CLOSED))
                     .forEach(containers::add);
         }
         return containers;
@@ -192,12 +198,7 @@ final class ReleaseCheck {
     private Optional<ContainerFinding> findShortage(
             Leaver leaver, ContainerRow row, Verdict verdict, List<Replica> replicas) {
         RemainingCopies copies = new RemainingCopies(
-                leaver.uuid,
-                row,
-                verdict,
-                replicas,
-                replica -> repair.mayBeDeleted(row.getId(), replica)
-                        || (replica.serves() && repair.mayObeyEarlierLeader(replica.uuid())));
+                leaver.uuid, row, verdict, replicas, replica -> removals.mayBeDeleted(row.getId(), replica));
         return copies.findObstacle(leaver.mode, neededInService(row.getReplication()), held -> isEverywhere(row, held))
                 .flatMap(obstacle -> describe(obstacle, row, verdict, copies));
     }

@@ -1,6 +1,7 @@
 package io.ozone.scm.repair;
 
-import io.ozone.common.erasure.Schemes;
+import static io.ozone.scm.health.Replica.count;
+
 import io.ozone.scm.health.Digests;
 import io.ozone.scm.health.Replica;
 import io.ozone.scm.health.Verdict;
@@ -131,29 +132,18 @@ final class RemainingCopies {
 
     /** Each pipeline member's replica of a quasi-closed container may have writes that the others lack. */
     private static List<Replica> ofSameOrigin(Optional<Replica> own, List<Replica> replicas) {
-        Optional<String> origin = own.filter(replica -> !replica.isDamaged()).map(RemainingCopies::origin);
+        Optional<String> origin = own.filter(replica -> !replica.isDamaged()).map(Replica::origin);
         return replicas.stream()
                 .filter(replica -> !replica.isDamaged()
-                        && origin.map(origin(replica)::equals).orElse(true))
+                        && origin.map(replica.origin()::equals).orElse(true))
                 .toList();
     }
 
     /** Whether the leaver's replica can't be copied, and no intact copy from the same member's log is in service. */
     private boolean hasLastOfOrigin() {
-        String origin = own.map(RemainingCopies::origin).orElse(leaver);
+        String origin = own.map(Replica::origin).orElse(leaver);
         return own.map(Replica::isDamaged).orElse(true)
                 && row.getOriginsList().contains(origin)
-                && serving.stream().map(RemainingCopies::origin).noneMatch(origin::equals);
-    }
-
-    private static String origin(Replica replica) {
-        return replica.report().getOrigin().isEmpty()
-                ? replica.uuid()
-                : replica.report().getOrigin();
-    }
-
-    private static long count(Replication replication, Stream<Replica> replicas) {
-        Stream<Integer> indexes = replicas.map(Replica::index);
-        return (Schemes.isStriped(replication) ? indexes.distinct() : indexes).count();
+                && serving.stream().map(Replica::origin).noneMatch(origin::equals);
     }
 }

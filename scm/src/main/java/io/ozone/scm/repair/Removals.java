@@ -10,7 +10,6 @@ import io.ozone.scm.topology.Placement;
 import io.ozone.wire.scm.ContainerRow;
 import io.ozone.wire.scm.DatanodeCommand;
 import io.ozone.wire.scm.DeleteReplicaCommand;
-import io.ozone.wire.scm.NodeHealth;
 import io.ozone.wire.scm.OperationalState;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,7 +35,7 @@ import java.util.stream.Stream;
  * that two leaders never delete different copies, a replica is deleted only when enough others are on datanodes that
  * obey this leader: they carry out no command of an earlier one any more, and their reports show what those did.
  *
- * <p>Only the task thread uses this, except for {@link #mayBeRunning} and {@link #mayObeyEarlierLeader}.
+ * <p>Only the task thread uses this, except for {@link #mayBeDeleted}.
  */
 final class Removals {
     private static final int LEAST_LEFT = 2;
@@ -84,14 +83,14 @@ final class Removals {
         return count;
     }
 
-    /** Whether the datanode may be deleting its replica. Withdrawing a command does not stop one that has arrived. */
-    boolean mayBeRunning(long containerId, String uuid) {
-        return orderedNanos.containsKey(new Order(containerId, uuid));
-    }
-
-    /** Whether the datanode may still delete a replica on a command that this leader does not know. */
-    boolean mayObeyEarlierLeader(String uuid) {
-        return !nodes.obeys(term.getAsLong(), uuid);
+    /**
+     * Whether the datanode may be deleting its replica, or may still do so on an earlier leader's command. Withdrawing
+     * a command does not stop one that has arrived.
+     */
+    boolean mayBeDeleted(long containerId, Replica replica) {
+        return replica.report().getLeaving()
+                || orderedNanos.containsKey(new Order(containerId, replica.uuid()))
+                || (replica.serves() && !nodes.obeys(term.getAsLong(), replica.uuid()));
     }
 
     /** Has useless replicas and copies beyond the needed number deleted. */
@@ -138,8 +137,7 @@ final class Removals {
 
     /** Copies, or different indexes, that no earlier command can delete. */
     private long countSure(ContainerRow row, List<Replica> replicas) {
-        Stream<Integer> indexes = replicas.stream().filter(this::isSure).map(Replica::index);
-        return (Schemes.isStriped(row.getReplication()) ? indexes.distinct() : indexes).count();
+        return Replica.count(row.getReplication(), replicas.stream().filter(this::isSure));
     }
 
     /** @param uuid whose replica is deleted first when there is one too many; null = nobody's */
@@ -281,8 +279,7 @@ final class Removals {
         for (long id : List.copyOf(running.keySet())) {
             Set<String> own = running.get(id);
             for (String uuid : List.copyOf(own)) {
-                boolean dead = nodes.health(uuid).orElse(NodeHealth.DEAD) == NodeHealth.DEAD;
-                if (dead || !nodes.replicas(id).containsKey(uuid)) {
+                if (nodes.isDead(uuid) || !nodes.replicas(id).containsKey(uuid)) {
                     own.remove(uuid);
                     release(uuid);
                 }

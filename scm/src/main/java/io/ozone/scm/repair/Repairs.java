@@ -53,7 +53,8 @@ public final class Repairs {
         service = new ServiceChanges(
                 space,
                 nodes,
-                new ReleaseCheck(space, nodes, health, containers, settings.get(ScmSettings.MAINTENANCE_MINIMUM)),
+                new ReleaseCheck(
+                        space, nodes, health, containers, removals, settings.get(ScmSettings.MAINTENANCE_MINIMUM)),
                 clock);
         datanodes = new KnownDatanodes(space, nodes);
     }

@@ -12,7 +12,6 @@ import io.ozone.wire.scm.NodeRow;
 import io.ozone.wire.scm.OperationalState;
 import io.ozone.wire.scm.PipelineRow;
 import io.ozone.wire.scm.SetOperationalStateRequest;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -211,7 +210,6 @@ public final class ServiceChanges {
         String uuid = info.getDatanode().getUuid();
         Departure.Builder departure = Departure.newBuilder().setDatanode(info);
         ReleaseCheck.Leaver leaver = leaver(uuid);
-        List<ContainerFinding> blockers = new ArrayList<>();
         long bytes = 0;
         long remaining = 0;
         for (long id : release.containers(leaver)) {
@@ -219,8 +217,8 @@ public final class ServiceChanges {
             if (blocker.isPresent()) {
                 remaining++;
                 bytes += space.container(id).map(ContainerRow::getUsedBytes).orElse(0L);
-                if (blockers.size() < MOST_BLOCKERS) {
-                    blockers.add(blocker.get());
+                if (departure.getBlockersCount() < MOST_BLOCKERS) {
+                    departure.addBlockers(blocker.get());
                 }
             }
         }
@@ -229,7 +227,6 @@ public final class ServiceChanges {
                 .setRemaining(remaining)
                 .setRemainingBytes(bytes)
                 .setPipelines(release.pipelines(uuid).size())
-                .addAllBlockers(blockers)
                 .setEstimatedMillis(estimate(uuid, remaining))
                 .build();
     }

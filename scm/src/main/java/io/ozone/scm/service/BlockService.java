@@ -63,10 +63,17 @@ public final class BlockService extends ScmBlocksGrpc.ScmBlocksImplBase {
         this.space = space;
     }
 
-    @Override
-    public void allocateBlocks(AllocateBlocksRequest request, StreamObserver<AllocateBlocksReply> observer) {
+    /** Answers only while this SCM leads. */
+    private <T> void answer(StreamObserver<T> observer, Supplier<T> work) {
         UnaryCalls.answer(observer, () -> {
             gate.require(ScmEndpoints.BLOCK);
+            return work.get();
+        });
+    }
+
+    @Override
+    public void allocateBlocks(AllocateBlocksRequest request, StreamObserver<AllocateBlocksReply> observer) {
+        answer(observer, () -> {
             safeMode.requireOff();
             return AllocateBlocksReply.newBuilder()
                     .addAllBlocks(allocator.allocate(request))
@@ -99,26 +106,17 @@ public final class BlockService extends ScmBlocksGrpc.ScmBlocksImplBase {
 
     @Override
     public void claimOmService(OmClaim claim, StreamObserver<OmClaimReply> observer) {
-        UnaryCalls.answer(observer, () -> {
-            gate.require(ScmEndpoints.BLOCK);
-            return services.claim(claim);
-        });
+        answer(observer, () -> services.claim(claim));
     }
 
     @Override
     public void getClusterVersion(ClusterVersionRequest request, StreamObserver<ClusterVersionReply> observer) {
-        UnaryCalls.answer(observer, () -> {
-            gate.require(ScmEndpoints.BLOCK);
-            return finalization.describe();
-        });
+        answer(observer, finalization::describe);
     }
 
     @Override
     public void getClusterSpace(ClusterSpaceRequest request, StreamObserver<ClusterSpace> observer) {
-        UnaryCalls.answer(observer, () -> {
-            gate.require(ScmEndpoints.BLOCK);
-            return space.get().toMessage();
-        });
+        answer(observer, () -> space.get().toMessage());
     }
 
     @Override
@@ -128,8 +126,7 @@ public final class BlockService extends ScmBlocksGrpc.ScmBlocksImplBase {
 
     @Override
     public void locateContainers(LocateContainersRequest request, StreamObserver<LocateContainersReply> observer) {
-        UnaryCalls.answer(observer, () -> {
-            gate.require(ScmEndpoints.BLOCK);
+        answer(observer, () -> {
             LocateContainersReply.Builder reply = LocateContainersReply.newBuilder();
             request.getContainerIdsList().forEach(id -> locations.locate(id).ifPresent(reply::addContainers));
             return reply.build();

@@ -102,14 +102,12 @@ public final class PipelineChanges {
                                 "There is no pipeline %s; 'ozone admin pipeline list' shows all", id)))
                 .filter(row -> row.getState() != change.to)
                 .toList();
-        rows.stream()
-                .filter(row -> !change.from.contains(row.getState()))
-                .findFirst()
-                .ifPresent(row -> {
-                    throw ErrorCode.INVALID_STATE.failure(
-                            "Pipeline %s is %s and can't become %s",
-                            row.getId(), name(row.getState()), name(change.to));
-                });
+        for (PipelineRow row : rows) {
+            if (!change.from.contains(row.getState())) {
+                throw ErrorCode.INVALID_STATE.failure(
+                        "Pipeline %s is %s and can't become %s", row.getId(), name(row.getState()), name(change.to));
+            }
+        }
         return rows;
     }
 

@@ -4,6 +4,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.kv.Cursor;
+import io.ozone.wire.ContainerState;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.PipelineState;
 import io.ozone.wire.raft.SetVersionCommand;
@@ -93,6 +94,11 @@ public final class BlockSpace {
         return Optional.ofNullable(pipelines.get(id));
     }
 
+    /** Empty when the pipeline is closed or removed. */
+    public Optional<PipelineRow> unclosedPipeline(String id) {
+        return pipeline(id).filter(row -> row.getState() != PipelineState.PIPELINE_CLOSED);
+    }
+
     public Collection<PipelineRow> pipelines() {
         return pipelines.values();
     }
@@ -110,6 +116,15 @@ public final class BlockSpace {
 
     public Optional<ContainerRow> container(long id) {
         return containers.get(id);
+    }
+
+    /** @throws OzoneException CONTAINER_NOT_FOUND */
+    public ContainerRow requireContainer(long id) {
+        return container(id).orElseThrow(() -> ErrorCode.CONTAINER_NOT_FOUND.failure("There is no container %d", id));
+    }
+
+    public boolean hasState(long containerId, ContainerState state) {
+        return container(containerId).filter(row -> row.getState() == state).isPresent();
     }
 
     public ContainerRows containers() {

@@ -65,7 +65,7 @@ class FindingsTest {
                 .containsExactly(1L);
         findings.setHindrance(1, "waits");
         assertThat(findings.hindrance(1)).isEqualTo("waits");
-        findings.put(1, verdict(ContainerHealth.CONTAINER_HEALTHY, 0));
+        findings.remove(1);
         assertThat(findings.count()).isZero();
         assertThat(findings.count(ContainerHealth.CONTAINER_UNDER_REPLICATED)).isZero();
         assertThat(findings.hindrance(1)).isEmpty();
