@@ -106,7 +106,7 @@ public final class BlockChanges {
         for (long localId : distinct) {
             container.nextSegments().forget(localId);
             RowKey key = RowKey.of(container.id(), localId);
-            Optional<BlockRow> block = container.volume().store().get(VolumeTables.BLOCKS, key);
+            Optional<BlockRow> block = container.row(localId);
             if (block.isPresent() && block.get().getContested()) {
                 LOG.warn(
                         "Block {}/{} is not deleted: two writers were given its id, and a key may still need it",
@@ -205,7 +205,7 @@ public final class BlockChanges {
             if (container.isOpen()
                     || container.isLeaving()
                     || (container.deletedBlocks().contains(localId) && !block.getContested())
-                    || container.volume().store().get(VolumeTables.BLOCKS, key).isPresent()
+                    || container.row(localId).isPresent()
                     || !SegmentRows.fits(container, localId, block.getStart(), block.getLength())) {
                 return false;
             }

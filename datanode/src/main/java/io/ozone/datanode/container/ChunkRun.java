@@ -4,6 +4,7 @@ import io.ozone.common.checksum.Checksums;
 import io.ozone.wire.datanode.ChunkRow;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Chunks that lie next to each other in the data file of a container, so that one read gets them all. */
@@ -11,6 +12,19 @@ public record ChunkRun(List<ChunkRow> chunks) {
     /** Reads a range of the data file. */
     public interface Source {
         ByteBuffer read(long position, int length) throws IOException;
+    }
+
+    /** Splits chunks at each gap between them, and keeps their order. */
+    public static List<ChunkRun> split(List<ChunkRow> chunks) {
+        List<ChunkRun> runs = new ArrayList<>();
+        int first = 0;
+        for (int i = 1; i <= chunks.size(); i++) {
+            if (i == chunks.size() || end(chunks.get(i - 1)) != position(chunks.get(i))) {
+                runs.add(new ChunkRun(chunks.subList(first, i)));
+                first = i;
+            }
+        }
+        return runs;
     }
 
     public static long position(ChunkRow chunk) {

@@ -45,7 +45,12 @@ public final class Containers {
     private volatile LongConsumer listener = id -> {};
     private volatile boolean loaded;
 
-    private Containers(Volumes volumes, Clock clock, FileSync.Force force) {
+    /**
+     * It has no containers before {@link #load(Predicate)}.
+     *
+     * @param force syncs the data files
+     */
+    public Containers(Volumes volumes, Clock clock, FileSync.Force force) {
         this.volumes = volumes;
         this.clock = clock;
         this.files = new ReplicaFiles(clock, force);
@@ -55,12 +60,7 @@ public final class Containers {
 
     /** Loads the containers of all volumes. Damaged ones are kept and reported as unhealthy. */
     public static Containers load(Volumes volumes, Clock clock) {
-        return load(volumes, clock, FileSync.Force.DISK);
-    }
-
-    /** @param force syncs the data files */
-    public static Containers load(Volumes volumes, Clock clock, FileSync.Force force) {
-        Containers containers = new Containers(volumes, clock, force);
+        Containers containers = of(volumes, clock);
         containers.load(pipelineId -> false);
         return containers;
     }

@@ -1,15 +1,12 @@
 package io.ozone.datanode.container;
 
 import io.ozone.common.error.ErrorCode;
-import io.ozone.server.DurableFiles;
+import io.ozone.datanode.file.CheckedText;
 import io.ozone.wire.ContainerState;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.zip.CRC32C;
 
 /**
  * The small file {@code <id>.container} beside a container's data: YAML, one value a line, the last line a
@@ -33,8 +30,6 @@ record Descriptor(
      */
     private static final int FORMAT_VERSION = 2;
 
-    private static final String CHECKSUM = "checksum: ";
-
     Descriptor(long containerId, ContainerState state, String pipelineId, long createdMillis) {
         this(containerId, state, pipelineId, createdMillis, 0, Provenance.UNKNOWN, 0);
     }
@@ -45,18 +40,8 @@ record Descriptor(
 
     /** @throws io.ozone.common.error.OzoneException CORRUPT when the file is cut off, changed or of a newer format */
     static Descriptor read(Path file) {
-        String text;
-        try {
-            text = Files.readString(file);
-        } catch (IOException e) {
-            throw ErrorCode.CORRUPT.failure("%s can't be read: %s", file, e);
-        }
-        int end = text.lastIndexOf(CHECKSUM);
-        if (end < 0 || !text.substring(end).equals(CHECKSUM + checksum(text.substring(0, end)) + "\n")) {
-            throw ErrorCode.CORRUPT.failure("%s does not match its checksum", file);
-        }
         Map<String, String> values = new HashMap<>();
-        text.substring(0, end).lines().forEach(line -> {
+        CheckedText.read(file).lines().forEach(line -> {
             int colon = line.indexOf(": ");
             if (colon > 0) {
                 values.put(line.substring(0, colon), line.substring(colon + 2));
@@ -94,7 +79,7 @@ record Descriptor(
                 + (replicaIndex == 0 ? "" : "replicaIndex: " + replicaIndex + "\n")
                 + (scannedMillis == 0 ? "" : "scannedMillis: " + scannedMillis + "\n")
                 + (provenance.equals(Provenance.UNKNOWN) ? "" : provenanceLines());
-        DurableFiles.replace(file, (text + CHECKSUM + checksum(text) + "\n").getBytes(StandardCharsets.UTF_8));
+        CheckedText.write(file, text);
     }
 
     private String provenanceLines() {
@@ -108,11 +93,5 @@ record Descriptor(
 
     Descriptor scanned(long millis) {
         return new Descriptor(containerId, state, pipelineId, createdMillis, millis, provenance, replicaIndex);
-    }
-
-    private static String checksum(String text) {
-        CRC32C crc = new CRC32C();
-        crc.update(text.getBytes(StandardCharsets.UTF_8));
-        return "crc32c-" + Long.toHexString(crc.getValue());
     }
 }

@@ -1,9 +1,7 @@
 package io.ozone.datanode.container;
 
 import io.ozone.common.error.OzoneException;
-import io.ozone.datanode.volume.RowKey;
 import io.ozone.datanode.volume.Volume;
-import io.ozone.datanode.volume.VolumeTables;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -108,9 +106,7 @@ public final class Duplicates {
 
     private static boolean isKept(CommittedBlocks.Row row, Container used) {
         long localId = row.localId();
-        return used.volume()
-                .store()
-                .get(VolumeTables.BLOCKS, RowKey.of(used.id(), localId))
+        return used.row(localId)
                 .map(block -> ContentChecksum.ofBlock(localId, block) == ContentChecksum.ofBlock(localId, row.block()))
                 .orElseGet(() ->
                         used.deletedBlocks().contains(localId) && !row.block().getContested());

@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>One thread uses it.
  */
-public final class IncomingReplica implements AutoCloseable {
+public final class IncomingReplica implements ChunkSink, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(IncomingReplica.class);
     /** Where the page cache must be used, syncing often keeps the disk from being busy for seconds at the end. */
     private static final long SYNC_BYTES = 32 << 20;
@@ -175,6 +175,7 @@ public final class IncomingReplica implements AutoCloseable {
     }
 
     /** Stores a chunk that was computed here, and returns its row. It counts with {@link #addBlock}. */
+    @Override
     public ChunkRow addChunk(long offset, Checksum checksum, ByteBuffer data) {
         long start = DataFile.aligned(position);
         position = start + data.remaining();
@@ -186,7 +187,7 @@ public final class IncomingReplica implements AutoCloseable {
                 .build();
     }
 
-    /** Takes back the latest chunks of {@link #addChunk}. */
+    @Override
     public void dropChunks(List<ChunkRow> chunks) {
         if (!chunks.isEmpty()) {
             position = ChunkRun.position(chunks.get(0));

@@ -100,13 +100,8 @@ public final class SegmentRows {
             return;
         }
         long blockId = block.getId().getLocalId();
-        try (Cursor<RowKey, BlockRow> rows = container
-                .volume()
-                .store()
-                .scanRange(
-                        VolumeTables.BLOCKS,
-                        RowKey.of(container.id(), Segments.id(blockId, segment.number() + 1)),
-                        RowKey.of(container.id(), Segments.id(blockId, lastNumber) + 1))) {
+        try (Cursor<RowKey, BlockRow> rows =
+                scan(container, Segments.id(blockId, segment.number() + 1), Segments.id(blockId, lastNumber) + 1)) {
             Segment last = segment;
             while (rows.next() && Segments.numberOf(rows.key().part(1)) == last.number() + 1) {
                 Segment next = segment(last.number() + 1, rows.value());
@@ -198,13 +193,7 @@ public final class SegmentRows {
 
     /** Whether this block, or one with a higher id, has a committed segment after its first. */
     static boolean hasLaterFrom(Container container, long blockId) {
-        try (Cursor<RowKey, BlockRow> rows = container
-                .volume()
-                .store()
-                .scanRange(
-                        VolumeTables.BLOCKS,
-                        RowKey.of(container.id(), Segments.id(blockId, 1)),
-                        RowKey.of(container.id(), Long.MAX_VALUE))) {
+        try (Cursor<RowKey, BlockRow> rows = scan(container, Segments.id(blockId, 1), Long.MAX_VALUE)) {
             return rows.next();
         }
     }
@@ -222,16 +211,17 @@ public final class SegmentRows {
         container.stats().getLostBlocksList().stream()
                 .filter(id -> first <= id && id <= last)
                 .forEach(ids::add);
-        try (Cursor<RowKey, BlockRow> rows = container
-                .volume()
-                .store()
-                .scanRange(
-                        VolumeTables.BLOCKS, RowKey.of(container.id(), first), RowKey.of(container.id(), last + 1))) {
+        try (Cursor<RowKey, BlockRow> rows = scan(container, first, last + 1)) {
             while (rows.next()) {
                 ids.add(rows.key().part(1));
             }
         }
         return ids;
+    }
+
+    private static Cursor<RowKey, BlockRow> scan(Container container, long fromId, long endId) {
+        RowKey from = RowKey.of(container.id(), fromId);
+        return container.volume().store().scanRange(VolumeTables.BLOCKS, from, RowKey.of(container.id(), endId));
     }
 
     static Set<Long> withLaterSegments(Container container, List<Long> localIds) {

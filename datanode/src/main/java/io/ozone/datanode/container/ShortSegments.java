@@ -58,14 +58,9 @@ public final class ShortSegments {
     /** The new checksum is computed before the stored ones are verified, so no byte is ever unprotected. */
     public SegmentRunRow read(Container container, ByteBuffer target) throws IOException {
         SegmentRunRow.Builder run = SegmentRunRow.newBuilder().setStart(start);
-        for (int from = 0, to = 1; from < chunks.size(); to++) {
-            if (to == chunks.size() || ChunkRun.position(chunks.get(to)) != ChunkRun.end(chunks.get(to - 1))) {
-                long position = ChunkRun.position(chunks.get(from));
-                run.addExtents(Extent.newBuilder()
-                        .setPosition(position)
-                        .setLength(ChunkRun.end(chunks.get(to - 1)) - position));
-                from = to;
-            }
+        for (ChunkRun adjacent : ChunkRun.split(chunks)) {
+            long position = ChunkRun.position(adjacent.chunks().get(0));
+            run.addExtents(Extent.newBuilder().setPosition(position).setLength(adjacent.length()));
         }
         SegmentRuns.read(container, run.getExtentsList(), target);
         Checksum joined = Checksums.compute(ChecksumType.CHECKSUM_CRC32C, LONGEST, target);

@@ -23,18 +23,13 @@ final class ChunkReader {
 
     /** @throws OzoneException CONTAINER_UNHEALTHY when a chunk is damaged; the replica is then marked */
     void read(List<ChunkRow> chunks, ByteBuffer into) {
-        int first = 0;
-        for (int i = 1; i <= chunks.size(); i++) {
-            if (i == chunks.size() || ChunkRun.end(chunks.get(i - 1)) != ChunkRun.position(chunks.get(i))) {
-                ChunkRun run = new ChunkRun(chunks.subList(first, i));
-                ByteBuffer part = into.slice(into.position(), run.length());
-                read(run, (position, length) -> {
-                    container.data().read(position, part);
-                    return part;
-                });
-                into.position(into.position() + run.length());
-                first = i;
-            }
+        for (ChunkRun run : ChunkRun.split(chunks)) {
+            ByteBuffer part = into.slice(into.position(), run.length());
+            read(run, (position, length) -> {
+                container.data().read(position, part);
+                return part;
+            });
+            into.position(into.position() + run.length());
         }
     }
 

@@ -28,20 +28,20 @@ final class ExportCall {
     private boolean closed;
 
     private ExportCall(
+            Containers containers,
             Container container,
-            ExportedReplica replica,
             ExportRequest request,
-            DiskPace pace,
-            ServerCallStreamObserver<ExportReply> receiver,
-            ChunkReader reader) {
+            String selfUuid,
+            DiskPaces paces,
+            ServerCallStreamObserver<ExportReply> receiver) {
         this.container = container;
-        this.replica = replica;
+        this.replica = describe(container, request, selfUuid);
         this.request = request;
+        this.pace = paces.of(container.volume());
+        this.receiver = receiver;
+        this.reader = new ChunkReader(containers, container);
         this.pages = new ReplicaPages(
                 container, request.getFromLocalId(), request.getOneBlock() ? request.getFromLocalId() : Long.MAX_VALUE);
-        this.pace = pace;
-        this.receiver = receiver;
-        this.reader = reader;
     }
 
     /** @throws OzoneException CONTAINER_NOT_FOUND, CONTAINER_UNHEALTHY, INVALID_STATE */
@@ -61,13 +61,7 @@ final class ExportCall {
         container.beginExport();
         ExportCall call;
         try {
-            call = new ExportCall(
-                    container,
-                    describe(container, request, selfUuid),
-                    request,
-                    paces.of(container.volume()),
-                    receiver,
-                    new ChunkReader(containers, container));
+            call = new ExportCall(containers, container, request, selfUuid, paces, receiver);
         } catch (RuntimeException e) {
             container.endExport();
             throw e;

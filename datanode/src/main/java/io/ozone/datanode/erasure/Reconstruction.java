@@ -6,15 +6,12 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.IdleTimeout;
 import io.ozone.common.lane.Lanes;
 import io.ozone.datanode.container.IncomingReplica;
-import io.ozone.wire.Checksum;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.datanode.BlockRow;
-import io.ozone.wire.datanode.ChunkRow;
 import io.ozone.wire.datanode.ContainerStats;
 import io.ozone.wire.datanode.ExportedReplica;
 import io.ozone.wire.scm.CopyContainerCommand;
 import io.ozone.wire.scm.ShardSource;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -38,7 +35,6 @@ public final class Reconstruction {
     private final Lanes lanes;
     private final IncomingReplica replica;
     private final ShardComputer computer;
-    private final ShardComputer.Sink sink;
 
     /** @param progress is told of the bytes that are written; it may wait, or throw */
     public Reconstruction(
@@ -51,17 +47,6 @@ public final class Reconstruction {
         this.lanes = lanes;
         this.replica = replica;
         this.computer = new ShardComputer(command, lanes, idleTimeout, progress);
-        this.sink = new ShardComputer.Sink() {
-            @Override
-            public ChunkRow addChunk(long offset, Checksum checksum, ByteBuffer data) {
-                return replica.addChunk(offset, checksum, data);
-            }
-
-            @Override
-            public void dropChunks(List<ChunkRow> chunks) {
-                replica.dropChunks(chunks);
-            }
-        };
     }
 
     /** @throws OzoneException when the replica was not made; another reconstruction can continue it */
@@ -144,7 +129,7 @@ public final class Reconstruction {
                 .filter(list -> !having.contains(list))
                 .map(BlockList::source)
                 .toList();
-        ShardComputer.Result result = computer.compute(localId, source -> !lacking.contains(source), sink);
+        ShardComputer.Result result = computer.compute(localId, source -> !lacking.contains(source), replica);
         if (result.row().isPresent()) {
             BlockRow row = result.row().get();
             replica.addBlock(

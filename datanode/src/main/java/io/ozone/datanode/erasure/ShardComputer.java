@@ -8,6 +8,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.IdleTimeout;
 import io.ozone.common.lane.Lanes;
+import io.ozone.datanode.container.ChunkSink;
 import io.ozone.wire.Checksum;
 import io.ozone.wire.ErasureCode;
 import io.ozone.wire.datanode.BlockRow;
@@ -34,15 +35,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ShardComputer {
     private static final Logger LOG = LoggerFactory.getLogger(ShardComputer.class);
-
-    /** Takes the chunks of a shard in order. */
-    public interface Sink {
-        /** Stores a chunk, and returns its row. */
-        ChunkRow addChunk(long offset, Checksum checksum, ByteBuffer data);
-
-        /** Takes back the latest chunks, because a source has failed. */
-        void dropChunks(List<ChunkRow> chunks);
-    }
 
     /**
      * @param row empty when too few sources gave their shards, or these did not give the shard that was written
@@ -79,7 +71,7 @@ public final class ShardComputer {
      * @param mayHave the sources to ask
      * @throws OzoneException when the failure is not that of a source
      */
-    public Result compute(long localId, Predicate<ShardSource> mayHave, Sink sink) {
+    public Result compute(long localId, Predicate<ShardSource> mayHave, ChunkSink sink) {
         List<ShardSource> untried =
                 new ArrayList<>(sources.stream().filter(mayHave).toList());
         Map<ShardSource, OzoneException> failures = new LinkedHashMap<>();
@@ -116,7 +108,7 @@ public final class ShardComputer {
         return byIndex.values().stream().limit(code.getData()).toList();
     }
 
-    private Optional<BlockRow> computeFrom(long localId, List<ShardSource> chosen, Sink sink) {
+    private Optional<BlockRow> computeFrom(long localId, List<ShardSource> chosen, ChunkSink sink) {
         List<ShardStream> streams = new ArrayList<>();
         List<ChunkRow> chunks = new ArrayList<>();
         try {
@@ -164,7 +156,7 @@ public final class ShardComputer {
     }
 
     /** The cells lie in a row: those that are read, the computed one, and the first one as the others give it back. */
-    private void computeCells(StripeLayout layout, List<ShardStream> streams, Sink sink, List<ChunkRow> chunks) {
+    private void computeCells(StripeLayout layout, List<ShardStream> streams, ChunkSink sink, List<ChunkRow> chunks) {
         int known = streams.size();
         int index = command.getReplicaIndex();
         // A damaged replica of the wanted index may be a source; the others can give back only that.

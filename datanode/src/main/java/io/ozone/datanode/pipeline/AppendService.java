@@ -69,8 +69,7 @@ final class AppendService extends DatanodePipelinesGrpc.DatanodePipelinesImplBas
             return request;
         }
         LogEntryProto.Builder entry = request.getEntries(last).toBuilder();
-        WriteChunk described =
-                RaftBytes.parse(entry.getStateMachineLogEntry().getLogData()).getWriteChunk();
+        WriteChunk described = RaftBytes.bodyOf(request.getEntries(last)).getWriteChunk();
         Checksums.verify(described.getChecksum(), chunk.bytes(), "entry " + entry.getIndex());
         entry.getStateMachineLogEntryBuilder()
                 .getStateMachineEntryBuilder()

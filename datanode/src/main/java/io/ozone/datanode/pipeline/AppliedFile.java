@@ -1,9 +1,8 @@
 package io.ozone.datanode.pipeline;
 
 import io.ozone.common.error.ErrorCode;
-import io.ozone.server.DurableFiles;
+import io.ozone.datanode.file.CheckedText;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -14,7 +13,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.zip.CRC32C;
 
 /**
  * A pipeline's snapshot: the last log entry whose effects on containers and rows are all on stable storage, and the
@@ -28,7 +26,6 @@ import java.util.zip.CRC32C;
 record AppliedFile(
         long term, long index, Set<Long> containers, Set<Long> dropped, Map<Long, Long> ends, long everywhere) {
     static final AppliedFile NONE = new AppliedFile(0, -1, Set.of(), Set.of(), Map.of(), -1);
-    private static final String CHECKSUM = "checksum: ";
 
     AppliedFile {
         containers = Set.copyOf(containers);
@@ -45,14 +42,10 @@ record AppliedFile(
         if (Files.notExists(file)) {
             return NONE;
         }
+        String text = CheckedText.read(file);
         try {
-            String text = Files.readString(file);
-            int end = text.lastIndexOf(CHECKSUM);
-            if (end < 0 || !text.substring(end).equals(CHECKSUM + checksum(text.substring(0, end)) + "\n")) {
-                throw ErrorCode.CORRUPT.failure("%s does not match its checksum", file);
-            }
             Map<String, String> values = new HashMap<>();
-            text.substring(0, end).lines().forEach(line -> {
+            text.lines().forEach(line -> {
                 int colon = line.indexOf(':');
                 values.put(line.substring(0, colon), line.substring(colon + 1).strip());
             });
@@ -63,8 +56,7 @@ record AppliedFile(
                     ids(values.getOrDefault("dropped", "")),
                     ends(values.getOrDefault("ends", "")),
                     Long.parseLong(values.getOrDefault("everywhere", "-1")));
-        } catch (IOException
-                | IllegalArgumentException
+        } catch (IllegalArgumentException
                 | IllegalStateException
                 | NullPointerException
                 | IndexOutOfBoundsException e) {
@@ -77,7 +69,7 @@ record AppliedFile(
                 + (dropped.isEmpty() ? "" : "dropped: " + text(dropped) + "\n")
                 + (ends.isEmpty() ? "" : "ends: " + text(ends) + "\n")
                 + (everywhere == -1 ? "" : "everywhere: " + everywhere + "\n");
-        DurableFiles.replace(file, (text + CHECKSUM + checksum(text) + "\n").getBytes(StandardCharsets.UTF_8));
+        CheckedText.write(file, text);
     }
 
     AppliedFile at(long newTerm, long newIndex, Map<Long, Long> newEnds) {
@@ -122,11 +114,5 @@ record AppliedFile(
 
     private static String text(Map<Long, Long> ends) {
         return new TreeMap<>(ends).entrySet().stream().map(String::valueOf).collect(Collectors.joining(","));
-    }
-
-    private static String checksum(String text) {
-        CRC32C crc = new CRC32C();
-        crc.update(text.getBytes(StandardCharsets.UTF_8));
-        return "crc32c-" + Long.toHexString(crc.getValue());
     }
 }

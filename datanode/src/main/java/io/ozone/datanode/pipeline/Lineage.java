@@ -92,6 +92,6 @@ final class Lineage {
     }
 
     private static Leadership leadershipOf(LogEntryProto entry) {
-        return RaftBytes.parse(entry.getStateMachineLogEntry().getLogData()).getLeadership();
+        return RaftBytes.bodyOf(entry).getLeadership();
     }
 }

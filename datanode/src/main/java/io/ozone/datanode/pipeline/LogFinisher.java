@@ -218,16 +218,12 @@ final class LogFinisher {
         return content.entries(LogFileName.of(file).last());
     }
 
-    private static LogEntry bodyOf(LogEntryProto entry) {
-        return RaftBytes.parse(entry.getStateMachineLogEntry().getLogData());
-    }
-
     /** @return false at a chunk without intact bytes that was not acknowledged */
     private boolean apply(LogEntryProto entry, long acknowledged) throws IOException {
         if (!entry.hasStateMachineLogEntry()) {
             return true;
         }
-        LogEntry body = bodyOf(entry);
+        LogEntry body = RaftBytes.bodyOf(entry);
         if (body.hasBarrier()) {
             // Nothing is acknowledged any more.
             state.skipUnderRaft(entry);
@@ -346,7 +342,7 @@ final class LogFinisher {
             if (entry.getIndex() > applied) {
                 return false;
             }
-            LogEntry body = entry.hasStateMachineLogEntry() ? bodyOf(entry) : LogEntry.getDefaultInstance();
+            LogEntry body = entry.hasStateMachineLogEntry() ? RaftBytes.bodyOf(entry) : LogEntry.getDefaultInstance();
             for (WriteChunk chunk : EntryApplier.chunksOf(body)) {
                 long id = chunk.getBlock().getContainerId();
                 written.add(id);

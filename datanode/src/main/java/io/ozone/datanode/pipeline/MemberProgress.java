@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
@@ -64,24 +65,18 @@ final class MemberProgress {
 
     /** Last entry whose bytes no member can request: every member has committed it, or it is purged. */
     long unneededIndex() {
-        try {
-            long start = server.getDivision(groupId).getRaftLog().getStartIndex();
-            return Math.max(Math.max(committedEverywhere(), snapshot.committedEverywhere()), start - 1);
-        } catch (IOException e) {
-            LOG.debug("{} was removed", groupId, e);
-            return -1;
-        }
+        return division()
+                .map(division -> division.getRaftLog().getStartIndex() - 1)
+                .map(purged -> Math.max(Math.max(committedEverywhere(), snapshot.committedEverywhere()), purged))
+                .orElse(-1L);
     }
 
     /** Last entry that every member has committed; negative while a member's progress is unknown. */
     long committedEverywhere() {
-        RaftServer.Division division;
-        try {
-            division = server.getDivision(groupId);
-        } catch (IOException e) {
-            LOG.debug("{} was removed", groupId, e);
-            return -1;
-        }
+        return division().map(MemberProgress::lowestCommit).orElse(-1L);
+    }
+
+    private static long lowestCommit(RaftServer.Division division) {
         Collection<CommitInfoProto> commits = division.getCommitInfos();
         if (commits.size() < division.getGroup().getPeers().size()) {
             return -1;
@@ -91,14 +86,18 @@ final class MemberProgress {
 
     /** Last entry that this member has sent to each follower; {@link Long#MAX_VALUE} when it has none. */
     long sentToAll() {
+        long[] next = division()
+                .map(division -> division.getInfo().getFollowerNextIndices())
+                .orElse(new long[0]);
+        return Arrays.stream(next).map(index -> index - 1).min().orElse(Long.MAX_VALUE);
+    }
+
+    private Optional<RaftServer.Division> division() {
         try {
-            long[] next = server.getDivision(groupId).getInfo().getFollowerNextIndices();
-            return next == null
-                    ? Long.MAX_VALUE
-                    : Arrays.stream(next).map(index -> index - 1).min().orElse(Long.MAX_VALUE);
+            return Optional.of(server.getDivision(groupId));
         } catch (IOException e) {
             LOG.debug("{} was removed", groupId, e);
-            return Long.MAX_VALUE;
+            return Optional.empty();
         }
     }
 }

@@ -221,15 +221,12 @@ final class PipelineData implements StateMachine.DataApi {
     }
 
     /**
-     * The chunk's bytes in the container file; empty when they are missing or do not match the checksum.
+     * A large chunk's bytes in the container file; empty when they are missing or do not match the checksum.
      *
      * @throws OzoneException when the read could not take place, which says nothing about the bytes
      * @throws IOException for an error of the disk, which may pass
      */
     Optional<ByteBuffer> findWhole(Container container, WriteChunk chunk) throws IOException {
-        if (chunk.getExtent().getLength() == 0) {
-            return Optional.of(ByteBuffer.allocate(0));
-        }
         try {
             return Optional.of(readWhole(container, chunk));
         } catch (OzoneException e) {
@@ -267,9 +264,7 @@ final class PipelineData implements StateMachine.DataApi {
     }
 
     private static WriteChunk chunkOf(LogEntryProto entry, TransactionContext context) {
-        LogEntry known = context != null
-                ? PipelineStateMachine.entryOf(context)
-                : RaftBytes.parse(entry.getStateMachineLogEntry().getLogData());
+        LogEntry known = context != null ? PipelineStateMachine.entryOf(context) : RaftBytes.bodyOf(entry);
         return known.getWriteChunk();
     }
 }

@@ -317,7 +317,7 @@ final class PipelineStateMachine extends BaseStateMachine {
                 .setStateMachine(this)
                 .setLogEntry(kept)
                 .build()
-                .setStateMachineContext(RaftBytes.parse(body.getLogData()));
+                .setStateMachineContext(RaftBytes.bodyOf(entry));
     }
 
     /**

@@ -9,7 +9,9 @@ import io.ozone.datanode.container.ChunkChanges;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.volume.Volumes;
 import io.ozone.wire.datanode.BarrierEntry;
+import io.ozone.wire.datanode.CloseContainerEntry;
 import io.ozone.wire.datanode.DeleteBlocksEntry;
+import io.ozone.wire.datanode.LogEntry;
 import io.ozone.wire.datanode.WriteRequest;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.protocol.RaftPeer;
@@ -90,13 +92,15 @@ public final class PipelineWrites {
 
     /** Closes a container on all members. Fails on a follower. */
     public CompletableFuture<Long> close(String pipelineId, long containerId) {
-        return propose(pipelineId, Proposal.close(containerId, clock.millis()));
+        CloseContainerEntry.Builder close =
+                CloseContainerEntry.newBuilder().setContainerId(containerId).setCreate(true);
+        return propose(pipelineId, LogEntry.newBuilder().setCloseContainer(close));
     }
 
     /** Completes when the open replica has all writes that were acknowledged before. Fails on a follower. */
     public CompletableFuture<Void> barrier(Container container, BarrierEntry barrier) {
         String pipelineId = container.pipelineId();
-        return propose(pipelineId, Proposal.barrier(barrier, clock.millis())).thenRun(() -> {
+        return propose(pipelineId, LogEntry.newBuilder().setBarrier(barrier)).thenRun(() -> {
             if (pipelines.stateMachine(pipelineId).snapshot().isCut(container.id())) {
                 throw ErrorCode.CONTAINER_NOT_OPEN.failure("Container %d gets no entries here", container.id());
             }
@@ -105,7 +109,7 @@ public final class PipelineWrites {
 
     /** Deletes blocks of an open container on all members. Fails on a follower. */
     public CompletableFuture<Long> delete(String pipelineId, DeleteBlocksEntry blocks) {
-        return propose(pipelineId, Proposal.delete(blocks, clock.millis()));
+        return propose(pipelineId, LogEntry.newBuilder().setDeleteBlocks(blocks));
     }
 
     /** @throws OzoneException PIPELINE_NOT_FOUND, NOT_LEADER or NOT_READY */
@@ -141,7 +145,8 @@ public final class PipelineWrites {
                 address);
     }
 
-    private CompletableFuture<Long> propose(String pipelineId, Proposal proposal) {
+    private CompletableFuture<Long> propose(String pipelineId, LogEntry.Builder entry) {
+        Proposal proposal = Proposal.of(entry.setTimeMillis(clock.millis()).build());
         RaftServer.Division division = leader(pipelineId);
         return pipelines.stateMachine(pipelineId).proposer(division).propose(proposal);
     }

@@ -3,9 +3,6 @@ package io.ozone.datanode.pipeline;
 import io.ozone.common.block.Segments;
 import io.ozone.common.lane.SharedBuffer;
 import io.ozone.datanode.container.Container;
-import io.ozone.wire.datanode.BarrierEntry;
-import io.ozone.wire.datanode.CloseContainerEntry;
-import io.ozone.wire.datanode.DeleteBlocksEntry;
 import io.ozone.wire.datanode.Extent;
 import io.ozone.wire.datanode.Leadership;
 import io.ozone.wire.datanode.LogEntry;
@@ -112,39 +109,9 @@ final class Proposal implements Message {
         return draft.getSerializedSize();
     }
 
-    static Proposal close(long containerId, long timeMillis) {
-        return new Proposal(
-                LogEntry.newBuilder()
-                        .setTimeMillis(timeMillis)
-                        .setCloseContainer(CloseContainerEntry.newBuilder()
-                                .setContainerId(containerId)
-                                .setCreate(true))
-                        .build(),
-                null,
-                0,
-                null);
-    }
-
-    static Proposal barrier(BarrierEntry barrier, long timeMillis) {
-        return new Proposal(
-                LogEntry.newBuilder()
-                        .setTimeMillis(timeMillis)
-                        .setBarrier(barrier)
-                        .build(),
-                null,
-                0,
-                null);
-    }
-
-    static Proposal delete(DeleteBlocksEntry blocks, long timeMillis) {
-        return new Proposal(
-                LogEntry.newBuilder()
-                        .setTimeMillis(timeMillis)
-                        .setDeleteBlocks(blocks)
-                        .build(),
-                null,
-                0,
-                null);
+    /** An entry without chunks. */
+    static Proposal of(LogEntry entry) {
+        return new Proposal(entry, null, 0, null);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.ozone.datanode.pipeline;
 
+import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.datanode.container.ChunkResult;
 import io.ozone.raft.EntryQueue;
@@ -17,6 +18,11 @@ import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;
+import org.apache.ratis.protocol.exceptions.LeaderSteppingDownException;
+import org.apache.ratis.protocol.exceptions.NotLeaderException;
+import org.apache.ratis.protocol.exceptions.ResourceUnavailableException;
+import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.NullMarked;
 
@@ -101,6 +107,21 @@ final class Proposer implements EntryQueue.Log<Proposal, ChunkResult> {
     }
 
     private OzoneException translate(Throwable failure) {
-        return RaftFailures.translate(failure, pipelineId, () -> PipelineWrites.notLeader(division, pipelineId));
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof OzoneException known) {
+                return known;
+            }
+        }
+        if (failure instanceof NotLeaderException || failure instanceof LeaderSteppingDownException) {
+            return PipelineWrites.notLeader(division, pipelineId);
+        }
+        if (failure instanceof LeaderNotReadyException || failure instanceof ServerNotReadyException) {
+            return ErrorCode.NOT_READY.failure("Pipeline %s is not ready yet: %s", pipelineId, failure.getMessage());
+        }
+        if (failure instanceof ResourceUnavailableException) {
+            return ErrorCode.BUSY.failure(
+                    "Pipeline %s has too many pending writes: %s", pipelineId, failure.getMessage());
+        }
+        return new OzoneException(ErrorCode.IO_ERROR, "Pipeline " + pipelineId + " failed: " + failure, failure);
     }
 }

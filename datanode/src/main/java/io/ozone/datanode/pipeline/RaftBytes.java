@@ -6,6 +6,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.wire.datanode.LogEntry;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
 /**
  * Converts byte strings between our protobuf and the copy inside Ratis, without copying the bytes. Arrays behind byte
@@ -23,7 +24,9 @@ final class RaftBytes {
     }
 
     /** @throws io.ozone.common.error.OzoneException CORRUPT */
-    static LogEntry parse(org.apache.ratis.thirdparty.com.google.protobuf.ByteString bytes) {
+    static LogEntry bodyOf(LogEntryProto entry) {
+        org.apache.ratis.thirdparty.com.google.protobuf.ByteString bytes =
+                entry.getStateMachineLogEntry().getLogData();
         try {
             CodedInputStream in = CodedInputStream.newInstance(bytes.asReadOnlyByteBuffer());
             in.enableAliasing(true);

@@ -105,13 +105,10 @@ final class Merge {
         } finally {
             commit();
         }
-        complete &= peers.suffice(lists.stream().map(BlockList::source).toList());
+        complete &= peers.suffice(lists);
         // A damaged or quasi-closed replica may lack blocks below its BCSID.
         boolean vouched = complete
-                && peers.suffice(lists.stream()
-                        .filter(BlockList::isIntact)
-                        .map(BlockList::source)
-                        .toList());
+                && peers.suffice(lists.stream().filter(BlockList::isIntact).toList());
         for (BlockList list : lists) {
             BlockChanges.caughtUp(container, list.deletedTransaction(), vouched && list.isIntact() ? list.bcsid() : 0);
         }
@@ -150,7 +147,7 @@ final class Merge {
         } else if (contested || !container.deletedBlocks().contains(localId)) {
             List<ShardSource> holders = having.stream().map(BlockList::source).toList();
             Optional<BlockRow> row = Optional.empty();
-            if (peers.suffice(holders)) {
+            if (peers.suffice(having)) {
                 prepareChange();
                 row = peers.fetch(localId, holders::contains, this::append);
                 row.ifPresent(block -> fetched.put(
@@ -163,7 +160,7 @@ final class Merge {
             if (row.isEmpty() && listing.stream().anyMatch(list -> list.entry().getLost())) {
                 prepareChange();
                 complete &= BlockChanges.markLost(container, localId);
-            } else if (container.isUnhealthy() && !holders.isEmpty() && !peers.suffice(holders)) {
+            } else if (container.isUnhealthy() && !holders.isEmpty() && !peers.suffice(having)) {
                 judgeRemains(localId, listing, all);
             }
         }
@@ -174,8 +171,7 @@ final class Merge {
         if (all.stream().anyMatch(list -> list.isIntact() && !listing.contains(list))) {
             return;
         }
-        if (all.size() == peers.count()
-                && peers.suffice(all.stream().map(BlockList::source).toList())) {
+        if (all.size() == peers.count() && peers.suffice(all)) {
             prepareChange();
             complete &= BlockChanges.markLost(container, localId);
         } else {

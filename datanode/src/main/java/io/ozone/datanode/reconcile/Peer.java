@@ -6,6 +6,7 @@ import io.ozone.common.lane.IdleTimeout;
 import io.ozone.common.lane.Lanes;
 import io.ozone.common.lane.RawBytes;
 import io.ozone.datanode.erasure.BlockList;
+import io.ozone.wire.Checksum;
 import io.ozone.wire.datanode.BlockRow;
 import io.ozone.wire.datanode.ChunkRow;
 import io.ozone.wire.datanode.DatanodeCopiesGrpc;
@@ -16,6 +17,8 @@ import io.ozone.wire.scm.ShardSource;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** The replica of a container on another datanode. Failed calls throw an OzoneException. */
@@ -23,9 +26,9 @@ final class Peer {
 
     static final IdleTimeout IDLE_TIMEOUT = IdleTimeout.of(Duration.ofMinutes(1));
 
-    /** Takes the verified chunks of a block in order. */
-    interface ChunkSink {
-        void accept(ChunkRow chunk, ByteBuffer data) throws IOException;
+    /** Stores a verified chunk, and returns its row here. */
+    interface ChunkStore {
+        ChunkRow add(long offset, Checksum checksum, ByteBuffer data) throws IOException;
     }
 
     private final Lanes lanes;
@@ -53,11 +56,11 @@ final class Peer {
         }
     }
 
-    /** @return the block's row; empty when the peer does not have the block */
-    Optional<BlockRow> fetch(long localId, ChunkSink sink) throws IOException {
+    /** @return the block's row with the chunks as they are stored; empty when the peer does not have the block */
+    Optional<BlockRow> fetch(long localId, ChunkStore store) throws IOException {
         try (DataCall<ExportRequest, ExportReply> call =
                 export(ExportRequest.newBuilder().setFromLocalId(localId).setOneBlock(true))) {
-            Optional<BlockRow> row = read(call, localId, sink);
+            Optional<BlockRow> row = read(call, localId, store);
             if (row.isPresent()) {
                 // The connection then serves the next block.
                 call.take().data().release();
@@ -81,10 +84,10 @@ final class Peer {
         }
     }
 
-    private Optional<BlockRow> read(DataCall<ExportRequest, ExportReply> call, long localId, ChunkSink sink)
+    private Optional<BlockRow> read(DataCall<ExportRequest, ExportReply> call, long localId, ChunkStore store)
             throws IOException {
         BlockRow row = null;
-        int next = 0;
+        List<ChunkRow> stored = new ArrayList<>();
         while (true) {
             DataCall.Reply<ExportReply> received = call.take();
             ExportReply reply = received.message();
@@ -96,15 +99,16 @@ final class Peer {
                 }
                 row = part.hasRow() ? part.getRow() : row;
                 for (int i = 0; i < part.getChunks(); i++) {
-                    ChunkRow chunk = row.getChunks(next++);
+                    ChunkRow chunk = row.getChunks(stored.size());
                     int length = Math.toIntExact(chunk.getExtent().getLength());
                     ByteBuffer bytes = data.slice(data.position(), length);
                     Checksums.verify(chunk.getChecksum(), bytes, "block " + localId + " of " + this);
-                    sink.accept(chunk, bytes);
+                    stored.add(store.add(chunk.getOffset(), chunk.getChecksum(), bytes));
                     data.position(data.position() + length);
                 }
-                if (next == row.getChunksCount()) {
-                    return Optional.of(row);
+                if (stored.size() == row.getChunksCount()) {
+                    return Optional.of(
+                            row.toBuilder().clearChunks().addAllChunks(stored).build());
                 }
             }
             if (reply.getEnd()) {

@@ -3,19 +3,18 @@ package io.ozone.datanode.reconcile;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.Lanes;
+import io.ozone.datanode.container.ChunkSink;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.erasure.BlockList;
 import io.ozone.datanode.erasure.ShardComputer;
-import io.ozone.wire.Checksum;
+import io.ozone.datanode.reconcile.Peer.ChunkStore;
 import io.ozone.wire.ErasureCode;
 import io.ozone.wire.datanode.BlockRow;
-import io.ozone.wire.datanode.ChunkRow;
 import io.ozone.wire.scm.CopyContainerCommand;
 import io.ozone.wire.scm.ReconcileContainerCommand;
 import io.ozone.wire.scm.ShardSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,11 +25,6 @@ import org.slf4j.LoggerFactory;
 /** The other replicas of a container, as sources of this replica's blocks. One thread uses it. */
 final class Peers {
     private static final Logger LOG = LoggerFactory.getLogger(Peers.class);
-
-    /** Stores a verified chunk, and returns its row here. */
-    interface ChunkStore {
-        ChunkRow add(long offset, Checksum checksum, ByteBuffer data) throws IOException;
-    }
 
     private final Container container;
     private final Lanes lanes;
@@ -94,16 +88,15 @@ final class Peers {
         }
     }
 
-    /** Whether this replica's part of a block can be had from these peers. */
-    boolean suffice(List<ShardSource> peers) {
-        return peers.stream().anyMatch(this::hasSameIndex)
-                || isStriped()
-                        && peers.stream()
-                                        .map(ShardSource::getReplicaIndex)
-                                        .filter(index -> index > 0)
-                                        .distinct()
-                                        .count()
-                                >= code.getData();
+    /** Whether this replica's part of a block can be had from the peers of these lists. */
+    boolean suffice(List<BlockList> lists) {
+        List<ShardSource> peers = lists.stream().map(BlockList::source).toList();
+        long indexes = peers.stream()
+                .map(ShardSource::getReplicaIndex)
+                .filter(index -> index > 0)
+                .distinct()
+                .count();
+        return peers.stream().anyMatch(this::hasSameIndex) || (isStriped() && indexes >= code.getData());
     }
 
     /**
@@ -127,14 +120,8 @@ final class Peers {
     }
 
     private Optional<BlockRow> copy(ShardSource peer, long localId, ChunkStore store) throws IOException {
-        List<ChunkRow> chunks = new ArrayList<>();
         try {
-            return new Peer(lanes, peer, container.id())
-                    .fetch(
-                            localId,
-                            (chunk, data) -> chunks.add(store.add(chunk.getOffset(), chunk.getChecksum(), data)))
-                    .map(row ->
-                            row.toBuilder().clearChunks().addAllChunks(chunks).build());
+            return new Peer(lanes, peer, container.id()).fetch(localId, store);
         } catch (OzoneException e) {
             failed(peer, e);
             return Optional.empty();
@@ -143,19 +130,12 @@ final class Peers {
 
     private Optional<BlockRow> compute(long localId, Predicate<ShardSource> mayHave, ChunkStore store)
             throws IOException {
-        ShardComputer.Sink sink = new ShardComputer.Sink() {
-            @Override
-            public ChunkRow addChunk(long offset, Checksum checksum, ByteBuffer data) {
-                try {
-                    return store.add(offset, checksum, data.duplicate());
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            }
-
-            @Override
-            public void dropChunks(List<ChunkRow> chunks) {
-                // A merge frees the chunks that get no row.
+        // A merge frees the chunks that get no row.
+        ChunkSink sink = (offset, checksum, data) -> {
+            try {
+                return store.add(offset, checksum, data.duplicate());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
         };
         try {

@@ -166,18 +166,10 @@ public final class Volumes implements AutoCloseable {
 
     /**
      * Chooses the volume for a new container: of two drawn at random, the one with more free space. That balances the
-     * disks without sending all new containers to the emptiest one.
-     *
-     * @throws io.ozone.common.error.OzoneException DISK_OUT_OF_SPACE when all are nearly full
-     */
-    public Volume choose() {
-        return choose(0, any -> true, Set.of());
-    }
-
-    /**
-     * As {@link #choose()}, for a container of a known size. Volumes that are not being written come first.
+     * disks without sending all new containers to the emptiest one. Volumes that are not being written come first.
      *
      * @param suitable another volume is chosen only if none of these has room
+     * @throws OzoneException DISK_OUT_OF_SPACE when all are nearly full
      */
     public Volume choose(long bytes, Predicate<Volume> suitable, Set<Volume> written) {
         List<Volume> roomy = preferring(

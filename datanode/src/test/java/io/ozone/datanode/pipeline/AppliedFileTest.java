@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -75,6 +77,9 @@ class AppliedFileTest {
                 .setTimeMillis(5)
                 .setCloseContainer(CloseContainerEntry.newBuilder().setContainerId(9))
                 .build();
-        assertThat(RaftBytes.parse(RaftBytes.of(entry))).isEqualTo(entry);
+        LogEntryProto logged = LogEntryProto.newBuilder()
+                .setStateMachineLogEntry(StateMachineLogEntryProto.newBuilder().setLogData(RaftBytes.of(entry)))
+                .build();
+        assertThat(RaftBytes.bodyOf(logged)).isEqualTo(entry);
     }
 }

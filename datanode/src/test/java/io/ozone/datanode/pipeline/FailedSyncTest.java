@@ -84,7 +84,7 @@ class FailedSyncTest implements PipelineEvents {
                 new SpaceGuard(0, 0, 0, 0),
                 Clock.SYSTEM,
                 new Random(1));
-        containers = Containers.load(volumes, Clock.SYSTEM, file -> {
+        containers = new Containers(volumes, Clock.SYSTEM, file -> {
             forces.incrementAndGet();
             duringSync.run();
             if (failures.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
@@ -92,6 +92,7 @@ class FailedSyncTest implements PipelineEvents {
             }
             FileSync.Force.DISK.force(file);
         });
+        containers.load(pipelineId -> false);
         volumes.raiseVersion(ClusterVersion.LATEST);
         pipelines = Pipelines.start(
                 Settings.of(Map.of()),

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -155,7 +156,7 @@ class DiskWatchTest implements Clock, DiskWatch.Check {
         assertThat(volumes.takesNoMore(slow)).isTrue();
         assertThat(reported).containsExactly(slow);
         for (int i = 0; i < 50; i++) {
-            assertThat(volumes.choose()).isNotSameAs(slow);
+            assertThat(volumes.choose(0, any -> true, Set.of())).isNotSameAs(slow);
         }
         durations.clear();
         runs(6);
