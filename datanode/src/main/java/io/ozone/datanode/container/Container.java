@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * is one sequential read. Rejected: a file for each block.
  *
  * <p><b>Life cycle.</b> {@link ReplicaState} has the states and transitions, and only {@link #change} and
- * {@link #scanned} make them. A deletion can begin in any state, and keeps that state for the readers that still run.
+ * {@link #scanned} make them. A deletion keeps the state, for the readers that still run.
  *
  * <p><b>Threads.</b> While the container is open, the thread that applies its pipeline's log writes its rows.
  * Afterwards, commands of Storage Container Manager change them. Both hold this object's lock. Data is written and
@@ -147,7 +147,7 @@ public final class Container {
         ReplicaState next = found.get();
         nextSegments.clear();
         try {
-            if (next == ReplicaState.CLOSED || next == ReplicaState.QUASI_CLOSED) {
+            if (next.isSealed()) {
                 dropUncommitted();
                 data.sync();
                 volume.store().flush();

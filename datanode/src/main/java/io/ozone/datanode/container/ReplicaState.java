@@ -9,7 +9,8 @@ import org.jspecify.annotations.NullMarked;
  * The life cycle of a replica: its states, and in {@link Event} all transitions. docs/design/replica-states.md has the
  * diagram, and a test compares the two.
  *
- * <p>A descriptor stores only the first four states. The others last until the datanode restarts.
+ * <p>The compiler asks for a new state's case in each switch here. Other code compares with single states, such as
+ * {@code CLOSED} for a complete replica, and so takes a new state for none of them.
  */
 @NullMarked
 public enum ReplicaState {
@@ -99,8 +100,20 @@ public enum ReplicaState {
         };
     }
 
+    /** Whether it takes no writes, and its data is intact, synced and on this disk. */
+    public boolean isSealed() {
+        return switch (this) {
+            case QUASI_CLOSED, CLOSED -> true;
+            case OPEN, DAMAGED, DAMAGE_UNRECORDED, NO_DESCRIPTOR, AWAITING_LOG, AWAITING_DISK, DISK_FAILED -> false;
+        };
+    }
+
+    /** Whether a descriptor can have it, as {@link #reported}. Other states last until the datanode restarts. */
     boolean isStored() {
-        return of(reported()) == this;
+        return switch (this) {
+            case OPEN, QUASI_CLOSED, CLOSED, DAMAGED -> true;
+            case DAMAGE_UNRECORDED, NO_DESCRIPTOR, AWAITING_LOG, AWAITING_DISK, DISK_FAILED -> false;
+        };
     }
 
     /** The state of a replica whose descriptor says {@code stored}. */
@@ -109,7 +122,12 @@ public enum ReplicaState {
             case CONTAINER_OPEN -> OPEN;
             case CONTAINER_QUASI_CLOSED -> QUASI_CLOSED;
             case CONTAINER_CLOSED -> CLOSED;
-            default -> DAMAGED;
+            case CONTAINER_UNHEALTHY,
+                    CONTAINER_CLOSING,
+                    CONTAINER_DELETING,
+                    CONTAINER_DELETED,
+                    CONTAINER_STATE_UNSPECIFIED,
+                    UNRECOGNIZED -> DAMAGED;
         };
     }
 }

@@ -7,7 +7,6 @@ import io.ozone.common.lane.SharedBuffer;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
-import io.ozone.datanode.container.ReplicaState;
 import io.ozone.datanode.volume.DiskPace;
 import io.ozone.datanode.volume.DiskPaces;
 import io.ozone.server.lane.CallData;
@@ -75,9 +74,7 @@ final class ExportCall {
         if (container.isUnhealthy() && !request.getOneBlock()) {
             throw ErrorCode.CONTAINER_UNHEALTHY.failure("Container %d is damaged here", container.id());
         }
-        if (container.state() != ReplicaState.CLOSED
-                && container.state() != ReplicaState.QUASI_CLOSED
-                && !container.isUnhealthy()) {
+        if (!container.state().isSealed() && !container.isUnhealthy()) {
             throw ErrorCode.INVALID_STATE.failure(
                     "Container %d is %s; only a closed one can be copied", container.id(), container.state());
         }

@@ -7,7 +7,6 @@ import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.container.FreeSpace;
 import io.ozone.datanode.container.ReplicaFiles;
-import io.ozone.datanode.container.ReplicaState;
 import io.ozone.datanode.volume.ClientDelay;
 import io.ozone.datanode.volume.DiskPace;
 import io.ozone.datanode.volume.Volume;
@@ -169,8 +168,7 @@ public final class Scrubber implements AutoCloseable {
 
         /** The closed replica to scan now: suspects first, then the one whose last scan is longest ago. */
         private Optional<Container> next() {
-            return own().filter(container ->
-                            container.state() == ReplicaState.CLOSED || container.state() == ReplicaState.QUASI_CLOSED)
+            return own().filter(container -> container.state().isSealed())
                     .filter(container -> isDue(lastLook(container), schedule.dataInterval)
                             || (suspects.contains(container.id()) && isDue(lastLook(container), schedule.gap)))
                     .min(Comparator.comparing((Container container) -> !suspects.contains(container.id()))

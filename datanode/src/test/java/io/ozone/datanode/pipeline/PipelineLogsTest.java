@@ -343,6 +343,16 @@ class PipelineLogsTest extends OneMemberPipeline {
     }
 
     @Test
+    void aReplicaThatWasCutNeverWaitsForItsLogAgain() {
+        pipelines.writes().close(id, 1).join();
+        await().until(() -> pipelines.ties().cut(container()));
+        container().damage("a chunk has rotted");
+        pipelines.close();
+
+        assertThat(pipelines.ties().cut(container())).isTrue();
+    }
+
+    @Test
     void aDamagedReplicaKeepsTheEntriesThatItsRunningPipelineHasNotApplied() throws IOException {
         pipelines.snapshot(id);
         await().until(() -> pipelines.ties().unneededIndex(id) >= pipelines.appliedIndex(id));

@@ -65,13 +65,13 @@ public record ReplicatedStoreOptions(
     }
 
     public ReplicatedStoreOptions withMaxBufferedRows(int rows) {
-        return withLimits(new Limits(
-                rows, limits.maxBufferedBytes, limits.lingerTime, limits.flushInterval, limits.flushBytes));
+        return withLimits(
+                new Limits(rows, limits.maxBufferedBytes, limits.lingerTime, limits.flushInterval, limits.flushBytes));
     }
 
     public ReplicatedStoreOptions withMaxBufferedBytes(long bytes) {
-        return withLimits(new Limits(
-                limits.maxBufferedRows, bytes, limits.lingerTime, limits.flushInterval, limits.flushBytes));
+        return withLimits(
+                new Limits(limits.maxBufferedRows, bytes, limits.lingerTime, limits.flushInterval, limits.flushBytes));
     }
 
     public ReplicatedStoreOptions withLingerTime(Duration time) {

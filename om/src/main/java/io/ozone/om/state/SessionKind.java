@@ -6,7 +6,7 @@ import org.jspecify.annotations.NullMarked;
 /**
  * What a row of {@code openKeyTable} writes, and how far it has got. CreateKey opens a session of the first four kinds,
  * and AppendFile one of the last kind. The only transition is a file's first sync. CommitKey and AbortKey end every
- * kind. docs/design/namespace.md has the diagram.
+ * kind, unless the session is revoked. docs/design/namespace.md has the diagram.
  */
 @NullMarked
 public enum SessionKind {

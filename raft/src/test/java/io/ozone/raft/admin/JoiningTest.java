@@ -104,7 +104,8 @@ class JoiningTest {
                 ports.keySet().stream()
                         .filter(other -> !other.equals(id))
                         .map(other -> doorOf(group.peer(other)).orElseThrow())
-                        .toList(), null);
+                        .toList(),
+                null);
     }
 
     /** Starts a peer as the daemons do. */

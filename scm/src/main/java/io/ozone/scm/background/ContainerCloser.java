@@ -323,7 +323,8 @@ public final class ContainerCloser {
             switch (state) {
                 case CONTAINER_OPEN, CONTAINER_CLOSING -> {
                     waiting = true;
-                    commands.closeContainer(replica.getKey(), row.getId(), replica.getValue().getPipelineId());
+                    commands.closeContainer(
+                            replica.getKey(), row.getId(), replica.getValue().getPipelineId());
                 }
                 case CONTAINER_QUASI_CLOSED -> {
                     if (complete) {

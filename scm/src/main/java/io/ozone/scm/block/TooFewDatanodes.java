@@ -7,6 +7,7 @@ import io.ozone.scm.node.Nodes;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.scm.DatanodeInfo;
 import io.ozone.wire.scm.NodeHealth;
+import io.ozone.wire.scm.OperationalState;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -43,11 +44,19 @@ public final class TooFewDatanodes {
         }
         String named = missing.stream()
                 .limit(MOST_NAMED)
-                .map(info -> address(info.getDatanode())
-                        + (info.getHealth() == NodeHealth.HEALTHY ? " has no disk that works" : " is silent"))
+                .map(info -> address(info.getDatanode()) + reason(info))
                 .collect(Collectors.joining(", "));
         int more = missing.size() - MOST_NAMED;
         return " (" + named + (more > 0 ? ", and " + more + " more" : "") + ")";
+    }
+
+    private static String reason(DatanodeInfo info) {
+        if (info.getHealth() != NodeHealth.HEALTHY) {
+            return " is silent";
+        }
+        return info.getOperationalState() == OperationalState.IN_SERVICE
+                ? " has no disk that works"
+                : " is " + info.getOperationalState();
     }
 
     private static String address(Datanode datanode) {

@@ -30,6 +30,9 @@ import java.util.Optional;
  * file appears, or replaces the one of before.
  */
 public final class SyncFile {
+    /** In a file's row, the field only says that its session has a lease. */
+    private static final long LEASED = 1;
+
     private SyncFile() {}
 
     public static OmReply apply(Tx tx, Stamp stamp, SyncFileCommand command) {
@@ -108,7 +111,7 @@ public final class SyncFile {
         }
         Key.Builder file =
                 open.toBuilder().clearDirectoryId().clearBlocks().clearPinned().setWriter(command.getSession());
-        return SessionKind.of(open).hasLease() ? file.setLease(1).setOtherName(command.getKey()) : file;
+        return SessionKind.of(open).hasLease() ? file.setLease(LEASED).setOtherName(command.getKey()) : file;
     }
 
     /** Counts the growth that OM has allowed earlier, which no quota may refuse now. */

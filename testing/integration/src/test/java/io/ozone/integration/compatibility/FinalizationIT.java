@@ -8,10 +8,12 @@ import static org.awaitility.Awaitility.await;
 import io.ozone.client.OzoneClient;
 import io.ozone.client.VolumeOptions;
 import io.ozone.cluster.EmbeddedCluster;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.common.settings.Settings;
 import io.ozone.harness.Invocation;
+import io.ozone.harness.cluster.Daemon;
 import io.ozone.harness.cluster.ReconClient;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.scm.RegisterRequest;
@@ -25,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster of release 0.2, at cluster version 2, is started with this release. */
+/** A cluster at cluster version 2 is started with this release. */
 @Timeout(400)
 final class FinalizationIT {
     private static final List<String> VERSION_FILES =
@@ -40,8 +42,7 @@ final class FinalizationIT {
 
     @Test
     void itTakesNoWritesUntilItsLastDatanodeHasThisRelease() throws IOException {
-        StoredDataIT.unpack("/released/containers.zip", directory);
-        Files.delete(directory.resolve("ports.properties"));
+        unpack("containers");
         try (EmbeddedCluster cluster = cluster().datanodes(2).withRecon().start()) {
             Settings settings = cluster.clientSettings();
             await().untilAsserted(() -> assertThat(Invocation.output(settings, "admin om finalizationstatus"))
@@ -74,6 +75,43 @@ final class FinalizationIT {
         Path version = directory.resolve(VERSION_FILES.get(0));
         Files.writeString(version, Files.readString(version).replace("layoutVersion=2", "layoutVersion=3"));
         assertThatThrownBy(() -> cluster().start()).hasMessageContaining("includes cluster version 4");
+    }
+
+    /** As in {@code ozone local} with fewer datanodes than before. */
+    @Test
+    void aProcessWithAllDaemonsWaitsForNoAbsentDatanode() throws IOException {
+        unpack("containers");
+        try (EmbeddedCluster cluster = cluster().datanodes(1).start();
+                OzoneClient client = cluster.client()) {
+            await().ignoreExceptionsInstanceOf(OzoneException.class).untilAsserted(cluster.scm()::finalizeUpgrade);
+
+            client.createVolume("volume", VolumeOptions.DEFAULT);
+
+            assertThat(layouts()).startsWith("2", "1");
+        }
+    }
+
+    /** Release 0.1 recorded it only as a member of its pipeline. */
+    @Test
+    void aLostDatanodeIsAwaitedOnlyUntilItCountsAsDead() throws IOException {
+        unpack("stopped");
+        Daemon.delete(directory.resolve("datanode1"));
+        try (EmbeddedCluster cluster = cluster()
+                        .datanodes(1)
+                        .set("hdds.heartbeat.interval", "500ms")
+                        .set("ozone.scm.stale.node.interval", "3s")
+                        .set("ozone.scm.dead.node.interval", "6s")
+                        .start();
+                OzoneClient client = cluster.client()) {
+            client.createVolume("volume", VolumeOptions.DEFAULT);
+
+            assertThat(layouts()).startsWith("2", "1");
+        }
+    }
+
+    private void unpack(String archive) throws IOException {
+        StoredDataIT.unpack("/released/" + archive + ".zip", directory);
+        Files.delete(directory.resolve("ports.properties"));
     }
 
     private static String refusalOfOldDatanode(EmbeddedCluster cluster) {

@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
  * Ends old leases of blocks. Clients never give one back, so one that was killed leaves nothing that another would not.
  * A wrong clock loses nothing here: a client whose lease has ended writes its key again.
  */
-public final class LeaseCleanup implements PeriodicTasks.Task {
+public final class BlockLeaseCleanup implements PeriodicTasks.Task {
     private static final int BATCH = 1_000;
 
     private final Proposals proposals;
@@ -22,7 +22,7 @@ public final class LeaseCleanup implements PeriodicTasks.Task {
     private final Duration lifetime;
 
     /** @param millis the time with which rows are stamped */
-    public LeaseCleanup(Proposals proposals, LongSupplier millis, Duration lifetime) {
+    public BlockLeaseCleanup(Proposals proposals, LongSupplier millis, Duration lifetime) {
         this.proposals = proposals;
         this.millis = millis;
         this.lifetime = lifetime;
