@@ -122,12 +122,7 @@ public enum ReplicaState {
             case CONTAINER_OPEN -> OPEN;
             case CONTAINER_QUASI_CLOSED -> QUASI_CLOSED;
             case CONTAINER_CLOSED -> CLOSED;
-            case CONTAINER_UNHEALTHY,
-                    CONTAINER_CLOSING,
-                    CONTAINER_DELETING,
-                    CONTAINER_DELETED,
-                    CONTAINER_STATE_UNSPECIFIED,
-                    UNRECOGNIZED -> DAMAGED;
+            default -> DAMAGED;
         };
     }
 }

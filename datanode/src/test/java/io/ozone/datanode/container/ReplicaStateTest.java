@@ -41,6 +41,14 @@ class ReplicaStateTest {
     }
 
     @Test
+    void aStoredStateIsReadBackAsItself() {
+        assertThat(ReplicaState.values())
+                .filteredOn(ReplicaState::isStored)
+                .isNotEmpty()
+                .allMatch(state -> ReplicaState.of(state.reported()) == state);
+    }
+
+    @Test
     void onlyARestartEndsAnOfflineState() {
         assertThat(ReplicaState.values())
                 .filteredOn(ReplicaState::isOffline)
