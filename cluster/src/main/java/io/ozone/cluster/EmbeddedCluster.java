@@ -125,6 +125,7 @@ public final class EmbeddedCluster implements AutoCloseable {
         private boolean withS3 = true;
         private boolean withRecon;
         private boolean format;
+        private Consumer<ScmServer> afterScm = scm -> {};
         private Consumer<EmbeddedCluster> beforeS3 = cluster -> {};
 
         private Builder(Path directory) {
@@ -176,6 +177,12 @@ public final class EmbeddedCluster implements AutoCloseable {
             return this;
         }
 
+        /** The step runs while OM and the datanodes start, and before that of {@link #beforeS3}. */
+        Builder afterScm(Consumer<ScmServer> step) {
+            afterScm = step;
+            return this;
+        }
+
         /** A setting for every daemon and client of the cluster. */
         public Builder set(String name, String value) {
             settings.put(name, value);
@@ -189,7 +196,7 @@ public final class EmbeddedCluster implements AutoCloseable {
                 if (format) {
                     cluster.format();
                 }
-                cluster.startAll(beforeS3);
+                cluster.startAll(afterScm, beforeS3);
                 if (withRecon) {
                     cluster.startRecon();
                 }
@@ -212,7 +219,7 @@ public final class EmbeddedCluster implements AutoCloseable {
         }
     }
 
-    private void startAll(Consumer<EmbeddedCluster> beforeS3) {
+    private void startAll(Consumer<ScmServer> afterScm, Consumer<EmbeddedCluster> beforeS3) {
         Settings scmSettings = layout.scm();
         ScmServer.init(scmSettings);
         scm = ScmServer.start(scmSettings);
@@ -220,6 +227,7 @@ public final class EmbeddedCluster implements AutoCloseable {
         channels = new Channels(ClientCredentials.of(layout.client()));
         requireOneCluster();
         List<CompletableFuture<Void>> starts = new ArrayList<>();
+        starts.add(CompletableFuture.runAsync(() -> afterScm.accept(scm)));
         starts.add(CompletableFuture.runAsync(() -> {
             OmServer.init(layout.om());
             om = OmServer.start(layout.om());

@@ -16,6 +16,7 @@ import io.ozone.common.signin.ClientCredentials;
 import io.ozone.s3.S3Settings;
 import io.ozone.s3.store.ObjectStore;
 import io.ozone.s3.store.OzoneObjectStore;
+import io.ozone.scm.ScmServer;
 import io.ozone.server.ServerSettings;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -226,7 +227,6 @@ final class LocalCommand implements Callable<Integer> {
     private void run(Path directory, long started) throws IOException {
         EmbeddedCluster cluster = build(directory).start();
         running.set(cluster);
-        finalizeUpgrade(cluster, Units.parseDuration(startupTimeout));
         cluster.awaitWritable(Units.parseDuration(startupTimeout));
         Path conf = writeClientSettings(cluster);
         greet(cluster, conf, Duration.ofNanos(System.nanoTime() - started));
@@ -234,11 +234,11 @@ final class LocalCommand implements Callable<Integer> {
     }
 
     /** All daemons run this release, so nothing waits for the datanodes of an earlier, larger start. */
-    private static void finalizeUpgrade(EmbeddedCluster cluster, Duration timeout) {
-        long deadline = System.nanoTime() + timeout.toNanos();
+    private void finalizeUpgrade(ScmServer scm) {
+        long deadline = System.nanoTime() + Units.parseDuration(startupTimeout).toNanos();
         while (true) {
             try {
-                cluster.scm().finalizeUpgrade();
+                scm.finalizeUpgrade();
                 return;
             } catch (OzoneException e) {
                 if (e.code().retry() == ErrorCode.Retry.NEVER || System.nanoTime() - deadline > 0) {
@@ -416,8 +416,11 @@ final class LocalCommand implements Callable<Integer> {
     }
 
     private EmbeddedCluster.Builder build(Path directory) {
-        EmbeddedCluster.Builder builder =
-                EmbeddedCluster.at(directory).host(host()).datanodes(datanodes).beforeS3(this::prepareS3);
+        EmbeddedCluster.Builder builder = EmbeddedCluster.at(directory)
+                .host(host())
+                .datanodes(datanodes)
+                .afterScm(this::finalizeUpgrade)
+                .beforeS3(this::prepareS3);
         bindHost.filter(address -> !address.equals(host()))
                 .ifPresent(address -> builder.set(ServerSettings.BIND_HOST.name(), address));
         builder.set("ozone.s3g.region", region);

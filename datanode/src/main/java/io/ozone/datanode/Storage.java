@@ -69,13 +69,14 @@ final class Storage {
 
     private final Clock clock = Clock.SYSTEM;
     private final OpenParts parts = new OpenParts();
+    /** Closed before the others. The scrubber ends before a kill, whose failures it would take for damage. */
+    private final OpenParts first = new OpenParts();
+
     private final Settings settings;
     private final ClientDelay clientDelay;
     private final Metrics metrics;
     private final int diskCount;
-    private final Scrubber scrubber;
-    /** After a failed start, too, nothing more may reach the disk. */
-    private boolean killed = true;
+    private boolean killed;
 
     /** @param volumes are closed with this object, also when the start fails */
     Storage(Settings settings, String clusterId, Volumes volumes, Front front) {
@@ -91,7 +92,6 @@ final class Storage {
                 volumes.close();
             }
         });
-        Runnable beforeFailure = () -> {};
         try {
             List<String> scmAddresses = ScmEndpoints.DATANODE.of(settings);
             PendingReports reports = new PendingReports(scmAddresses.size());
@@ -115,7 +115,7 @@ final class Storage {
                     clock,
                     front.lanes,
                     front.security.credentials()));
-            beforeFailure = this::stopWriting;
+            first.add(this::stopWritingIfKilled);
             front.listeners.serveOnLane(new Listeners.Served(pipelines.appendService(), List.of()));
             Reconciler reconciler = parts.add(new Reconciler(
                     containers,
@@ -135,7 +135,7 @@ final class Storage {
                     reports::copyFailed));
             ReplicaRemover remover = new ReplicaRemover(containers, front.lanes, pipelines.ties());
             Commands commands = parts.add(new Commands(containers, pipelines, remover, copies, reconciler, reports));
-            scrubber = parts.add(scrubber());
+            Scrubber scrubber = first.add(scrubber());
             front.data.serve(containers, pipelines, scrubber::suspect);
             front.exports.serve(containers);
             tasks = parts.add(new PeriodicTasks("datanode", TASK_THREADS + diskCount, clock, metrics));
@@ -146,8 +146,7 @@ final class Storage {
             NodeState state = new NodeState(front.self, clusterId, volumes, containers, pipelines, copies, full);
             parts.add(Heartbeats.start(settings, scmAddresses, front.channels, state, reports, commands, clock));
         } catch (RuntimeException e) {
-            beforeFailure.run();
-            parts.close();
+            close(true);
             throw e;
         }
     }
@@ -239,18 +238,15 @@ final class Storage {
     /** @param asKilled whether nothing more may reach the disk */
     void close(boolean asKilled) {
         killed = asKilled;
-        // It would take the failures of the next step for damage.
-        parts.remove(scrubber);
-        scrubber.close();
-        if (killed) {
-            stopWriting();
-        }
+        first.close();
         parts.close();
     }
 
     /** Makes the writes of all other parts fail. */
-    private void stopWriting() {
-        pipelines.abandon();
-        containers.close();
+    private void stopWritingIfKilled() {
+        if (killed) {
+            pipelines.abandon();
+            containers.close();
+        }
     }
 }

@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Frees the space of deleted blocks in the container files.
  *
- * <p>An extent is freed when no row names it, and the pipeline does not need the entry that wrote it ({@link
- * io.ozone.datanode.pipeline.LogTies#reclaimableIndex}). Adjacent extents are freed as one range ({@link FreeSpace}). Freeing a range twice is
+ * <p>An extent is freed when no row names it, and the pipeline does not need the entry that wrote it ({@code
+ * LogTies.reclaimableIndex}). Adjacent extents are freed as one range ({@link FreeSpace}). Freeing a range twice is
  * harmless, so an interrupted run is repeated.
  */
 public final class Reclaimer {

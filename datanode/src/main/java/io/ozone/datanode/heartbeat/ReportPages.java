@@ -25,7 +25,7 @@ final class ReportPages {
     private ReportPages() {}
 
     /**
-     * Always uses pages. An SCM of release 0.2 knows none, and would otherwise count on a datanode that takes no writes.
+     * Always uses pages. An SCM of release 0.2 knows none, and would else count on a datanode that takes no writes.
      *
      * @param timeout for each page
      */

@@ -120,13 +120,13 @@ public final class Finalization {
 
     ClusterVersionReply describe() {
         int own = space.version();
-        int ofDatanodes = live().mapToInt(
-                        info -> ClusterVersion.of(info.getVersions()).getActive())
+        // A datanode that has not registered takes no writes below the oldest version, so OM need not wait for it.
+        int ofDatanodes = live().map(DatanodeInfo::getVersions)
+                .mapToInt(range -> range.getHighest() == 0 ? ClusterVersion.OLDEST : range.getActive())
                 .reduce(own, Math::min);
         return ClusterVersionReply.newBuilder()
                 .setOfScm(own)
-                // A datanode takes no writes below the oldest version, so OM need not wait for an absent one.
-                .setOfDatanodes(Math.max(ofDatanodes, Math.min(own, ClusterVersion.OLDEST)))
+                .setOfDatanodes(ofDatanodes)
                 .build();
     }
 

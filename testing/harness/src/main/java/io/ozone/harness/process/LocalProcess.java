@@ -34,6 +34,13 @@ public final class LocalProcess implements AutoCloseable {
         return start(command(directory, jvmOptions), directory, directory.resolve("console.txt"));
     }
 
+    /** @param options of {@code ozone local} */
+    public static LocalProcess start(Path directory, List<String> options) throws IOException {
+        List<String> command = new ArrayList<>(command(directory, "-XX:TieredStopAtLevel=1"));
+        command.addAll(options);
+        return start(command, directory, directory.resolve("console.txt"));
+    }
+
     /**
      * The same with its directory on the named disk. The console is beside the disk, where no power cut affects it.
      *

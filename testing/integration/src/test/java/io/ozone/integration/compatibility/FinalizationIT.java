@@ -8,13 +8,13 @@ import static org.awaitility.Awaitility.await;
 import io.ozone.client.OzoneClient;
 import io.ozone.client.VolumeOptions;
 import io.ozone.cluster.EmbeddedCluster;
-import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.common.settings.Settings;
 import io.ozone.harness.Invocation;
 import io.ozone.harness.cluster.Daemon;
 import io.ozone.harness.cluster.ReconClient;
+import io.ozone.harness.process.LocalProcess;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.scm.RegisterRequest;
 import io.ozone.wire.scm.ScmDatanodesGrpc;
@@ -77,14 +77,11 @@ final class FinalizationIT {
         assertThatThrownBy(() -> cluster().start()).hasMessageContaining("includes cluster version 4");
     }
 
-    /** As in {@code ozone local} with fewer datanodes than before. */
     @Test
-    void aProcessWithAllDaemonsWaitsForNoAbsentDatanode() throws IOException {
+    void ozoneLocalWaitsForNoDatanodeOfAnEarlierLargerStart() throws Exception {
         unpack("containers");
-        try (EmbeddedCluster cluster = cluster().datanodes(1).start();
-                OzoneClient client = cluster.client()) {
-            await().ignoreExceptionsInstanceOf(OzoneException.class).untilAsserted(cluster.scm()::finalizeUpgrade);
-
+        try (LocalProcess local = LocalProcess.start(directory, List.of("--datanodes", "2"));
+                OzoneClient client = local.client()) {
             client.createVolume("volume", VolumeOptions.DEFAULT);
 
             assertThat(layouts()).startsWith("2", "1");
@@ -93,7 +90,7 @@ final class FinalizationIT {
 
     /** Release 0.1 recorded it only as a member of its pipeline. */
     @Test
-    void aLostDatanodeIsAwaitedOnlyUntilItCountsAsDead() throws IOException {
+    void aLostDatanodeDoesNotHoldUpTheUpgradeForEver() throws IOException {
         unpack("stopped");
         Daemon.delete(directory.resolve("datanode1"));
         try (EmbeddedCluster cluster = cluster()

@@ -123,6 +123,17 @@ final class UpgradeProof implements AutoCloseable {
             groups.awaitWhole(role);
             awaitServed();
         }
+        Daemon datanode = cluster.all(Role.DATANODE).get(0);
+        datanode.stop();
+        datanode.install(null);
+        datanode.start();
+        Awaitility.await(datanode.host() + " refuses its SCMs")
+                .atMost(LONGEST_WAIT)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(datanode.host().logs().resolve("ozone-datanode.log"))
+                        .content()
+                        .contains("SCM runs an earlier release"));
+        awaitServed();
         load.whileIdle(() -> {
             Lists.reverse(FORWARD).forEach(role -> cluster.all(role).forEach(Daemon::stop));
             cluster.all().forEach(daemon -> daemon.install(null));
