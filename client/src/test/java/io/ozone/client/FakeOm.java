@@ -383,6 +383,9 @@ final class FakeOm extends OzoneManagerGrpc.OzoneManagerImplBase implements Auto
         }
         long session = ids++;
         sessions.put(session, create);
+        if (create.hasCommit()) {
+            return commit(create.getCommit().toBuilder().setSession(session).build());
+        }
         OpenedKey.Builder opened = OpenedKey.newBuilder()
                 .setSession(session)
                 .setBlockSize(blockSize)
