@@ -72,10 +72,11 @@ class BatchedEntriesTest {
     }
 
     @Test
-    void commandsShareEntriesAndARegroupedRetryAppliesOnce() {
+    void commandsShareEntriesOnlyAfterFinalizingAndARegroupedRetryAppliesOnce() {
         try (TestGroup group = TestGroup.started(root, 1)) {
+            assertThat(entriesForAdding(group, 1, 10)).isEqualTo(10);
             group.ask("finalize");
-            assertThat(entriesForAdding(group, 1, 20)).isOne();
+            assertThat(entriesForAdding(group, 11, 20)).isOne();
 
             group.killAll();
             group.startAll();

@@ -147,8 +147,9 @@ public final class Replica<C extends MessageLite, R extends MessageLite, S exten
         return state.isBulky(command);
     }
 
+    /** Not at the first version, whose release can't read them. */
     public boolean takesBatches() {
-        return state.takesBatches();
+        return state.takesBatches() && version > ClusterVersion.FIRST;
     }
 
     /** The time of the latest applied stamp; 0 = none known. */
