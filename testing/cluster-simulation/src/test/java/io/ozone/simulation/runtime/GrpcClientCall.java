@@ -12,7 +12,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
@@ -25,6 +27,9 @@ final class GrpcClientCall<Q, A> extends ClientCall<Q, A> {
     private final Context.CancellationListener onCancel = cancelled -> cancel("Context cancelled", null);
     private final Mailbox mailbox = new Mailbox(process);
     private final Deque<byte[]> replies = new ArrayDeque<>(2);
+    /** Those of a call with one reply, which the network may duplicate. */
+    private final List<byte[]> requests = new ArrayList<>(1);
+
     private final GrpcChannel channel;
     private final MethodDescriptor<Q, A> method;
     private final CallOptions options;
@@ -110,20 +115,18 @@ final class GrpcClientCall<Q, A> extends ClientCall<Q, A> {
                 server.receive(message);
             }
         });
-        if (method.getType() == MethodDescriptor.MethodType.UNARY
-                && !isDuplicate
-                && Network.get().duplicates()) {
-            process.schedule(Scheduler.get().random.nextLong(TimeUnit.SECONDS.toNanos(5)), () -> repeat(message));
+        if (method.getType().serverSendsOneMessage()) {
+            requests.add(message);
         }
     }
 
-    private void repeat(byte[] message) {
+    private void repeat() {
         GrpcClientCall<Q, A> again =
                 new GrpcClientCall<>(channel, method, CallOptions.DEFAULT.withDeadlineAfter(10, TimeUnit.SECONDS));
         again.isDuplicate = true;
         again.start(new Listener<>() {}, headers);
         again.request(2);
-        again.sendMessage(method.parseRequest(new ByteArrayInputStream(message)));
+        requests.forEach(message -> again.sendMessage(method.parseRequest(new ByteArrayInputStream(message))));
         again.halfClose();
     }
 
@@ -134,6 +137,9 @@ final class GrpcClientCall<Q, A> extends ClientCall<Q, A> {
                 server.receiveEnd();
             }
         });
+        if (!requests.isEmpty() && !isDuplicate && Network.get().duplicates()) {
+            process.schedule(Scheduler.get().random.nextLong(TimeUnit.SECONDS.toNanos(5)), this::repeat);
+        }
     }
 
     @Override

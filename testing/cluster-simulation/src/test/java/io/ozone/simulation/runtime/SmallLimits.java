@@ -28,7 +28,7 @@ public final class SmallLimits {
 
     private static final Map<String, Integer> SMALL = new TreeMap<>(Map.ofEntries(
             Map.entry("io/ozone/common/lane/BufferPool.LONGEST_ON_HEAP", 2_048),
-            Map.entry("io/ozone/datanode/DatanodeServer.MEGABYTE", 500),
+            Map.entry("io/ozone/datanode/Storage.MEGABYTE", 500),
             Map.entry("io/ozone/datanode/container/CommittedBlocks.ROWS_AT_A_TIME", 2),
             Map.entry("io/ozone/datanode/container/ReplicaFiles.OPEN_FILES", 3),
             Map.entry("io/ozone/datanode/container/IncomingReplica.SYNC_BYTES", 16_000),
