@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** A log in memory on top of a real store. Commands are applied on the caller's thread, and again after a kill. */
-public final class DirectLog implements ScmLog {
+public final class DirectLog implements ScmLog, AutoCloseable {
     private static final int MAX_ENTRY_BYTES = (4 << 20) - 1024;
 
     private record Entry(ScmCommand command, long timeMillis) {}
@@ -74,6 +74,7 @@ public final class DirectLog implements ScmLog {
         open();
     }
 
+    @Override
     public void close() {
         store.abandon();
     }

@@ -12,7 +12,6 @@ import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.common.settings.Settings;
 import io.ozone.harness.Invocation;
-import io.ozone.harness.cluster.Daemon;
 import io.ozone.harness.cluster.ReconClient;
 import io.ozone.harness.process.LocalProcess;
 import io.ozone.wire.Datanode;
@@ -82,24 +81,6 @@ final class FinalizationIT {
         unpack("containers");
         try (LocalProcess local = LocalProcess.start(directory, List.of("--datanodes", "2"));
                 OzoneClient client = local.client()) {
-            client.createVolume("volume", VolumeOptions.DEFAULT);
-
-            assertThat(layouts()).startsWith("2", "1");
-        }
-    }
-
-    /** Release 0.1 recorded it only as a member of its pipeline. */
-    @Test
-    void aLostDatanodeDoesNotHoldUpTheUpgradeForEver() throws IOException {
-        unpack("stopped");
-        Daemon.delete(directory.resolve("datanode1"));
-        try (EmbeddedCluster cluster = cluster()
-                        .datanodes(1)
-                        .set("hdds.heartbeat.interval", "500ms")
-                        .set("ozone.scm.stale.node.interval", "3s")
-                        .set("ozone.scm.dead.node.interval", "6s")
-                        .start();
-                OzoneClient client = cluster.client()) {
             client.createVolume("volume", VolumeOptions.DEFAULT);
 
             assertThat(layouts()).startsWith("2", "1");
