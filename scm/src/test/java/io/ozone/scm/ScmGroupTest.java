@@ -10,6 +10,7 @@ import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.LeaderCalls;
 import io.ozone.common.rpc.RetryPolicy;
 import io.ozone.common.settings.Settings;
+import io.ozone.raft.storage.MemberMark;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.Replication;
 import io.ozone.wire.ReplicationType;
@@ -88,9 +89,9 @@ class ScmGroupTest {
         }
     }
 
+    /** An SCM's own log lists it earlier, while the group still needs a majority of its former members too. */
     private void awaitMember(int scm) {
-        await().atMost(TIMEOUT)
-                .until(() -> scms[scm].node().isMember() && scms[scm].node().hasLog());
+        await().atMost(TIMEOUT).until(() -> scms[scm].findOutsideGroup().isEmpty());
     }
 
     private void startDatanodes() {
@@ -289,8 +290,17 @@ class ScmGroupTest {
         wipe(0);
         ScmServer.init(settings(0), cluster);
         start(0);
-        start(1);
+        leader();
+        // As after a kill at the end of its joining, this SCM asks to be added. Only the second group has a leader.
+        Files.deleteIfExists(MemberMark.in(directory.resolve("scm2/scm-ratis")).file());
         start(2);
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(scms[2].findOutsideGroup().orElse(""))
+                        .contains("waits to be added")
+                        .doesNotContain("has not been reached yet"));
+        assertThat(scms[0].node().peers()).hasSize(1);
+
+        start(1);
         await().atMost(TIMEOUT).until(() -> scms[0].node().failure().isPresent());
         assertThat(scms[0].node().failure().orElseThrow()).hasMessageContaining("is alone in a second group");
     }

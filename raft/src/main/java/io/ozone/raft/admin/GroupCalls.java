@@ -268,8 +268,7 @@ public final class GroupCalls implements AutoCloseable {
      */
     boolean wasRemoved(Predicate<String> known) {
         return fetchStatuses().values().stream()
-                .filter(status ->
-                        status.getPeersList().stream().map(GroupPeer::getId).anyMatch(known))
+                .filter(status -> listsAny(status, known))
                 .anyMatch(this::leadsWithoutSelf);
     }
 
@@ -306,8 +305,7 @@ public final class GroupCalls implements AutoCloseable {
     }
 
     private GroupStatus removeSelf(Channel leader, Duration deadline) {
-        RaftAdminGrpc.RaftAdminBlockingStub admin =
-                RaftAdminGrpc.newBlockingStub(leader).withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS);
+        RaftAdminGrpc.RaftAdminBlockingStub admin = admin(leader, deadline);
         try {
             admin.removePeer(RemovePeerRequest.newBuilder().setPeerId(self.id()).build());
             LOG.info("Peer {} has no log, and has left its group to be added again", self.id());
@@ -324,9 +322,10 @@ public final class GroupCalls implements AutoCloseable {
      * Asks the leader to add this peer. Returns when the group lists its id with its current address. The request
      * removes no member with that id, so it can be repeated while the leader still works on it.
      *
+     * @param known as in {@link #wasRemoved}. The leader of another group would mix its entries into this peer's log
      * @return the leader's applied index at that time
      */
-    long add(UUID group, boolean force) {
+    long add(UUID group, Predicate<String> known, boolean force) {
         AddPeerRequest request = AddPeerRequest.newBuilder()
                 .setClusterId(clusterId)
                 .setPeer(RaftAdminService.toWire(self))
@@ -335,10 +334,29 @@ public final class GroupCalls implements AutoCloseable {
                 .setGroupId(group.toString())
                 .build();
         return new LeaderCalls(channels, endpoints, RetryPolicy.steady(PROBE, ADDING))
-                .call((channel, deadline) -> RaftAdminGrpc.newBlockingStub(channel)
-                        .withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS)
-                        .addPeer(request))
+                .call((channel, deadline) -> {
+                    RaftAdminGrpc.RaftAdminBlockingStub admin = admin(channel, deadline);
+                    requireSameGroup(admin.getGroup(GroupRequest.getDefaultInstance()), known);
+                    return admin.addPeer(request);
+                })
                 .getAppliedIndex();
+    }
+
+    private void requireSameGroup(GroupStatus other, Predicate<String> known) {
+        if (other.getPeersCount() > 0 && !listsAny(other, known)) {
+            throw ErrorCode.NOT_LEADER.failure(
+                    "The peer at %s lists none of the members that peer %s knows: start one of those. If all of them"
+                            + " were replaced, move this peer's directories aside and bootstrap it",
+                    other.getSelf().getRaftAddress(), self.id());
+        }
+    }
+
+    private static boolean listsAny(GroupStatus status, Predicate<String> known) {
+        return status.getPeersList().stream().map(GroupPeer::getId).anyMatch(known);
+    }
+
+    private static RaftAdminGrpc.RaftAdminBlockingStub admin(Channel channel, Duration deadline) {
+        return RaftAdminGrpc.newBlockingStub(channel).withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     /** As {@link #askAll}, but fails with WRONG_CLUSTER when a peer belongs to another cluster. */

@@ -60,9 +60,7 @@ public final class Joining implements AutoCloseable {
         Joining joining = new Joining(node, calls, force, MemberMark.in(raftDirectory));
         // This peer's own log may not show the removal. A removed peer gets no more entries, and a peer that was
         // killed while it caught up may have an old configuration that lists it.
-        boolean outside = !node.isMember()
-                || calls.wasRemoved(id ->
-                        node.peers().stream().anyMatch(member -> member.id().equals(id)));
+        boolean outside = !node.isMember() || calls.wasRemoved(joining::knows);
         if (outside && joining.wasMember) {
             throw ErrorCode.CONFIGURATION.failure(
                     "Peer %s was removed from its group. To let it join again, delete its directories (%s and its store)"
@@ -85,6 +83,10 @@ public final class Joining implements AutoCloseable {
 
     private boolean isListed() {
         return node.membership().isRecorded(node.self());
+    }
+
+    private boolean knows(String id) {
+        return node.peers().stream().anyMatch(member -> member.id().equals(id));
     }
 
     private void run() {
@@ -123,7 +125,9 @@ public final class Joining implements AutoCloseable {
             if (!node.staging().isAllowed()) {
                 node.staging().allow(calls.leave(node.groupId()));
             }
-            long index = calls.add(node.groupId(), force);
+            // Before the join point, the log lists only members of the past.
+            boolean isCurrent = !node.peers().isEmpty() && node.staging().hasReachedJoinPoint(node.division());
+            long index = calls.add(node.groupId(), isCurrent ? this::knows : id -> true, force);
             addedAt = addedAt < 0 ? index : addedAt;
         }
         if (!wasMember && !hasCaughtUp()) {

@@ -708,7 +708,7 @@ class JoiningTest {
         Peer stranger = group.define("p2");
         try (GroupCalls foreign = new GroupCalls(
                 "CID-2", stranger, List.of(doorOf(group.peer("p1")).orElseThrow()), null)) {
-            refused(ErrorCode.WRONG_CLUSTER, () -> foreign.add(group.groupId, false));
+            refused(ErrorCode.WRONG_CLUSTER, () -> foreign.add(group.groupId, id -> true, false));
             refused(ErrorCode.WRONG_CLUSTER, foreign::groupExists);
             // Those who ask about their own members only leave such a peer out.
             assertThat(foreign.statuses()).isEmpty();
@@ -716,11 +716,12 @@ class JoiningTest {
         try (GroupCalls unlisted = new GroupCalls(
                 CLUSTER, stranger, List.of(doorOf(group.peer("p1")).orElseThrow()), null)) {
             assertThat(unlisted.groupExists()).isTrue();
-            refused(ErrorCode.INVALID_ARGUMENT, () -> unlisted.add(group.groupId, false));
+            refused(ErrorCode.INVALID_ARGUMENT, () -> unlisted.add(group.groupId, id -> true, false));
             // A member of the group that a restore has replaced.
-            refused(ErrorCode.INVALID_ARGUMENT, () -> unlisted.add(UUID.randomUUID(), true));
+            refused(ErrorCode.INVALID_ARGUMENT, () -> unlisted.add(UUID.randomUUID(), id -> true, true));
             group.start("p2", List.of());
-            unlisted.add(group.groupId, true);
+            refused(ErrorCode.NOT_LEADER, () -> unlisted.add(group.groupId, "p7"::equals, true));
+            unlisted.add(group.groupId, "p1"::equals, true);
         }
         assertThat(group.leader().peers()).hasSize(2);
     }
