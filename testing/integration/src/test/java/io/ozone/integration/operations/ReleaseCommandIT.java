@@ -6,13 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ozone.harness.Repository;
 import io.ozone.harness.process.Shell;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.Timeout.ThreadMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Resumes {@code dist/release} in a repository whose packages are short texts. */
@@ -22,6 +27,8 @@ final class ReleaseCommandIT {
 
     private Path checkout;
     private Path packages;
+    /** If this pipe exists, the trial waits for its end. */
+    private Path gate;
 
     @BeforeEach
     void makeARelease() throws IOException {
@@ -39,7 +46,8 @@ final class ReleaseCommandIT {
         script("dist/packaging/check-jdk", "true");
         script("dist/packaging/build-tarball", "echo program >$1/ozone-1.tar.gz");
         script("dist/packaging/build-linux-tarball", "cat $1 $2/release >$3/linux");
-        script("testing/packages/check-tarball", "grep program $1");
+        gate = directory.resolve("gate");
+        script("testing/packages/check-tarball", "[ ! -p %1$s ] || cat %1$s; grep program $1".formatted(gate));
         Shell.run(
                 "sh",
                 "-c",
@@ -83,6 +91,25 @@ final class ReleaseCommandIT {
         assertThat(Shell.run("sh", "-c", "cd $0 && LC_ALL=C sha256sum --check SHA256SUMS", packages.toString())
                         .lines())
                 .containsExactlyInAnyOrder("REPORT.txt: OK", "linux: OK", "ozone-1.tar.gz: OK");
+    }
+
+    @Test
+    @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = ThreadMode.SEPARATE_THREAD)
+    void twoCommandsShareTheStepsAndTheLastWritesTheWholeTable() throws Exception {
+        Files.writeString(packages.resolve("ozone-1.tar.gz"), "");
+        Shell.run("mkfifo", gate.toString());
+        FutureTask<Stream<String>> first = new FutureTask<>(() -> release("--skip", "package/linux"));
+        new Thread(first).start();
+
+        try (OutputStream ignored = Files.newOutputStream(gate)) {
+            assertThatThrownBy(this::release)
+                    .hasMessageContaining("package/linux ... passed")
+                    .hasMessageContaining("Another dist/release runs trial/tarball");
+        }
+
+        assertThat(first.get()).containsExactly("package/tarball", "trial/tarball");
+        assertThat(packages.resolve("REPORT.txt")).content().contains("3 passed, 0 not passed, 0 skipped");
+        assertThat(packages.resolve("SHA256SUMS")).content().contains("linux");
     }
 
     /** Returns the steps that ran. */
