@@ -295,9 +295,8 @@ class ScmGroupTest {
         Files.deleteIfExists(MemberMark.in(directory.resolve("scm2/scm-ratis")).file());
         start(2);
         await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(scms[2].findOutsideGroup().orElse(""))
-                        .contains("waits to be added")
-                        .doesNotContain("has not been reached yet"));
+                .untilAsserted(
+                        () -> assertThat(scms[2].findOutsideGroup().orElse("")).contains("lists none of the members"));
         assertThat(scms[0].node().peers()).hasSize(1);
 
         start(1);

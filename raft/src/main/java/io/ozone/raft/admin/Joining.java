@@ -63,8 +63,8 @@ public final class Joining implements AutoCloseable {
         boolean outside = !node.isMember() || calls.wasRemoved(joining::knows);
         if (outside && joining.wasMember) {
             throw ErrorCode.CONFIGURATION.failure(
-                    "Peer %s was removed from its group. To let it join again, delete its directories (%s and its store)"
-                            + " and bootstrap it",
+                    "Peer %s was removed from its group. To let it join again, move its directories (%s and its store)"
+                            + " aside, and bootstrap it",
                     node.self().id(), raftDirectory);
         }
         if (joining.isListed() && !outside && joining.wasMember) {
