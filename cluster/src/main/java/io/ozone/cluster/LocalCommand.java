@@ -1,21 +1,13 @@
 package io.ozone.cluster;
 
 import io.ozone.cli.ErrorReport;
-import io.ozone.cli.S3Secrets;
-import io.ozone.client.BucketChange;
 import io.ozone.client.OzoneClient;
-import io.ozone.cluster.node.FirstAdministrator;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
 import io.ozone.common.error.OzoneException;
-import io.ozone.common.settings.Environment;
 import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.Units;
-import io.ozone.common.signin.ClientCredentials;
-import io.ozone.s3.S3Settings;
-import io.ozone.s3.store.ObjectStore;
-import io.ozone.s3.store.OzoneObjectStore;
 import io.ozone.scm.ScmServer;
 import io.ozone.server.ServerSettings;
 import java.io.IOException;
@@ -173,9 +165,6 @@ final class LocalCommand implements Callable<Integer> {
                     + ".")
     private String secretKey;
 
-    /** Whether an operator has deleted the access key. */
-    private volatile boolean revoked;
-
     @Option(
             names = "--s3-region",
             paramLabel = "REGION",
@@ -193,14 +182,15 @@ final class LocalCommand implements Callable<Integer> {
     private final CountDownLatch ended = new CountDownLatch(1);
     private final AtomicReference<EmbeddedCluster> running = new AtomicReference<>();
     private volatile boolean stopping;
-    /** The output of a container goes to a log, where a secret from its environment must not appear. */
-    private boolean showsSecret = true;
 
     @Override
     public Integer call() throws Exception {
         long started = System.nanoTime();
-        readEnvironment();
+        LocalS3 gateway = new LocalS3(accessKey, secretKey, region, buckets);
         checkOptions();
+        if (s3) {
+            gateway.check();
+        }
         Path directory = dataDirectory.toAbsolutePath().normalize();
         ClusterFiles.requireUsable(directory);
         if (format) {
@@ -209,7 +199,7 @@ final class LocalCommand implements Callable<Integer> {
         prepareLogs(directory);
         Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));
         try {
-            run(directory, started);
+            run(directory, gateway, started);
         } catch (Exception e) {
             LOG.error("ozone local failed", e);
             // A stop during the start makes the start fail; users need not see that error.
@@ -224,12 +214,18 @@ final class LocalCommand implements Callable<Integer> {
         return 0;
     }
 
-    private void run(Path directory, long started) throws IOException {
-        EmbeddedCluster cluster = build(directory).start();
+    private void run(Path directory, LocalS3 gateway, long started) throws IOException {
+        EmbeddedCluster cluster = build(directory)
+                .beforeS3(starting -> {
+                    // Clients that wait for the gateway's port or for its /ready expect their first request to succeed.
+                    gateway.prepare(starting);
+                    starting.awaitWritable(Units.parseDuration(startupTimeout));
+                })
+                .start();
         running.set(cluster);
         cluster.awaitWritable(Units.parseDuration(startupTimeout));
         Path conf = writeClientSettings(cluster);
-        greet(cluster, conf, Duration.ofNanos(System.nanoTime() - started));
+        greet(cluster, gateway, conf, Duration.ofNanos(System.nanoTime() - started));
         DaemonLog.errorsToConsole();
     }
 
@@ -249,85 +245,11 @@ final class LocalCommand implements Callable<Integer> {
         }
     }
 
-    /** Not its settings: like those of a site file, they may name the directories of this host's real cluster. */
-    private void readEnvironment() {
-        Environment environment = Environment.ofProcess();
-
-        if (accessKey == null) {
-            accessKey = environment.secret(FirstAdministrator.ACCESS_KEY).orElse(LocalKeyPair.PUBLIC_ACCESS_KEY);
-        }
-        if (secretKey == null) {
-            secretKey = environment.secret(FirstAdministrator.SECRET_KEY).orElse(null);
-            showsSecret = secretKey == null;
-        }
-    }
-
-    private String shownSecret() {
-        return revoked ? "(deleted)" : showsSecret ? secretKey : "YOUR_SECRET";
-    }
-
     private String host() {
         return givenHost
                 .or(() -> bindHost.filter(
                         address -> !List.of("0.0.0.0", "::", "[::]").contains(address)))
                 .orElse("127.0.0.1");
-    }
-
-    /** Clients that wait for the gateway's port or for its /ready expect their first request to succeed. */
-    private void prepareS3(EmbeddedCluster cluster) {
-        try {
-            installKeyPair(cluster);
-            new LocalAdministrator(cluster, accessKey).appoint();
-            buckets.forEach(bucket -> createBucket(cluster, bucket));
-        } catch (OzoneException e) {
-            if (e.code() != ErrorCode.READ_ONLY) {
-                throw e;
-            }
-            throw new OzoneException(e.code(), e.getMessage() + ". To do that, start once with --no-s3g", e);
-        }
-        cluster.awaitWritable(Units.parseDuration(startupTimeout));
-    }
-
-    private void installKeyPair(EmbeddedCluster cluster) {
-        try (OzoneClient client = cluster.client()) {
-            if (isSecure(cluster)) {
-                secretKey = LocalKeyPair.install(cluster.directory(), client, accessKey, secretKey);
-            } else {
-                secretKey = secretKey == null ? LocalKeyPair.PUBLIC_SECRET : secretKey;
-                if (!LocalAdministrator.isRevoked(cluster, accessKey)) {
-                    LocalKeyPair.overwrite(cluster.directory(), client, accessKey, secretKey);
-                }
-            }
-            revoked = !S3Secrets.exists(client, accessKey);
-        } catch (IOException e) {
-            throw ErrorCode.IO_ERROR.failure("The S3 key pair can't be stored: %s", IoReason.of(e));
-        }
-    }
-
-    private void createBucket(EmbeddedCluster cluster, String bucket) {
-        try (ObjectStore store =
-                OzoneObjectStore.connect(cluster.gatewaySettings(), ClientCredentials.of(cluster.clientSettings()))) {
-            if (isSecure(cluster)) {
-                // This client is an administrator but no gateway, so it would have only the rights of that user.
-                store.createBucket(bucket, List.of());
-                try (OzoneClient client = cluster.client()) {
-                    client.setBucket(
-                            cluster.gatewaySettings().get(S3Settings.VOLUME_NAME),
-                            bucket,
-                            BucketChange.NONE.withOwner(accessKey));
-                }
-            } else {
-                store.as(accessKey).createBucket(bucket, List.of());
-            }
-        } catch (OzoneException e) {
-            if (e.code() != ErrorCode.BUCKET_ALREADY_EXISTS) {
-                throw e;
-            }
-        }
-    }
-
-    private static boolean isSecure(EmbeddedCluster cluster) {
-        return cluster.clientSettings().get(SecuritySettings.ENABLED);
     }
 
     private void stop() {
@@ -394,9 +316,6 @@ final class LocalCommand implements Callable<Integer> {
         if (!s3 && !buckets.isEmpty()) {
             throw ErrorCode.INVALID_ARGUMENT.failure("--bucket creates an S3 bucket, so it needs the gateway");
         }
-        if (s3 && (accessKey.isEmpty() || "".equals(secretKey))) {
-            throw ErrorCode.INVALID_ARGUMENT.failure("--s3-access-key and --s3-secret-key must not be empty");
-        }
     }
 
     /** Names the right command. {@code --daemon} knows only the clusters that it started, so the user must choose. */
@@ -416,11 +335,8 @@ final class LocalCommand implements Callable<Integer> {
     }
 
     private EmbeddedCluster.Builder build(Path directory) {
-        EmbeddedCluster.Builder builder = EmbeddedCluster.at(directory)
-                .host(host())
-                .datanodes(datanodes)
-                .afterScm(this::finalizeUpgrade)
-                .beforeS3(this::prepareS3);
+        EmbeddedCluster.Builder builder =
+                EmbeddedCluster.at(directory).host(host()).datanodes(datanodes).afterScm(this::finalizeUpgrade);
         bindHost.filter(address -> !address.equals(host()))
                 .ifPresent(address -> builder.set(ServerSettings.BIND_HOST.name(), address));
         builder.set("ozone.s3g.region", region);
@@ -463,15 +379,13 @@ final class LocalCommand implements Callable<Integer> {
         return conf;
     }
 
-    private void greet(EmbeddedCluster cluster, Path conf, Duration took) {
+    private void greet(EmbeddedCluster cluster, LocalS3 gateway, Path conf, Duration took) {
         Launcher launcher = Launcher.find();
         List<String> steps = new ArrayList<>(launcher.before());
         try (OzoneClient client = cluster.client()) {
             steps.addAll(FirstSteps.with(client, ozone(launcher, conf)));
             if (s3) {
-                steps.addAll(FirstSteps.with(
-                        client,
-                        new FirstSteps.S3Access(cluster.s3Endpoint().toString(), accessKey, shownSecret(), region)));
+                steps.addAll(FirstSteps.with(client, gateway.access(cluster)));
             }
         }
         PrintWriter out = spec.commandLine().getOut();
@@ -480,23 +394,7 @@ final class LocalCommand implements Callable<Integer> {
                 "Ozone is up after %.1f s: 1 OM, 1 SCM, %d datanode%s.%n%n",
                 took.toMillis() / 1000.0, datanodes, datanodes == 1 ? "" : "s");
         if (s3) {
-            out.printf("  S3          %s%n", cluster.s3Endpoint());
-            out.printf("              access key %s, secret key %s, region %s%n", accessKey, shownSecret(), region);
-            if (revoked) {
-                out.printf(
-                        "              This key was deleted. 'ozone iam key create %s' creates another.%n", accessKey);
-            } else if (isSecure(cluster)) {
-                out.printf(
-                        "              %s%n",
-                        secretKey.equals(LocalKeyPair.PUBLIC_SECRET)
-                                ? "This key pair is public, and valid unless it was replaced. Start once with --s3-secret-key to replace it."
-                                : "This key pair is valid unless it was replaced, and is kept in "
-                                        + cluster.directory().resolve(LocalKeyPair.FILE));
-            }
-            new LocalAdministrator(cluster, accessKey)
-                    .warnings()
-                    .forEach(warning -> out.printf("              %s%n", warning));
-            cluster.consoleUrl().ifPresent(url -> out.printf("  Console     %s   sign in with this key pair%n", url));
+            gateway.describe(cluster, out);
         }
         out.printf(
                 "  OM          %s   console %s%n", cluster.address("om.client"), scheme + cluster.address("om.http"));
