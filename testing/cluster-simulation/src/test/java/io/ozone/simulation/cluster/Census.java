@@ -29,6 +29,8 @@ final class Census {
 
     private static final Pattern INDEX = Pattern.compile("replicaIndex: (\\d+)");
 
+    private static final Pattern ORIGIN = Pattern.compile("origin: (\\S+)");
+
     private final List<Replica> replicas = new ArrayList<>();
     private final Map<BlockName, List<Copy>> copies = new LinkedHashMap<>();
 
@@ -65,6 +67,12 @@ final class Census {
 
         boolean isClosed() {
             return descriptor.contains("CONTAINER_CLOSED");
+        }
+
+        /** The member of the pipeline that has written this replica, or the replica that it is a copy of. */
+        Daemon writer(Cluster cluster) {
+            Matcher origin = ORIGIN.matcher(descriptor);
+            return origin.find() ? cluster.datanode(origin.group(1)) : datanode;
         }
 
         boolean isQuasiClosed() {

@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 
 /**
  * Files that are synced, read meanwhile, taken from their writers and appended to. Each must always be a beginning of
@@ -127,10 +128,27 @@ final class Logs {
             check(bucket, log, random.nextInt(3) == 0);
         } catch (OzoneException | IOException e) {
             journal.detail("%s can't be read: %s", log.path, e.getMessage());
-            if (logs.contains(log) && tolerance.holdsSince(start) && !cluster.plan.severe()) {
+            if (logs.contains(log) && tolerance.holdsSince(start) && !cluster.plan.severe() && !lacksProof(e)) {
                 journal.violation("%s can't be read (%s) although the faults are tolerable", log.path, e.getMessage());
             }
         }
+    }
+
+    /** Copies of one member's replica prove a file's length only if all replicas answer. */
+    private boolean lacksProof(Exception failure) {
+        String message = String.valueOf(failure.getMessage());
+        Optional<Long> container = Journal.containerIn(message).filter(any -> message.contains("prove its length"));
+        if (container.isEmpty()) {
+            return false;
+        }
+        List<Census.Replica> replicas = new Census(cluster, container.get()::equals).replicas();
+        List<Daemon> writers = replicas.stream()
+                .filter(replica -> replica.served)
+                .map(replica -> replica.writer(cluster))
+                .toList();
+        return writers.size() > 1
+                && writers.size() < replicas.size()
+                && Set.copyOf(writers).size() == 1;
     }
 
     /** Recovers, reads and deletes all files. Returns what keeps it from that. */
