@@ -25,6 +25,7 @@ import io.ozone.wire.scm.DatanodeCommand;
 import io.ozone.wire.scm.PipelineReport;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -119,7 +120,20 @@ final class Datanodes implements AutoCloseable {
                 && nodes.stream()
                         .allMatch(node ->
                                 scm.pipeline(node.getUuid(), pipeline.getId()).isPresent()));
+        // A follower reports the pipeline before it has the first entry, without which it leaves at a restart.
+        for (int i = 0; i < servers.size(); i++) {
+            Settings own = settings.get(i);
+            if (nodes.size() > 1 && nodes.contains(servers.get(i).self())) {
+                await().until(() -> hasStoredMembers(own, pipeline));
+            }
+        }
         return pipeline;
+    }
+
+    /** Ratis writes this file when it applies the first entry. */
+    private static boolean hasStoredMembers(Settings own, Pipeline pipeline) {
+        return DataDirectories.raft(own).stream()
+                .anyMatch(logs -> Files.exists(logs.resolve(pipeline.getId() + "/current/raft-meta.conf")));
     }
 
     /** An election can begin at any time, and reports lag behind it. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
 import io.ozone.common.rpc.FreePort;
 import io.ozone.wire.Block;
 import io.ozone.wire.ContainerState;
@@ -283,9 +284,13 @@ class RestartTest {
                     .orElseThrow();
         }
         byte[] content = Files.readAllBytes(log);
-        int written = content.length;
-        while (content[written - 1] == 0) {
-            written--;
+        // The last checksum may end with a zero, so only the entries' lengths tell where the log ends.
+        int written = "RaftLog1".length();
+        CodedInputStream entries = CodedInputStream.newInstance(content);
+        entries.skipRawBytes(written);
+        while (written < content.length && content[written] != 0) {
+            entries.skipRawBytes(entries.readRawVarint32() + Integer.BYTES);
+            written = entries.getTotalBytesRead();
         }
         byte[] damaged = Arrays.copyOf(content, content.length + 4_000);
         damage.to(damaged, written);

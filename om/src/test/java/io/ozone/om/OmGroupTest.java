@@ -257,9 +257,12 @@ class OmGroupTest {
 
     @Test
     void aGracefulStopHandsTheLeadershipOver() {
+        try (OmCaller client = new OmCaller(oms.get(leader()).address())) {
+            client.volumeAndBucket("vol1", "bucket1");
+        }
+        // The leader may have changed meanwhile.
         int leader = leader();
         try (OmCaller client = new OmCaller(oms.get((leader + 1) % 3).address())) {
-            client.volumeAndBucket("vol1", "bucket1");
             long term = oms.get(leader).node().term();
             oms.remove(leader).close();
             client.put("vol1", "bucket1", "key", 10);

@@ -175,7 +175,7 @@ class MembershipTest {
 
     @Test
     void onlyTheLeaderChangesTheGroup() {
-        try (TestGroup group = TestGroup.started(root, 3)) {
+        try (TestGroup group = TestGroup.started(root, 3, TestGroup::steadyLeader)) {
             RaftNode<?, ?> follower = group.node(group.follower());
             await().until(() -> follower.leaderId().isPresent());
             String leader = group.leader().self().id();

@@ -239,9 +239,17 @@ class PartitionTest {
             for (int i = 0; i < 10; i++) {
                 group.ask("put k" + i + " " + "x".repeat(40_000));
             }
-            group.leader().snapshot();
-            RaftLog purged = group.leader().division().getRaftLog();
-            await().atMost(TestGroup.TIMEOUT).until(() -> purged.getStartIndex() > discarded.getIndex() + 1);
+            // Either of the others may lead when the cut ends.
+            long written = group.leader().store().applied().index();
+            for (RaftNode<StringValue, StringValue> node : group.nodes()) {
+                if (node != old) {
+                    await().atMost(TestGroup.TIMEOUT)
+                            .until(() -> node.store().applied().index() >= written);
+                    node.snapshot();
+                    RaftLog purged = node.division().getRaftLog();
+                    await().atMost(TestGroup.TIMEOUT).until(() -> purged.getStartIndex() > discarded.getIndex() + 1);
+                }
+            }
 
             isolated = "";
             group.awaitSameRows();

@@ -75,6 +75,11 @@ public final class TestGroup implements AutoCloseable {
         return options.withSnapshotThreshold(1_000_000, 0).withSegmentBytes(64 << 10);
     }
 
+    /** For tests that need the first leader to stay, also when a thread stalls for seconds. */
+    static RaftOptions steadyLeader(RaftOptions options) {
+        return options.withElectionTimeout(Duration.ofSeconds(10));
+    }
+
     public Peer define(String id) {
         return define(id, "127.0.0.1:" + FreePort.on("127.0.0.1"));
     }

@@ -95,7 +95,7 @@ class ThreePeersTest {
 
     @Test
     void leadershipCanBeHandedOver() {
-        try (TestGroup group = TestGroup.started(root, 3)) {
+        try (TestGroup group = TestGroup.started(root, 3, TestGroup::steadyLeader)) {
             group.ask("add n 1");
             String follower = group.follower();
             String before = group.leader().self().id();
@@ -124,7 +124,7 @@ class ThreePeersTest {
 
     @Test
     void aFollowerSendsCallersToTheLeader() {
-        try (TestGroup group = TestGroup.started(root, 3)) {
+        try (TestGroup group = TestGroup.started(root, 3, TestGroup::steadyLeader)) {
             String leader = group.leader().self().id();
             RaftNode<StringValue, StringValue> follower = group.node(group.follower());
             await().until(() -> follower.leaderId().isPresent());

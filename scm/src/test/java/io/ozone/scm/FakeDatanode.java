@@ -72,6 +72,10 @@ final class FakeDatanode implements AutoCloseable {
         return registeredAt.contains(address);
     }
 
+    void forgetRegistrationAt(String address) {
+        registeredAt.remove(address);
+    }
+
     String uuid() {
         return self.getUuid();
     }

@@ -76,6 +76,7 @@ class ScmGroupTest {
     }
 
     private void start(int scm) {
+        datanodes.forEach(datanode -> datanode.forgetRegistrationAt(host(scm) + ":9861"));
         scms[scm] = ScmServer.start(settings(scm));
     }
 
@@ -100,10 +101,14 @@ class ScmGroupTest {
         for (int i = 1; i <= 3; i++) {
             datanodes.add(new FakeDatanode(addresses, i).start());
         }
-        // An SCM that has run for a while without datanodes refuses blocks at once, and the call is not repeated.
+        awaitDatanodes();
+    }
+
+    /** An SCM that has run for a while without datanodes refuses blocks at once, and the call is not repeated. */
+    private void awaitDatanodes() {
         for (FakeDatanode datanode : datanodes) {
             await().atMost(TIMEOUT)
-                    .until(() -> running().mapToObj(addresses::get).allMatch(datanode::hasRegisteredAt));
+                    .until(() -> running().mapToObj(i -> host(i) + ":9861").allMatch(datanode::hasRegisteredAt));
         }
     }
 
@@ -183,6 +188,7 @@ class ScmGroupTest {
             }
             start(leader);
             awaitMember(leader);
+            awaitDatanodes();
         }
         awaitSameRows();
     }
@@ -200,6 +206,7 @@ class ScmGroupTest {
         ScmServer.bootstrap(settings(wiped));
         start(wiped);
         awaitMember(wiped);
+        awaitDatanodes();
         assertThat(scms[leader()].node().peers()).hasSize(3);
         allocate(1);
         awaitSameRows();

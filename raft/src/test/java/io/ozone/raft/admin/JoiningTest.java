@@ -348,8 +348,10 @@ class JoiningTest {
 
         // The pauses between that many attempts are longer than the leader's for a follower that was down.
         await().atMost(TestGroup.TIMEOUT).until(() -> refusals.get() > 6);
+        // During an election, the obstacle is that there is no leader.
+        await().atMost(TestGroup.TIMEOUT)
+                .until(() -> back.obstacle().orElseThrow().contains("not confirmed"));
         assertThat(group.node(lost).hasLog()).isFalse();
-        assertThat(back.obstacle().orElseThrow()).contains("not confirmed");
 
         refuses.set(false);
         awaitMember(back);

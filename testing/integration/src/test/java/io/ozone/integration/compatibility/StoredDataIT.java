@@ -18,6 +18,8 @@ import io.ozone.wire.scm.ContainerReportReply;
 import io.ozone.wire.scm.ContainerReportRequest;
 import io.ozone.wire.scm.Departure;
 import io.ozone.wire.scm.DepartureRequest;
+import io.ozone.wire.scm.ListDatanodesRequest;
+import io.ozone.wire.scm.NodeHealth;
 import io.ozone.wire.scm.OperationalState;
 import io.ozone.wire.scm.ScmAdminGrpc;
 import io.ozone.wire.scm.SetOperationalStateRequest;
@@ -71,6 +73,7 @@ final class StoredDataIT {
         try (EmbeddedCluster cluster =
                 EmbeddedCluster.at(directory).datanodes(1).ephemeralPorts().start()) {
             cluster.awaitWritable(Duration.ofSeconds(60));
+            awaitRegistered(cluster);
             try (OzoneClient client = cluster.client();
                     S3Client s3 = s3(cluster)) {
                 OzoneBucket bucket = client.bucket("volume1", "bucket1");
@@ -225,6 +228,20 @@ final class StoredDataIT {
         for (String key : List.of("closed/large", "closed/small", "open/large", "open/small")) {
             int length = key.endsWith("small") ? 4096 : (2 << 20) + 5000;
             assertThat(read(bucket, key)).as(key).isEqualTo(content(bucket.name() + "/" + key, length));
+        }
+    }
+
+    /** A stored pipeline counts as open before SCM has accepted the only datanode at its new ports. */
+    private static void awaitRegistered(EmbeddedCluster cluster) {
+        try (Channels channels = new Channels()) {
+            ScmAdminGrpc.ScmAdminBlockingStub scm =
+                    ScmAdminGrpc.newBlockingStub(channels.to(cluster.address("scm.client")));
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(3))
+                    .ignoreExceptionsInstanceOf(StatusRuntimeException.class)
+                    .untilAsserted(() -> assertThat(scm.listDatanodes(ListDatanodesRequest.getDefaultInstance())
+                                    .getDatanodesList())
+                            .anyMatch(datanode -> datanode.getHealth() == NodeHealth.HEALTHY));
         }
     }
 

@@ -126,6 +126,8 @@ final class CurrentOmIT {
     void noMemberOfABackupTakesCommandsWhileScmIsUnreachable() throws IOException {
         startMembers(1, 2, 3);
         create(member(1), "before");
+        // A late OM gets epochs before it is a member, and no leader adds it while SCM is down.
+        awaitJoined();
         try (ScmCalls calls = new ScmCalls("", List.of(network + "9:9863"), TIMEOUT)) {
             // A follower never calls SCM. Its leader's new epochs confirm it.
             OmServer follower =
@@ -215,8 +217,13 @@ final class CurrentOmIT {
         await().atMost(TIMEOUT).until(() -> returned.node().peers().size() == 3);
         assertThat(volumes(member(1))).containsExactly("before");
 
-        await().atMost(TIMEOUT).ignoreExceptions().until(() -> makeLeader("om2"), any -> true);
-        awaitReported(added.get(0).join());
+        // An election may take the leadership away again.
+        OmServer survivor = added.get(0).join();
+        await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> {
+            makeLeader("om2");
+            survivor.node().readBarrier().join();
+        });
+        awaitTwoEpochs(survivor);
 
         // Then two of the three lose their disks while the third is down.
         oms.forEach(this::kill);
@@ -255,6 +262,11 @@ final class CurrentOmIT {
 
     private void startMembers(int... nodes) {
         IntStream.of(nodes).mapToObj(node -> startSoon(member(node))).toList().forEach(CompletableFuture::join);
+    }
+
+    private void awaitJoined() {
+        await().atMost(TIMEOUT)
+                .until(() -> oms.stream().allMatch(om -> om.notReady().isEmpty()));
     }
 
     private void stopOms() {
@@ -329,6 +341,10 @@ final class CurrentOmIT {
         await().atMost(TIMEOUT)
                 .ignoreExceptions()
                 .untilAsserted(() -> om.node().readBarrier().join());
+        awaitTwoEpochs(om);
+    }
+
+    private static void awaitTwoEpochs(OmServer om) {
         long number = om.node().epoch().getNumber();
         await().atMost(TIMEOUT).until(() -> {
             var unused = om.node().submit(NOTHING);
