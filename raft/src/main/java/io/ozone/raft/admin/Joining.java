@@ -89,6 +89,11 @@ public final class Joining implements AutoCloseable {
         return node.peers().stream().anyMatch(member -> member.id().equals(id));
     }
 
+    /** Before the join point, the log lists only members of the past. */
+    private boolean knowsItsGroup() {
+        return !node.peers().isEmpty() && node.staging().hasReachedJoinPoint(node.division());
+    }
+
     private void run() {
         long pause = SHORTEST_PAUSE_MILLIS;
         try {
@@ -125,9 +130,7 @@ public final class Joining implements AutoCloseable {
             if (!node.staging().isAllowed()) {
                 node.staging().allow(calls.leave(node.groupId()));
             }
-            // Before the join point, the log lists only members of the past.
-            boolean isCurrent = !node.peers().isEmpty() && node.staging().hasReachedJoinPoint(node.division());
-            long index = calls.add(node.groupId(), isCurrent ? this::knows : id -> true, force);
+            long index = calls.add(node.groupId(), id -> knows(id) || !knowsItsGroup(), force);
             addedAt = addedAt < 0 ? index : addedAt;
         }
         if (!wasMember && !hasCaughtUp()) {
