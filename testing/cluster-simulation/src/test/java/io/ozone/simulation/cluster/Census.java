@@ -69,10 +69,10 @@ final class Census {
             return descriptor.contains("CONTAINER_CLOSED");
         }
 
-        /** The member of the pipeline that has written this replica, or the replica that it is a copy of. */
-        Daemon writer(Cluster cluster) {
+        /** The UUID of the pipeline member that has written this replica, or the replica that it is a copy of. */
+        String origin() {
             Matcher origin = ORIGIN.matcher(descriptor);
-            return origin.find() ? cluster.datanode(origin.group(1)) : datanode;
+            return origin.find() ? origin.group(1) : datanode.uuid;
         }
 
         boolean isQuasiClosed() {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Files that are synced, read meanwhile, taken from their writers and appended to. Each must always be a beginning of
@@ -128,27 +129,28 @@ final class Logs {
             check(bucket, log, random.nextInt(3) == 0);
         } catch (OzoneException | IOException e) {
             journal.detail("%s can't be read: %s", log.path, e.getMessage());
-            if (logs.contains(log) && tolerance.holdsSince(start) && !cluster.plan.severe() && !lacksProof(e)) {
+            if (logs.contains(log) && tolerance.holdsSince(start) && !cluster.plan.severe() && !lacksProof(e, start)) {
                 journal.violation("%s can't be read (%s) although the faults are tolerable", log.path, e.getMessage());
             }
         }
     }
 
     /** Copies of one member's replica prove a file's length only if all replicas answer. */
-    private boolean lacksProof(Exception failure) {
+    private boolean lacksProof(Exception failure, Duration start) {
         String message = String.valueOf(failure.getMessage());
         Optional<Long> container = Journal.containerIn(message).filter(any -> message.contains("prove its length"));
         if (container.isEmpty()) {
             return false;
         }
         List<Census.Replica> replicas = new Census(cluster, container.get()::equals).replicas();
-        List<Daemon> writers = replicas.stream()
-                .filter(replica -> replica.served)
-                .map(replica -> replica.writer(cluster))
+        Predicate<Census.Replica> isSilent = replica -> tolerance.wasDisturbedSince(replica.datanode, start);
+        List<String> origins = replicas.stream()
+                .filter(replica -> replica.served && !isSilent.test(replica))
+                .map(Census.Replica::origin)
                 .toList();
-        return writers.size() > 1
-                && writers.size() < replicas.size()
-                && Set.copyOf(writers).size() == 1;
+        return replicas.stream().anyMatch(isSilent)
+                && origins.size() > 1
+                && Set.copyOf(origins).size() == 1;
     }
 
     /** Recovers, reads and deletes all files. Returns what keeps it from that. */

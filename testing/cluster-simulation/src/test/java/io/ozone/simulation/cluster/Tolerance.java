@@ -81,6 +81,10 @@ final class Tolerance {
         return faultsOfScm().anyMatch(one -> one.over().compareTo(time) > 0);
     }
 
+    boolean wasDisturbedSince(Daemon daemon, Duration time) {
+        return faultsOf(daemon).anyMatch(one -> one.over().compareTo(time) > 0);
+    }
+
     private Stream<Disturbance> faultsOfScm() {
         return disturbances.stream().filter(one -> one.daemon == null || one.daemon.role == Role.SCM);
     }
