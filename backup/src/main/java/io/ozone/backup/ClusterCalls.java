@@ -1,5 +1,6 @@
 package io.ozone.backup;
 
+import io.ozone.common.peers.KnownPeers;
 import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import io.ozone.common.error.ErrorCode;
@@ -43,15 +44,14 @@ public final class ClusterCalls implements AutoCloseable {
     private static final Duration PROBE = Duration.ofSeconds(5);
 
     private final Channels channels;
-    private final List<String> oms;
-    private final List<String> scms;
+    private final KnownPeers oms;
+    private final KnownPeers scms;
     private final LeaderCalls om;
     private final LeaderCalls scm;
 
     public ClusterCalls(Settings settings) {
-        List<String> named = OmEndpoints.named(settings);
-        oms = named.isEmpty() ? List.of(OmEndpoints.LOCAL) : named;
-        scms = ScmEndpoints.CLIENT.ofOrLocal(settings);
+        oms = KnownPeers.following(settings.follow(OmEndpoints::namedOrLocal));
+        scms = KnownPeers.following(settings.follow(ScmEndpoints.CLIENT::ofOrLocal));
         channels = new Channels(ClientCredentials.of(settings));
         om = new LeaderCalls("OM", channels, oms, RetryPolicy.growing(SEARCH, ATTEMPT), (waited, reason) -> {});
         scm = new LeaderCalls("SCM", channels, scms, RetryPolicy.growing(SEARCH, ATTEMPT), (waited, reason) -> {});
@@ -103,7 +103,7 @@ public final class ClusterCalls implements AutoCloseable {
         KeyFilesRequest request = KeyFilesRequest.getDefaultInstance();
         List<KeyFile> files =
                 new ArrayList<>(feed(group, stub -> stub.getKeyFiles(request)).getFilesList());
-        for (String member : files.isEmpty() ? List.<String>of() : group == Group.OM ? oms : scms) {
+        for (String member : files.isEmpty() ? List.<String>of() : (group == Group.OM ? oms : scms).addresses()) {
             try {
                 files.addAll(LogFeedGrpc.newBlockingStub(channels.to(member))
                         .withDeadlineAfter(PROBE)

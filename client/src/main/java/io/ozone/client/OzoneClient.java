@@ -1,5 +1,8 @@
 package io.ozone.client;
 
+import java.util.concurrent.ThreadLocalRandom;
+import io.ozone.common.time.Clock;
+import io.ozone.common.peers.KnownPeers;
 import io.ozone.client.datanode.Datanodes;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.login.DelegationToken;
@@ -87,7 +90,7 @@ public final class OzoneClient implements AutoCloseable {
     private final OmCalls om;
     private final SharedState shared;
     private final Channels channels;
-    private final List<String> omAddresses;
+    private final KnownPeers omAddresses;
     /** Null = calls are made for the user that they name. */
     private final UserLogin login;
 
@@ -97,7 +100,7 @@ public final class OzoneClient implements AutoCloseable {
             OmCalls om,
             SharedState shared,
             Channels channels,
-            List<String> omAddresses,
+            KnownPeers omAddresses,
             UserLogin login,
             boolean root) {
         this.om = om;
@@ -150,7 +153,7 @@ public final class OzoneClient implements AutoCloseable {
         Optional<UserLogin> login = Optional.ofNullable(credentials).flatMap(Credentials::login);
         return connect(
                 settings,
-                login.map(UserLogin::omAddresses).orElseGet(() -> ClientSettings.omAddresses(settings)),
+                login.map(UserLogin::oms).orElseGet(() -> KnownPeers.discovering(settings.follow(ClientSettings::omAddresses), Clock.SYSTEM)),
                 // Only the cluster knows the names of those who sign in, and whether they may act for others.
                 login.isPresent() ? settings.get(ClientSettings.USER) : ClientSettings.user(settings),
                 waiting,
@@ -165,7 +168,8 @@ public final class OzoneClient implements AutoCloseable {
      */
     public static OzoneClient connect(Settings settings, List<String> omAddresses, String user) {
         settings.check(ClientSettings.ALL);
-        return connect(settings, omAddresses, user, OzoneClient::logWait, ClientCredentials.of(settings));
+        List<String> given = List.copyOf(omAddresses);
+        return connect(settings, KnownPeers.discovering(() -> given, Clock.SYSTEM), user, OzoneClient::logWait, ClientCredentials.of(settings));
     }
 
     /**
@@ -184,7 +188,7 @@ public final class OzoneClient implements AutoCloseable {
 
     private static OzoneClient connect(
             Settings settings,
-            List<String> omAddresses,
+            KnownPeers omAddresses,
             String user,
             Consumer<String> waiting,
             Credentials credentials) {
@@ -197,8 +201,12 @@ public final class OzoneClient implements AutoCloseable {
         LeaderCalls briefPeers = new LeaderCalls("OM", channels, omAddresses, fewRetries, (waited, reason) -> {});
         Optional<LeaderCalls> anyPeer = Optional.empty();
         if (settings.get(ClientSettings.FOLLOWER_READ)) {
-            List<String> shuffled = new ArrayList<>(omAddresses);
-            Collections.shuffle(shuffled);
+            int distance = ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE);
+            KnownPeers shuffled = KnownPeers.following(() -> {
+                List<String> rotated = new ArrayList<>(omAddresses.addresses());
+                Collections.rotate(rotated, distance);
+                return rotated;
+            });
             anyPeer = Optional.of(new LeaderCalls("OM", channels, shuffled, retries, notices::waiting));
         }
         OmCalls om = new OmCalls(peers, briefPeers, anyPeer, user, new SecureRandom());
@@ -521,7 +529,7 @@ public final class OzoneClient implements AutoCloseable {
         return DelegationToken.of(
                 held.getAddressesCount() > 0
                         ? held
-                        : held.toBuilder().addAllAddresses(omAddresses).build());
+                        : held.toBuilder().addAllAddresses(omAddresses.addresses()).build());
     }
 
     /**

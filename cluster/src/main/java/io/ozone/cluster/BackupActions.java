@@ -1,5 +1,6 @@
 package io.ozone.cluster;
 
+import io.ozone.server.status.BackupProblems;
 import io.ozone.backup.Archive;
 import io.ozone.backup.BackupSettings;
 import io.ozone.backup.ClusterCalls;
@@ -14,7 +15,6 @@ import io.ozone.cli.Terminal;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Environment;
 import io.ozone.common.settings.Settings;
-import io.ozone.om.state.DeletionHolds;
 import io.ozone.server.console.Ages;
 import io.ozone.wire.backup.BackupInfo;
 import io.ozone.wire.om.BackupStatus;
@@ -137,7 +137,7 @@ final class BackupActions {
                                 hold.getId(),
                                 hold.getDestination(),
                                 hold.getBackedUpMillis() == 0 ? null : Instant.ofEpochMilli(hold.getBackedUpMillis()),
-                                DeletionHolds.isOverdue(hold, status.getTimeMillis()),
+                                BackupProblems.isOverdue(hold, status.getTimeMillis()),
                                 hold.getWriterUntilMillis() > status.getTimeMillis(),
                                 Instant.ofEpochMilli(hold.getFromMillis()));
                     }

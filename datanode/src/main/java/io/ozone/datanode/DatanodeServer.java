@@ -1,5 +1,9 @@
 package io.ozone.datanode;
 
+import io.ozone.wire.datanode.DatanodeState;
+import io.ozone.server.Release;
+import java.util.Map;
+import java.util.function.Supplier;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.Lanes;
@@ -76,6 +80,9 @@ public final class DatanodeServer implements AutoCloseable {
     /** Null until the cluster id is known. It is set and closed under this object's lock. */
     private volatile @Nullable Storage storage;
 
+    /** Why the node that runs this datanode does not serve; null = it is a separate daemon. */
+    private volatile @Nullable Supplier<Optional<String>> node;
+
     private boolean closed;
 
     private DatanodeServer(Settings settings) {
@@ -84,7 +91,7 @@ public final class DatanodeServer implements AutoCloseable {
         tracing = new Tracing(settings, "datanode");
         audit = new AuditedCalls(
                 new AuditLog(AuditLog.DATANODE, settings.get(DatanodeSettings.QUIET_AUDITS), metrics),
-                Set.of("FIND_LANE"));
+                Set.of("FIND_LANE", "GET_DATANODE_STATE"));
         roots = DataDirectories.volumes(settings);
         dataService = new DataService(pendingBytes(settings), clientDelay);
         identity = DatanodeIdentity.readOrCreate(DataDirectories.identity(settings));
@@ -105,6 +112,7 @@ public final class DatanodeServer implements AutoCloseable {
                                 ? List.of(new BlockTokenCheck(security.keys(), clock), metrics.calls(), audit, tracing)
                                 : List.of(metrics.calls(), audit, tracing)),
                 new Listeners.Served(exports, List.of(metrics.calls(), audit)),
+                new StateService(this::state),
                 security,
                 metrics);
         try {
@@ -220,6 +228,27 @@ public final class DatanodeServer implements AutoCloseable {
         return opened.volumes.working().isEmpty()
                 ? Optional.of("has no working disk; its log and 'ozone admin datanode list' say why")
                 : Optional.empty();
+    }
+
+    /** @param unreadiness why the node does not serve; empty when it does */
+    public void runInNode(Supplier<Optional<String>> unreadiness) {
+        node = unreadiness;
+    }
+
+    private DatanodeState state() {
+        Optional<Supplier<Optional<String>>> ofNode = Optional.ofNullable(node);
+        return DatanodeState.newBuilder()
+                .setUuid(identity.uuid())
+                .setRelease(Release.NAME)
+                .setInNode(ofNode.isPresent())
+                .setPlainHttp(settings.get(ServerSettings.HTTP_POLICY).isPlain())
+                .setObstacle(findUnreadiness()
+                        .or(() -> ofNode.flatMap(Supplier::get))
+                        .orElse(""))
+                .putAllAppliedIndexes(Optional.ofNullable(storage)
+                        .map(opened -> opened.pipelines.appliedIndexes())
+                        .orElse(Map.of()))
+                .build();
     }
 
     /** Includes missing disks. Empty until the volumes are open. */

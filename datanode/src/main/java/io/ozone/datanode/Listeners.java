@@ -43,6 +43,7 @@ final class Listeners {
             int dataPort,
             Served forClients,
             Served forCopies,
+            StateService state,
             ServerSecurity security,
             Metrics metrics) {
         this.settings = settings;
@@ -67,7 +68,7 @@ final class Listeners {
                     host,
                     dataPort,
                     dataThreads,
-                    withLane(forClients),
+                    Stream.concat(withLane(forClients).stream(), Stream.of(state)).toList(),
                     forClients.interceptors(),
                     security,
                     settings);

@@ -144,7 +144,9 @@ final class Storage {
             long full = (long)
                     (settings.get(DatanodeSettings.CONTAINER_SIZE) * settings.get(DatanodeSettings.CLOSE_THRESHOLD));
             NodeState state = new NodeState(front.self, clusterId, volumes, containers, pipelines, copies, full);
-            parts.add(Heartbeats.start(settings, scmAddresses, front.channels, state, reports, commands, clock));
+            Heartbeats heartbeats = parts.add(
+                    Heartbeats.start(settings, scmAddresses, front.channels, state, reports, commands, clock));
+            parts.add(settings.onUpdate(latest -> heartbeats.follow(ScmEndpoints.DATANODE.of(latest))));
         } catch (RuntimeException e) {
             close(true);
             throw e;

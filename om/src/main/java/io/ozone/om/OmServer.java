@@ -1,5 +1,7 @@
 package io.ozone.om;
 
+import java.util.function.Supplier;
+import io.ozone.common.peers.KnownPeers;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;
 import io.ozone.common.error.ErrorCode;
@@ -186,7 +188,8 @@ public final class OmServer implements AutoCloseable {
                 Set.copyOf(settings.get(OmSettings.WEBHOOK_NAMES)), settings.get(OmSettings.NOTIFICATION_LIMIT));
         List<Webhook> webhooks = webhooks(settings, targets);
         OmPeers configured = OmPeers.of(settings);
-        List<String> scmAddresses = ScmEndpoints.BLOCK.of(settings);
+        Supplier<OmPeers> current = settings.isFollowing() ? settings.follow(OmPeers::of) : () -> configured;
+        KnownPeers scmAddresses = KnownPeers.following(settings.follow(ScmEndpoints.BLOCK::of));
         this.settings = settings;
         OmIdentity loaded = OmIdentity.load(settings);
         loaded.requireNode(configured.self().nodeId());
@@ -201,11 +204,11 @@ public final class OmServer implements AutoCloseable {
 
             // The namespace and its Raft log.
             admin = parts.add(new RaftAdminService(
-                    identity.version().clusterId(), configured.self().raftPeer(), configured::addressOf));
+                    identity.version().clusterId(), configured.self().raftPeer(), member -> current.get().addressOf(member)));
             group = parts.add(new GroupCalls(
                     identity.version().clusterId(),
                     configured.self().raftPeer(),
-                    configured.otherAddresses(),
+                    () -> current.get().otherAddresses(),
                     security.credentials()));
             group.refuseOlderPeers(identity.version().clusterVersion());
             scm = parts.add(new ScmCalls(
@@ -221,8 +224,8 @@ public final class OmServer implements AutoCloseable {
             members = new GroupMembers(
                     "OM",
                     node,
-                    configured.all().size(),
-                    member -> configured.addresses().containsKey(member.id()));
+                    () -> current.get().all().size(),
+                    member -> current.get().addresses().containsKey(member.id()));
 
             // Blocks and their locations, from SCM.
 
@@ -324,6 +327,12 @@ public final class OmServer implements AutoCloseable {
             parts.add(newNotifier(settings, proposals, webhooks));
             console = parts.add(newConsole(security.http(settings)));
             services.know(peers, console.address());
+            parts.add(settings.onUpdate(latest -> {
+                OmPeers listed = OmPeers.of(latest).withOwnAddress(server.address());
+                addresses.putAll(listed.addresses());
+                addresses.keySet().retainAll(listed.addresses().keySet());
+                services.know(listed, console.address());
+            }));
         } catch (RuntimeException e) {
             parts.close();
             throw e;

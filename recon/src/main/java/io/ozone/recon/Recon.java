@@ -1,5 +1,7 @@
 package io.ozone.recon;
 
+import io.ozone.server.status.Deployment;
+import io.ozone.common.peers.KnownPeers;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.settings.OmEndpoints;
 import io.ozone.common.settings.ReconEndpoint;
@@ -14,10 +16,10 @@ import io.ozone.recon.api.Api;
 import io.ozone.recon.copy.NamespaceCopy;
 import io.ozone.recon.copy.OmFeed;
 import io.ozone.recon.copy.WriteLoad;
-import io.ozone.recon.problem.Problem;
+import io.ozone.server.status.Problem;
 import io.ozone.recon.problem.Problems;
 import io.ozone.recon.watch.CapacityHistory;
-import io.ozone.recon.watch.GroupWatch;
+import io.ozone.server.status.GroupWatch;
 import io.ozone.recon.watch.ScmWatch;
 import io.ozone.recon.watch.VanishedContainers;
 import io.ozone.server.DaemonThreads;
@@ -48,7 +50,7 @@ public final class Recon implements AutoCloseable {
     /** Entries collect for so long, which keeps the cost of each low for OM and for Recon. */
     private static final Duration LOG_INTERVAL = Duration.ofMillis(500);
     /** One for each task that waits for another daemon, and one for the rest. */
-    private static final int TASK_THREADS = 5;
+    private static final int TASK_THREADS = 6;
 
     private final OpenParts parts = new OpenParts();
     private final CapacityHistory history;
@@ -72,9 +74,8 @@ public final class Recon implements AutoCloseable {
         Path directory = ServerSettings.metadataDirectory(settings, ReconSettings.DIRECTORY);
         InetSocketAddress address = settings.get(ReconEndpoint.ADDRESS);
         String host = address.getHostString();
-        List<String> named = OmEndpoints.named(settings);
-        List<String> oms = named.isEmpty() ? List.of(OmEndpoints.LOCAL) : named;
-        List<String> scms = ScmEndpoints.CLIENT.of(settings);
+        KnownPeers oms = KnownPeers.following(settings.follow(OmEndpoints::namedOrLocal));
+        KnownPeers scms = KnownPeers.following(settings.follow(ScmEndpoints.CLIENT::of));
         try {
             // First, since its lock keeps a second Recon out of the directory.
             history = parts.add(new CapacityHistory(directory.resolve("recon.db"), CLOCK));
@@ -87,8 +88,8 @@ public final class Recon implements AutoCloseable {
             WriteLoad load = new WriteLoad(CLOCK);
             namespace = parts.add(new NamespaceCopy(directory, new OmFeed(channels, oms), load, CLOCK));
             scm = new ScmWatch(channels, scms, new VanishedContainers(namespace, CLOCK), CLOCK);
-            groups = List.of(group(ServiceNodes.Kind.OM, settings, oms), group(ServiceNodes.Kind.SCM, settings, scms));
-            problems = new Problems(namespace, scm, groups, history, CLOCK);
+            groups = List.of(GroupWatch.ofOm(settings, CLOCK), GroupWatch.ofScm(settings, CLOCK));
+            problems = new Problems(namespace, scm, groups, history, Deployment.guess(settings), CLOCK);
             PeriodicTasks tasks = parts.add(new PeriodicTasks("recon", TASK_THREADS, CLOCK, metrics));
             security.schedule(tasks, metrics);
             schedule(tasks, settings.get(ReconSettings.INTERVAL), channels);
@@ -103,7 +104,7 @@ public final class Recon implements AutoCloseable {
                     host,
                     address.getPort(),
                     calls,
-                    List.of(new ReconService(api)),
+                    List.of(new ReconService(api, problems)),
                     List.of(metrics.calls()),
                     security,
                     settings));
@@ -134,16 +135,6 @@ public final class Recon implements AutoCloseable {
         return console.address();
     }
 
-    private static GroupWatch group(ServiceNodes.Kind kind, Settings settings, List<String> addresses) {
-        List<String> ids = ServiceNodes.of(kind, settings)
-                .map(group -> group.nodes().stream().map(ServiceNodes.Node::id).toList())
-                .orElse(addresses);
-        return new GroupWatch(
-                kind.name(),
-                IntStream.range(0, ids.size()).boxed().collect(Collectors.toMap(ids::get, addresses::get)),
-                CLOCK);
-    }
-
     private void schedule(PeriodicTasks tasks, Duration interval, Channels channels) {
         tasks.add("problems", interval, problems::refresh);
         tasks.add("namespace", LOG_INTERVAL, () -> {
@@ -161,6 +152,7 @@ public final class Recon implements AutoCloseable {
                 history.record(Space.of(scm.overview().getDatanodesList()));
             }
         });
+        tasks.add("datanodes", interval, () -> problems.askDatanodes(channels));
         groups.forEach(group -> tasks.add(group.name(), interval, () -> group.refresh(channels)));
         Stream.concat(Stream.of("namespace", "blocks"), groups.stream().map(GroupWatch::name))
                 .forEach(tasks::trigger);

@@ -1,5 +1,8 @@
 package io.ozone.recon;
 
+import io.ozone.wire.recon.NamespaceProblemsRequest;
+import io.ozone.wire.recon.NamespaceProblems;
+import io.ozone.recon.problem.Problems;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.recon.api.Api;
@@ -10,9 +13,18 @@ import io.ozone.wire.recon.ReconGrpc;
 /** The API over gRPC, where the command line has its certificate and needs no password. */
 final class ReconService extends ReconGrpc.ReconImplBase {
     private final Api api;
+    private final Problems problems;
 
-    ReconService(Api api) {
+    ReconService(Api api, Problems problems) {
         this.api = api;
+        this.problems = problems;
+    }
+
+    @Override
+    public void listNamespaceProblems(NamespaceProblemsRequest request, StreamObserver<NamespaceProblems> observer) {
+        NamespaceProblems.Builder reply = NamespaceProblems.newBuilder();
+        problems.ofNamespace().forEach(problem -> reply.addProblems(problem.toWire()));
+        Rpc.reply(observer, reply.build());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.ozone.scm;
 
+import io.ozone.scm.node.StopPermits;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.storage.Space;
@@ -204,6 +205,8 @@ public final class ScmComponents {
                         new PipelineChanges(space, nodes, creation, striped, pipelines),
                         new ContainerAdmin(space, nodes, closer, repairs.containers, safeMode),
                         repairs.service,
+                        repairs.redundancy,
+                        new StopPermits(nodes, clock),
                         balancer,
                         deletion,
                         finalization,

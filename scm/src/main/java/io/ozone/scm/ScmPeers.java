@@ -1,5 +1,6 @@
 package io.ozone.scm;
 
+import java.util.function.Supplier;
 import io.ozone.common.rpc.FreePort;
 import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.common.settings.ServiceNodes;
@@ -28,16 +29,24 @@ final class ScmPeers {
     private final Settings settings;
     private final Optional<ServiceNodes> group;
     private final Optional<Node> self;
+    /** On a node, the other SCMs may change after the start. */
+    private final Supplier<Optional<ServiceNodes>> current;
 
     /** @throws io.ozone.common.error.OzoneException CONFIGURATION when nodes are missing or this one is not found */
     ScmPeers(Settings settings) {
         this.settings = settings;
         group = ServiceNodes.of(ServiceNodes.Kind.SCM, settings);
         self = group.map(nodes -> nodes.self(ScmSettings.NODE_ID.name(), settings.get(ScmSettings.NODE_ID)));
+        current = settings.follow(latest -> ServiceNodes.of(ServiceNodes.Kind.SCM, latest));
     }
 
+    /** The number of SCMs in the settings of the start. */
     int size() {
         return group.map(nodes -> nodes.nodes().size()).orElse(1);
+    }
+
+    int currentSize() {
+        return current.get().map(nodes -> nodes.nodes().size()).orElse(1);
     }
 
     /** The id of this node in the settings; empty when it is alone. */
@@ -69,7 +78,7 @@ final class ScmPeers {
     /** host:port of a member's console; empty when the settings list no SCM with this Raft address. */
     Optional<String> consoleOf(Peer member) {
         int port = Settings.defaults().get(ScmSettings.HTTP_ADDRESS).getPort();
-        return group.stream()
+        return current.get().stream()
                 .flatMap(nodes -> nodes.nodes().stream())
                 .filter(node -> raftAddress(node).equals(member.address()))
                 .findFirst()
@@ -93,7 +102,7 @@ final class ScmPeers {
 
     /** host:port at which the other SCMs serve clients. */
     List<String> otherAddresses() {
-        return group.stream()
+        return current.get().stream()
                 .flatMap(nodes -> nodes.nodes().stream())
                 .filter(node -> !node.equals(self.orElseThrow()))
                 .map(node -> ScmEndpoints.CLIENT.of(group.orElseThrow(), node))
@@ -102,7 +111,7 @@ final class ScmPeers {
 
     /** host:port of one of a member's services; empty when the settings list no SCM with this Raft address. */
     Optional<String> addressOf(Peer member, ScmEndpoints endpoint) {
-        return group.stream()
+        return current.get().stream()
                 .flatMap(nodes -> nodes.nodes().stream())
                 .filter(node -> raftAddress(node).equals(member.address()))
                 .findFirst()

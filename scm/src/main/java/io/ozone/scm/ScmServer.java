@@ -68,7 +68,8 @@ public final class ScmServer implements AutoCloseable {
             "GET_SCM_INFO",
             "GET_GROUP",
             "GET_KEYS",
-            "GET_OVERVIEW");
+            "GET_OVERVIEW",
+            "GET_REDUNDANCY");
 
     private final VersionFile version;
     private final ScmSecurity security;
@@ -178,7 +179,7 @@ public final class ScmServer implements AutoCloseable {
             GroupCalls others = parts.add(new GroupCalls(
                     version.clusterId(),
                     self,
-                    peers.otherAddresses(),
+                    peers::otherAddresses,
                     security.own().credentials()));
             others.refuseOlderPeers(version.clusterVersion());
             components.finalization.checkMembersBy(active -> log.findMemberWithout(active, others));
@@ -187,11 +188,12 @@ public final class ScmServer implements AutoCloseable {
             members = new GroupMembers(
                     "SCM",
                     node,
-                    peers.size(),
+                    peers::currentSize,
                     member -> peers.addressOf(member, ScmEndpoints.CLIENT).isPresent());
             components.gate.knowLeader(endpoint -> node.leader().flatMap(leader -> peers.addressOf(leader, endpoint)));
             log.attach(node);
-            joining = parts.add(Joining.begin(node, identity.raftDirectory(), others, false));
+            // The leader of a cluster of nodes lists a new peer only after it has joined.
+            joining = parts.add(Joining.begin(node, identity.raftDirectory(), others, settings.isFollowing()));
             clientServer = openServer(
                     "SCM client service (" + ScmSettings.CLIENT_ADDRESS.name() + ")",
                     peers.endpoint(ScmSettings.CLIENT_ADDRESS, ScmSettings.CLIENT_PORT),

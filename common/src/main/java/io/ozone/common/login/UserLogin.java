@@ -1,5 +1,6 @@
 package io.ozone.common.login;
 
+import io.ozone.common.peers.KnownPeers;
 import com.google.protobuf.ByteString;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -29,6 +30,7 @@ public final class UserLogin {
 
     private final Supplier<UserAccess> source;
     private final List<String> omAddresses;
+    private final KnownPeers oms;
     private final String user;
     private final Clock clock;
     private volatile Held current;
@@ -52,8 +54,14 @@ public final class UserLogin {
      * @param user null = known after the first login
      */
     public UserLogin(Supplier<UserAccess> source, List<String> omAddresses, String user, Clock clock) {
+        this(source, KnownPeers.of(omAddresses), user, clock);
+    }
+
+    /** @param oms shared with the clients of this login, so that it also uses the OMs that they discover */
+    public UserLogin(Supplier<UserAccess> source, KnownPeers oms, String user, Clock clock) {
         this.source = source;
-        this.omAddresses = List.copyOf(omAddresses);
+        this.oms = oms;
+        this.omAddresses = oms.addresses();
         this.user = user;
         this.clock = clock;
     }
@@ -127,5 +135,9 @@ public final class UserLogin {
     /** host:port of the OMs; for clients whose settings name none. */
     public List<String> omAddresses() {
         return omAddresses;
+    }
+
+    public KnownPeers oms() {
+        return oms;
     }
 }

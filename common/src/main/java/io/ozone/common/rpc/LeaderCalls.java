@@ -1,5 +1,6 @@
 package io.ozone.common.rpc;
 
+import io.ozone.common.peers.KnownPeers;
 import com.google.common.util.concurrent.MoreExecutors;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
@@ -41,8 +42,8 @@ public final class LeaderCalls {
     private final String service;
     private final Channels channels;
     private final LeaderSearch search;
-    private final boolean hasSeveralPeers;
-    private final boolean probesFirst;
+    private final KnownPeers peers;
+    private final boolean isSteady;
     private final BiConsumer<Duration, OzoneException> waiting;
 
     /** By peer and method. */
@@ -65,11 +66,20 @@ public final class LeaderCalls {
             List<String> peers,
             RetryPolicy retryPolicy,
             BiConsumer<Duration, OzoneException> waiting) {
+        this(service, channels, KnownPeers.of(peers), retryPolicy, waiting);
+    }
+
+    public LeaderCalls(
+            String service,
+            Channels channels,
+            KnownPeers peers,
+            RetryPolicy retryPolicy,
+            BiConsumer<Duration, OzoneException> waiting) {
         this.service = service;
         this.channels = channels;
         this.search = new LeaderSearch(peers, retryPolicy);
-        this.hasSeveralPeers = peers.size() > 1;
-        this.probesFirst = hasSeveralPeers && retryPolicy.isSteady();
+        this.peers = peers;
+        this.isSteady = retryPolicy.isSteady();
         this.waiting = waiting;
     }
 
@@ -77,8 +87,8 @@ public final class LeaderCalls {
         this.service = same.service;
         this.channels = same.channels;
         this.search = same.search;
-        this.hasSeveralPeers = same.hasSeveralPeers;
-        this.probesFirst = same.probesFirst;
+        this.peers = same.peers;
+        this.isSteady = same.isSteady;
         this.waiting = waiting;
     }
 
@@ -98,7 +108,7 @@ public final class LeaderCalls {
      */
     public <T> T call(BiFunction<Channel, Duration, T> call) {
         return callAt((peer, time, returns) -> {
-            if (!probesFirst) {
+            if (!isSteady || !hasSeveralPeers()) {
                 return call.apply(channel(peer, returns), time);
             }
             // A short pause of the peer must not make it sign two certificates, or hand its leadership over twice.
@@ -144,7 +154,11 @@ public final class LeaderCalls {
     }
 
     private Channel channel(String peer, boolean returns) {
-        return hasSeveralPeers && !returns ? channels.unlessSilent(peer) : channels.to(peer);
+        return hasSeveralPeers() && !returns ? channels.unlessSilent(peer) : channels.to(peer);
+    }
+
+    private boolean hasSeveralPeers() {
+        return peers.addresses().size() > 1;
     }
 
     private interface Attempt<T> {
@@ -161,7 +175,9 @@ public final class LeaderCalls {
             String peer = attempts.peer();
             OzoneException failure;
             try {
-                return attempt.make(peer, attempts.time(since(start)), departures.isBack(peer));
+                T result = attempt.make(peer, attempts.time(since(start)), departures.isBack(peer));
+                peers.answeredBy(() -> channels.to(peer));
+                return result;
             } catch (RuntimeException e) {
                 failure = Rpc.fromStatus(e, service + " " + peer);
             }

@@ -1,5 +1,6 @@
 package io.ozone.common.rpc;
 
+import io.ozone.common.peers.KnownPeers;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import java.time.Duration;
@@ -15,17 +16,22 @@ public final class LeaderSearch {
     private static final Duration FIRST_WAIT = Duration.ofMillis(20);
     private static final Duration LONGEST_WAIT = Duration.ofMillis(500);
 
-    private final List<String> peers;
+    private final KnownPeers known;
     private final RetryPolicy retryPolicy;
     /** The peer to try first: the last known leader. */
     private volatile String leader;
 
     /** @param peers host:port of the service at each peer */
     public LeaderSearch(List<String> peers, RetryPolicy retryPolicy) {
+        this(KnownPeers.of(peers), retryPolicy);
+    }
+
+    LeaderSearch(KnownPeers known, RetryPolicy retryPolicy) {
+        List<String> peers = known.addresses();
         if (peers.isEmpty()) {
             throw ErrorCode.CONFIGURATION.failure("no address of the service is configured");
         }
-        this.peers = List.copyOf(peers);
+        this.known = known;
         this.retryPolicy = retryPolicy;
         this.leader = peers.get(0);
     }
@@ -69,12 +75,13 @@ public final class LeaderSearch {
          * @throws OzoneException the failure, when it is permanent or time is up
          */
         public Duration failed(OzoneException failure, Duration elapsed) {
+            List<String> peers = known.addresses();
             boolean hinted = failure.leader().filter(hint -> !hint.equals(peer)).isPresent();
             if (failure.code().retry() == ErrorCode.Retry.ELSEWHERE) {
                 askedInRound.add(peer);
                 // Also when this call ends here, so that the next call does not start at a peer that is not the
                 // leader.
-                leader = hinted ? failure.leader().get() : nextInRound();
+                leader = hinted ? failure.leader().get() : nextInRound(peers);
             }
             tried++;
             boolean timeIsUp = elapsed.compareTo(retryPolicy.call()) >= 0 || tried >= retryPolicy.attempts();
@@ -92,7 +99,7 @@ public final class LeaderSearch {
         }
 
         /** Each round asks every peer, because a peer with an outdated hint may send the call back forever. */
-        private String nextInRound() {
+        private String nextInRound(List<String> peers) {
             if (askedInRound.containsAll(peers)) {
                 askedInRound.clear();
             }

@@ -26,6 +26,11 @@ public final class OmEndpoints {
         return settings.text(ADDRESS).map(OmEndpoints::single).stream().toList();
     }
 
+    public static List<String> namedOrLocal(Settings settings) {
+        List<String> named = named(settings);
+        return named.isEmpty() ? List.of(LOCAL) : named;
+    }
+
     private static String single(String text) {
         try {
             return Units.format(Units.parseAddress(text.strip(), "localhost", PORT));

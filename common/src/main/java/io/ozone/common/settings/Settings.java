@@ -1,5 +1,9 @@
 package io.ozone.common.settings;
 
+import java.util.function.Supplier;
+import java.util.function.Function;
+import java.util.function.Consumer;
+import java.util.concurrent.atomic.AtomicReference;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import java.net.InetSocketAddress;
@@ -41,12 +45,23 @@ public final class Settings {
     private final Map<String, Rank> ranks;
     private final Set<String> empty;
     private final List<String> remarks;
+    private final Optional<SettingUpdates> updates;
 
     private Settings(Map<String, String> values) {
         this(values, Map.of(), Set.of(), List.of());
     }
 
     private Settings(Map<String, String> values, Map<String, Rank> ranks, Set<String> empty, List<String> remarks) {
+        this(values, ranks, empty, remarks, Optional.empty());
+    }
+
+    private Settings(
+            Map<String, String> values,
+            Map<String, Rank> ranks,
+            Set<String> empty,
+            List<String> remarks,
+            Optional<SettingUpdates> updates) {
+        this.updates = updates;
         this.values = values;
         this.ranks = ranks;
         this.empty = empty;
@@ -126,7 +141,7 @@ public final class Settings {
         });
         Set<String> stillEmpty = new TreeSet<>(empty);
         stillEmpty.removeAll(changed.keySet());
-        return new Settings(changed, changedRanks, stillEmpty, moreRemarks);
+        return new Settings(changed, changedRanks, stillEmpty, moreRemarks, updates);
     }
 
     /**
@@ -189,7 +204,7 @@ public final class Settings {
     public Settings with(String name, String value) {
         Map<String, String> changed = new TreeMap<>(values);
         changed.put(name, value);
-        return new Settings(changed, ranks, empty, remarks);
+        return new Settings(changed, ranks, empty, remarks, updates);
     }
 
     /** @param value of the setting's type, or its text */
@@ -197,7 +212,48 @@ public final class Settings {
         Map<String, String> changed = new TreeMap<>(values);
         setting.aliases().forEach(changed::remove);
         changed.put(setting.name(), textOf(value));
-        return new Settings(changed, ranks, empty, remarks);
+        return new Settings(changed, ranks, empty, remarks, updates);
+    }
+
+    /** The same values, and a source of later ones for {@link #follow} and {@link #onUpdate}. */
+    public Settings following(SettingUpdates source) {
+        return new Settings(values, ranks, empty, remarks, Optional.of(source));
+    }
+
+    public boolean isFollowing() {
+        return updates.isPresent();
+    }
+
+    /** Derives a value from these settings with their latest updates, now and again after each update. */
+    public <T> Supplier<T> follow(Function<Settings, T> derive) {
+        Map<String, String> first = latest();
+        AtomicReference<Map.Entry<Map<String, String>, T>> derived =
+                new AtomicReference<>(Map.entry(first, derive.apply(updatedBy(first))));
+        return () -> {
+            Map<String, String> latest = latest();
+            Map.Entry<Map<String, String>, T> known = derived.get();
+            if (!known.getKey().equals(latest)) {
+                known = Map.entry(latest, derive.apply(updatedBy(latest)));
+                derived.set(known);
+            }
+            return known.getValue();
+        };
+    }
+
+    /** Passes these settings with their updates to the listener, whenever there are new ones and until closed. */
+    public AutoCloseable onUpdate(Consumer<Settings> listener) {
+        return updates.map(source -> source.listen(() -> listener.accept(updatedBy(latest()))))
+                .orElse(() -> {});
+    }
+
+    private Map<String, String> latest() {
+        return updates.isPresent() ? updates.get().values() : Map.of();
+    }
+
+    private Settings updatedBy(Map<String, String> latest) {
+        Map<String, String> changed = new TreeMap<>(values);
+        changed.putAll(latest);
+        return new Settings(changed, ranks, empty, remarks, updates);
     }
 
     /** All invalid values of these settings, one line each; empty when all are valid. */

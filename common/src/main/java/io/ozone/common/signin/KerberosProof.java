@@ -1,5 +1,6 @@
 package io.ozone.common.signin;
 
+import io.ozone.common.peers.KnownPeers;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.grpc.Channel;
@@ -14,7 +15,6 @@ import io.ozone.wire.security.LoginReply;
 import io.ozone.wire.security.LoginRequest;
 import io.ozone.wire.security.UserAccess;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.Supplier;
 
 /**
@@ -24,10 +24,10 @@ import java.util.function.Supplier;
 final class KerberosProof implements Supplier<UserAccess> {
     private final KerberosLogin login;
     private final String principal;
-    private final List<String> omAddresses;
+    private final KnownPeers omAddresses;
 
     /** @param principal of OMs, such as {@code om/_HOST} */
-    KerberosProof(KerberosLogin login, String principal, List<String> omAddresses) {
+    KerberosProof(KerberosLogin login, String principal, KnownPeers omAddresses) {
         this.login = login;
         this.principal = principal;
         this.omAddresses = omAddresses;

@@ -1,5 +1,6 @@
 package io.ozone.common.signin;
 
+import io.ozone.common.peers.KnownPeers;
 import io.grpc.Channel;
 import io.ozone.common.kerberos.KerberosLogin;
 import io.ozone.common.login.DelegationToken;
@@ -30,7 +31,7 @@ public final class Logins {
      * @param omAddresses host:port of the OMs; empty = those in the token
      */
     public static Credentials with(DelegationToken token, List<String> omAddresses) {
-        List<String> addresses = omAddresses.isEmpty() ? token.omAddresses() : omAddresses;
+        KnownPeers addresses = discovering(omAddresses.isEmpty() ? token.omAddresses() : omAddresses);
         byte[] root = token.held().getRootFingerprint().toByteArray();
         return Credentials.knowing(root)
                 .withLogin(new UserLogin(() -> signIn(token, addresses, root), addresses, token.owner(), Clock.SYSTEM));
@@ -44,13 +45,19 @@ public final class Logins {
      * @throws io.ozone.common.error.OzoneException PERMISSION_DENIED when OM refuses
      */
     public static Credentials with(KerberosLogin kerberos, String principal, List<String> omAddresses) {
+        KnownPeers addresses = discovering(omAddresses);
         UserLogin login =
-                new UserLogin(new KerberosProof(kerberos, principal, omAddresses), omAddresses, null, Clock.SYSTEM);
+                new UserLogin(new KerberosProof(kerberos, principal, addresses), addresses, null, Clock.SYSTEM);
         return Credentials.knowing(login.access().getRootFingerprint().toByteArray())
                 .withLogin(login);
     }
 
-    private static UserAccess signIn(DelegationToken token, List<String> addresses, byte[] root) {
+    private static KnownPeers discovering(List<String> omAddresses) {
+        List<String> given = List.copyOf(omAddresses);
+        return KnownPeers.discovering(() -> given, Clock.SYSTEM);
+    }
+
+    private static UserAccess signIn(DelegationToken token, KnownPeers addresses, byte[] root) {
         LoginRequest request =
                 LoginRequest.newBuilder().setDelegationToken(token.proof()).build();
         try (Channels channels = new Channels(Credentials.knowing(root))) {
@@ -60,9 +67,10 @@ public final class Logins {
         }
     }
 
-    static LeaderCalls calls(Channels channels, List<String> addresses) {
+    /** These channels have not signed in, so only the clients of the login discover other OMs. */
+    static LeaderCalls calls(Channels channels, KnownPeers addresses) {
         return new LeaderCalls(
-                "OM", channels, addresses, RetryPolicy.growing(TIMEOUT, LONGEST_ATTEMPT), (waited, reason) -> {});
+                "OM", channels, KnownPeers.following(addresses::addresses), RetryPolicy.growing(TIMEOUT, LONGEST_ATTEMPT), (waited, reason) -> {});
     }
 
     static LoginReply call(Channel channel, Duration time, LoginRequest request) {

@@ -33,14 +33,16 @@ public record Space(long capacity, long used, long remaining, long otherUsed) {
 
     /** Returns the space in the datanode's last report, whatever the datanode's state is. */
     public static Space of(DatanodeInfo node) {
-        Sum sum = new Sum();
-        node.getReport().getVolumesList().forEach(disk -> sum.add(disk, true));
-        return sum.total();
+        return ofDisks(node.getReport().getVolumesList());
     }
 
     public static Space of(VolumeReport disk) {
+        return ofDisks(List.of(disk));
+    }
+
+    public static Space ofDisks(List<VolumeReport> disks) {
         Sum sum = new Sum();
-        sum.add(disk, true);
+        disks.forEach(disk -> sum.add(disk, true));
         return sum.total();
     }
 

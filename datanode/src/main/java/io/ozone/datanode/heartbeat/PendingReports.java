@@ -1,9 +1,9 @@
 package io.ozone.datanode.heartbeat;
 
+import java.util.concurrent.CopyOnWriteArrayList;
 import io.ozone.datanode.pipeline.PipelineEvents;
 import io.ozone.wire.scm.CopyFailure;
 import io.ozone.wire.scm.PipelineFailure;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 public final class PendingReports implements PipelineEvents {
     private static final Logger LOG = LoggerFactory.getLogger(PendingReports.class);
 
-    private final List<ReportQueue> queues = new ArrayList<>();
+    private final List<ReportQueue> queues = new CopyOnWriteArrayList<>();
     private final Map<String, String> failedPipelines = new ConcurrentHashMap<>();
 
     /** @param scmCount number of Storage Container Managers */
@@ -29,6 +29,17 @@ public final class PendingReports implements PipelineEvents {
 
     ReportQueue queue(int scm) {
         return queues.get(scm);
+    }
+
+    /** For an SCM that has joined its group later. The registration with it reports all that came before. */
+    ReportQueue addQueue() {
+        ReportQueue queue = new ReportQueue();
+        queues.add(queue);
+        return queue;
+    }
+
+    void removeQueue(ReportQueue queue) {
+        queues.remove(queue);
     }
 
     public void containerChanged(long id) {

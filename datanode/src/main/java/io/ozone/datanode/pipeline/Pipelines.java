@@ -1,5 +1,6 @@
 package io.ozone.datanode.pipeline;
 
+import java.util.HashMap;
 import io.grpc.BindableService;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
@@ -252,6 +253,17 @@ public final class Pipelines implements AutoCloseable {
                             .build()));
         }
         return reports;
+    }
+
+    /** By the id of each running pipeline. */
+    public Map<String, Long> appliedIndexes() {
+        Map<String, Long> indexes = new HashMap<>();
+        for (String id : stateMachines.keySet()) {
+            division(id)
+                    .filter(Pipelines::runs)
+                    .ifPresent(division -> indexes.put(id, division.getInfo().getLastAppliedIndex()));
+        }
+        return indexes;
     }
 
     /**

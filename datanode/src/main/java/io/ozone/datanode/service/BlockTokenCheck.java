@@ -1,5 +1,6 @@
 package io.ozone.datanode.service;
 
+import io.ozone.wire.datanode.DatanodeStateRequest;
 import com.google.protobuf.ByteString;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
@@ -89,6 +90,7 @@ public final class BlockTokenCheck implements ServerInterceptor {
         } else if (message instanceof DamageReport request) {
             require(request.getToken(), request.getBlock(), false);
         } else if (!(message instanceof EchoRequest
+                || message instanceof DatanodeStateRequest
                 || message instanceof CallBatch
                 || message instanceof FindLaneRequest)) {
             throw ErrorCode.PERMISSION_DENIED.failure(

@@ -1,5 +1,6 @@
 package io.ozone.om.background;
 
+import io.ozone.server.status.BackupProblems;
 import io.ozone.kv.Snapshot;
 import io.ozone.om.state.DeletionHolds;
 import io.ozone.server.Metrics;
@@ -68,14 +69,14 @@ public final class HoldExpiry implements PeriodicTasks.Task {
                 "Shows the age, in seconds, of the newest state in the backup that is furthest behind. The value is 0 on"
                         + " followers and without a backup.",
                 () -> holds().stream()
-                        .mapToLong(hold -> DeletionHolds.ageMillis(hold, millis.getAsLong()) / 1000)
+                        .mapToLong(hold -> BackupProblems.ageMillis(hold, millis.getAsLong()) / 1000)
                         .max()
                         .orElse(0));
         metrics.gauge(
                 "ozone.om.backup.overdue",
                 "Shows the number of backups that are older than their ozone.backup.overdue.after.",
                 () -> holds().stream()
-                        .filter(hold -> DeletionHolds.isOverdue(hold, millis.getAsLong()))
+                        .filter(hold -> BackupProblems.isOverdue(hold, millis.getAsLong()))
                         .count());
         metrics.gauge(
                 "ozone.om.backup.hold.ratio",

@@ -1,5 +1,6 @@
 package io.ozone.om.block;
 
+import io.ozone.common.peers.KnownPeers;
 import io.grpc.StatusRuntimeException;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -71,6 +72,10 @@ public final class ScmCalls implements AutoCloseable {
 
     /** @param credentials of a secure cluster; null = connections are plain */
     public ScmCalls(String clusterId, List<String> addresses, Duration deadline, Credentials credentials) {
+        this(clusterId, KnownPeers.of(addresses), deadline, credentials);
+    }
+
+    public ScmCalls(String clusterId, KnownPeers addresses, Duration deadline, Credentials credentials) {
         this.channels = new Channels(credentials);
         this.clusterId = clusterId;
         this.scm = new LeaderCalls(

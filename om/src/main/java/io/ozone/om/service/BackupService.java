@@ -1,5 +1,6 @@
 package io.ozone.om.service;
 
+import io.ozone.om.state.OmTables;
 import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
@@ -115,6 +116,7 @@ public final class BackupService extends OmBackupsGrpc.OmBackupsImplBase {
         return constants.toBuilder()
                 .addAllHolds(DeletionHolds.all(rows))
                 .setRestoredMillis(DeletionHolds.restoredMillis(rows))
+                .setReadOnly(rows.contains(OmTables.META, OmTables.READ_ONLY))
                 .setTimeMillis(node.timeMillis())
                 .build();
     }

@@ -36,14 +36,4 @@ public final class DeletionHolds {
                 from <= rows.get(OmTables.META, OmTables.LEFT_HISTORY).orElse(-1L);
         return restoredMillis(rows) > 0 || holdsLeftHistory ? 0 : from;
     }
-
-    /** The age of the backup's newest state; for a backup without one, the time since it began. */
-    public static long ageMillis(DeletionHold hold, long nowMillis) {
-        return Math.max(
-                0, nowMillis - (hold.getBackedUpMillis() > 0 ? hold.getBackedUpMillis() : hold.getCreatedMillis()));
-    }
-
-    public static boolean isOverdue(DeletionHold hold, long nowMillis) {
-        return ageMillis(hold, nowMillis) > hold.getOverdueAfterMillis();
-    }
 }

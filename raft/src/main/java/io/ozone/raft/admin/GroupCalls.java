@@ -1,5 +1,7 @@
 package io.ozone.raft.admin;
 
+import java.util.function.Supplier;
+import io.ozone.common.peers.KnownPeers;
 import com.google.common.base.Throwables;
 import com.google.common.collect.Maps;
 import com.google.common.util.concurrent.ListenableFuture;
@@ -66,7 +68,7 @@ public final class GroupCalls implements AutoCloseable {
     private final Channels channels;
     private final String clusterId;
     private final Peer self;
-    private final List<String> endpoints;
+    private final Supplier<List<String>> endpoints;
 
     /**
      * @param clusterId the cluster that this peer belongs to; empty = not known yet
@@ -74,10 +76,14 @@ public final class GroupCalls implements AutoCloseable {
      * @param credentials of a secure cluster; null = connections are plain
      */
     public GroupCalls(String clusterId, Peer self, List<String> endpoints, Credentials credentials) {
+        this(clusterId, self, KnownPeers.of(endpoints)::addresses, credentials);
+    }
+
+    public GroupCalls(String clusterId, Peer self, Supplier<List<String>> endpoints, Credentials credentials) {
         this.channels = new Channels(credentials);
         this.clusterId = clusterId;
         this.self = self;
-        this.endpoints = List.copyOf(endpoints);
+        this.endpoints = endpoints;
     }
 
     /**
@@ -106,10 +112,10 @@ public final class GroupCalls implements AutoCloseable {
                             .formatted(
                                     size / 2 + 1,
                                     size,
-                                    String.join(", ", endpoints),
+                                    String.join(", ", endpoints.get()),
                                     statuses.isEmpty() ? "none answers" : "only " + statuses.size() + " answer"));
             if (reason.isEmpty()) {
-                LOG.info("Peer {} forms a new group with those at {}", self.id(), endpoints);
+                LOG.info("Peer {} forms a new group with those at {}", self.id(), endpoints.get());
                 return true;
             }
             // The others may have founded the group since they answered, and the veto would then sound like a loss.
@@ -162,7 +168,7 @@ public final class GroupCalls implements AutoCloseable {
     }
 
     boolean reachOthers() {
-        return !endpoints.isEmpty();
+        return !endpoints.get().isEmpty();
     }
 
     /** The id of the group that the other peers run. A restored group has a later term than the group it replaces. */
@@ -231,7 +237,7 @@ public final class GroupCalls implements AutoCloseable {
             if (System.nanoTime() > until) {
                 throw ErrorCode.UNREACHABLE.failure(
                         "None of %s answers as part of a running group: start the peer that was initialised first",
-                        endpoints);
+                        endpoints.get());
             }
             TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
         }
@@ -290,7 +296,7 @@ public final class GroupCalls implements AutoCloseable {
         if (own.isEmpty()) {
             throw ErrorCode.UNREACHABLE.failure(
                     "None of %s answers for this peer's group: start them. After a restore, restart this peer",
-                    endpoints);
+                    endpoints.get());
         }
         List<String> latestFirst = own.keySet().stream()
                 .sorted(Comparator.comparingLong(endpoint -> -own.get(endpoint).getTerm()))
@@ -333,7 +339,7 @@ public final class GroupCalls implements AutoCloseable {
                 .setVersions(ClusterVersion.report(0))
                 .setGroupId(group.toString())
                 .build();
-        return new LeaderCalls(channels, endpoints, RetryPolicy.steady(PROBE, ADDING))
+        return new LeaderCalls(channels, endpoints.get(), RetryPolicy.steady(PROBE, ADDING))
                 .call((channel, deadline) -> {
                     RaftAdminGrpc.RaftAdminBlockingStub admin = admin(channel, deadline);
                     requireSameGroup(admin.getGroup(GroupRequest.getDefaultInstance()), known);
@@ -380,7 +386,7 @@ public final class GroupCalls implements AutoCloseable {
     /** The status of each peer that answers, by its endpoint. */
     private Map<String, GroupStatus> askAll() {
         Map<String, ListenableFuture<GroupStatus>> calls = new LinkedHashMap<>();
-        for (String endpoint : endpoints) {
+        for (String endpoint : endpoints.get()) {
             calls.put(
                     endpoint,
                     RaftAdminGrpc.newFutureStub(channels.to(endpoint))

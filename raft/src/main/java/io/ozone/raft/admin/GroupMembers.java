@@ -1,5 +1,6 @@
 package io.ozone.raft.admin;
 
+import java.util.function.IntSupplier;
 import io.ozone.common.text.UnlistedMember;
 import io.ozone.raft.Peer;
 import io.ozone.raft.RaftNode;
@@ -16,7 +17,7 @@ import java.util.stream.Collectors;
 public final class GroupMembers {
     private final String service;
     private final RaftNode<?, ?> node;
-    private final int listedCount;
+    private final IntSupplier listedCount;
     private final Predicate<Peer> isListed;
 
     /**
@@ -24,7 +25,7 @@ public final class GroupMembers {
      * @param listedCount the number of peers in the settings
      * @param isListed whether the settings list another member
      */
-    public GroupMembers(String service, RaftNode<?, ?> node, int listedCount, Predicate<Peer> isListed) {
+    public GroupMembers(String service, RaftNode<?, ?> node, IntSupplier listedCount, Predicate<Peer> isListed) {
         this.service = service;
         this.node = node;
         this.listedCount = listedCount;
@@ -44,7 +45,7 @@ public final class GroupMembers {
 
     /** The number of peers in the settings that are not in the group. */
     public long countMissing() {
-        return Math.max(0, listedCount - node.peers().stream().filter(isListed).count());
+        return Math.max(0, listedCount.getAsInt() - node.peers().stream().filter(isListed).count());
     }
 
     public List<Peer> unlisted() {
@@ -70,11 +71,12 @@ public final class GroupMembers {
         List<String> warnings = new ArrayList<>();
         unlisted()
                 .forEach(member -> warnings.add(new UnlistedMember(service, member.id(), member.address()).warning()));
-        long joined = listedCount - countMissing();
-        if (joined < listedCount) {
+        int listed = listedCount.getAsInt();
+        long joined = listed - countMissing();
+        if (joined < listed) {
             warnings.add(
                     "Only %d of the %d %ss in the settings %s in the group. Start the others, or take them out of the settings"
-                            .formatted(joined, listedCount, service, joined == 1 ? "is" : "are"));
+                            .formatted(joined, listed, service, joined == 1 ? "is" : "are"));
         }
         return warnings;
     }

@@ -215,6 +215,7 @@ public final class RaftAdminService extends RaftAdminImplBase implements AutoClo
                     .setVersions(ClusterVersion.report(current.version()))
                     .setGroupId(current.groupId().toString());
             current.peers().forEach(peer -> status.addPeers(toWire(peer)));
+            current.peers().forEach(peer -> endpointOf.apply(peer).ifPresent(status::addEndpoints));
         }
         return status.build();
     }

@@ -6,7 +6,7 @@ import io.ozone.recon.copy.NamespaceCopy;
 import io.ozone.recon.copy.WriteLoad;
 import io.ozone.recon.problem.Problems;
 import io.ozone.recon.watch.CapacityHistory;
-import io.ozone.recon.watch.GroupWatch;
+import io.ozone.server.status.GroupWatch;
 import io.ozone.recon.watch.ScmWatch;
 import java.util.Collection;
 import java.util.HashMap;

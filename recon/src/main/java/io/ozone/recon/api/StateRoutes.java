@@ -1,17 +1,18 @@
 package io.ozone.recon.api;
 
+import io.ozone.server.status.BackupProblems;
 import io.ozone.common.storage.Space;
 import io.ozone.common.time.Clock;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.om.state.DeletionHolds;
 import io.ozone.recon.copy.NamespaceCopy;
-import io.ozone.recon.problem.Problem;
+import io.ozone.server.status.Problem;
 import io.ozone.recon.problem.Problems;
 import io.ozone.recon.sums.NamespaceView;
 import io.ozone.recon.sums.Source;
 import io.ozone.recon.watch.CapacityHistory;
-import io.ozone.recon.watch.DaemonVersions;
-import io.ozone.recon.watch.GroupWatch;
+import io.ozone.server.status.DaemonVersions;
+import io.ozone.server.status.GroupWatch;
 import io.ozone.recon.watch.ScmWatch;
 import io.ozone.wire.scm.ContainerHealth;
 import io.ozone.wire.scm.NodeHealth;
@@ -167,7 +168,7 @@ final class StateRoutes {
 
     private ClusterVersions versions() {
         return new ClusterVersions(
-                DaemonVersions.of("Recon", "", ClusterVersion.report(0)), DaemonVersions.all(groups, scm));
+                DaemonVersions.of("Recon", "", ClusterVersion.report(0)), DaemonVersions.all(groups, scm.datanodes()));
     }
 
     record BackupState(
@@ -180,7 +181,7 @@ final class StateRoutes {
                         hold.getId(),
                         hold.getDestination(),
                         Optional.of(hold.getBackedUpMillis()).filter(millis -> millis > 0),
-                        DeletionHolds.isOverdue(hold, asOf),
+                        BackupProblems.isOverdue(hold, asOf),
                         hold.getFromMillis()))
                 .toArray(BackupState[]::new);
     }

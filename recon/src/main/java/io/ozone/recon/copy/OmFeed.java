@@ -1,5 +1,6 @@
 package io.ozone.recon.copy;
 
+import io.ozone.common.peers.KnownPeers;
 import com.google.protobuf.ByteString;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;
@@ -29,6 +30,10 @@ public final class OmFeed {
     }
 
     public OmFeed(Channels channels, List<String> addresses) {
+        this(channels, KnownPeers.of(addresses));
+    }
+
+    public OmFeed(Channels channels, KnownPeers addresses) {
         leader = new LeaderCalls(
                 "OM", channels, addresses, RetryPolicy.growing(TIMEOUT, TIMEOUT), (waited, reason) -> {});
     }

@@ -1,12 +1,24 @@
 package io.ozone.recon.problem;
 
+import io.ozone.server.status.Deployment;
+import io.ozone.server.status.DatanodeWatch;
+import io.ozone.server.status.ClusterWatch;
+import io.ozone.server.status.ClusterProblems;
+import io.ozone.server.status.ClusterView;
+import io.ozone.server.status.Problem;
+import io.ozone.om.state.OmTables;
+import io.ozone.om.state.DeletionHolds;
+import io.ozone.wire.om.BackupStatus;
+import io.ozone.wire.scm.Redundancy;
+import io.ozone.common.rpc.Channels;
+import java.util.Set;
 import io.ozone.common.storage.Space;
 import io.ozone.common.time.Clock;
 import io.ozone.recon.copy.NamespaceCopy;
-import io.ozone.recon.problem.Problem.Kind;
+import io.ozone.server.status.Problem.Kind;
 import io.ozone.recon.watch.CapacityHistory;
-import io.ozone.recon.watch.DaemonVersions;
-import io.ozone.recon.watch.GroupWatch;
+import io.ozone.server.status.DaemonVersions;
+import io.ozone.server.status.GroupWatch;
 import io.ozone.recon.watch.ScmWatch;
 import io.ozone.server.console.Ages;
 import java.time.Duration;
@@ -24,16 +36,20 @@ public final class Problems {
     private final NamespaceCopy namespace;
     private final ScmWatch scm;
     private final List<GroupWatch> groups;
+    private final DatanodeWatch datanodes;
     private final CapacityHistory history;
     private final Clock clock;
     private Map<String, Long> firstSeen = Map.of();
     private volatile List<Noticed> current;
+    private volatile List<Problem> ofNamespace = List.of();
+    private volatile Optional<Redundancy> redundancy = Optional.empty();
 
     /** @param sinceMillis when this process has first seen it */
     public record Noticed(Problem problem, long sinceMillis) {}
 
     public Problems(
-            NamespaceCopy namespace, ScmWatch scm, List<GroupWatch> groups, CapacityHistory history, Clock clock) {
+            NamespaceCopy namespace, ScmWatch scm, List<GroupWatch> groups, CapacityHistory history, Deployment guess, Clock clock) {
+        this.datanodes = new DatanodeWatch(guess);
         this.namespace = namespace;
         this.scm = scm;
         this.groups = groups;
@@ -46,13 +62,43 @@ public final class Problems {
         return current;
     }
 
+    /** The problems that a status without Recon lacks, or knows less exactly. */
+    public List<Problem> ofNamespace() {
+        return ofNamespace;
+    }
+
+    /** Waits for silent datanodes, so it needs a thread of its own. */
+    public void askDatanodes(Channels channels) throws InterruptedException {
+        datanodes.refresh(channels, scm.datanodes());
+        DatanodeWatch.Seen seen = datanodes.seen();
+        redundancy = seen.silent().isEmpty() ? Optional.empty() : scm.redundancy(ClusterWatch.withoutSilent(seen));
+    }
+
     public synchronized void refresh() {
         long now = clock.millis();
-        List<Problem> found = new ArrayList<>();
-        groups.forEach(group -> found.addAll(GroupProblems.of(group)));
-        GroupProblems.ofVersions(DaemonVersions.all(groups, scm)).ifPresent(found::add);
-        addBlocks(found, now);
+        ScmWatch.Status status = scm.status();
+        ClusterView view = new ClusterView(
+                groups,
+                status.overview(),
+                scm.datanodes(),
+                datanodes.seen(),
+                redundancy,
+                backups(),
+                status.asOfMillis());
+        List<Problem> found = new ArrayList<>(ClusterProblems.of(
+                view,
+                id -> isCurrent(now) ? namespace.tryRead(rows -> rows.inContainer(id)) : Optional.empty(),
+                status.overview()
+                        .flatMap(overview -> history.forecast(Space.of(overview.getDatanodesList())))
+                        .flatMap(CapacityHistory.Forecast::fullAtMillis)));
+        NamespaceProblems.ofVanished(scm.vanished()).ifPresent(found::add);
         addNamespace(found, now);
+        Set<Problem> known = Set.copyOf(ClusterProblems.of(view));
+        // An outdated verdict on containers must not replace the current one of the status.
+        ofNamespace = status.obstacle().isEmpty()
+                ? found.stream().filter(problem -> !known.contains(problem)).toList()
+                : List.of(unseen("datanodes and containers", status.obstacle()));
+        addGapsOfScm(found, status);
         Map<String, Long> before = firstSeen;
         Map<String, Long> seen = new HashMap<>();
         current = found.stream()
@@ -64,21 +110,20 @@ public final class Problems {
         firstSeen = seen;
     }
 
-    private void addBlocks(List<Problem> found, long now) {
-        ScmWatch.Status status = scm.status();
-        status.overview().ifPresent(overview -> {
-            found.addAll(BlockProblems.of(
-                    overview,
-                    id -> isCurrent(now) ? namespace.tryRead(view -> view.inContainer(id)) : Optional.empty(),
-                    status.asOfMillis()));
-            SpaceProblems.of(
-                            overview,
-                            history.forecast(Space.of(overview.getDatanodesList()))
-                                    .flatMap(CapacityHistory.Forecast::fullAtMillis),
-                            now)
-                    .ifPresent(found::add);
-        });
-        BlockProblems.ofVanished(scm.vanished()).ifPresent(found::add);
+    private Optional<BackupStatus> backups() {
+        try {
+            return namespace.tryRead(view -> BackupStatus.newBuilder()
+                    .addAllHolds(DeletionHolds.all(view.rows()))
+                    .setRestoredMillis(DeletionHolds.restoredMillis(view.rows()))
+                    .setReadOnly(view.rows().contains(OmTables.META, OmTables.READ_ONLY))
+                    .setTimeMillis(namespace.status().asOfMillis())
+                    .build());
+        } catch (RuntimeException e) {
+            return Optional.empty(); // addNamespace reports the damage to the copy
+        }
+    }
+
+    private static void addGapsOfScm(List<Problem> found, ScmWatch.Status status) {
         if (!status.obstacle().isEmpty()) {
             found.add(unseen("datanodes and containers", status.obstacle()));
         } else if (status.overview().orElseThrow().getContainers().getCheckedMillis() == 0) {
@@ -89,7 +134,7 @@ public final class Problems {
     private void addNamespace(List<Problem> found, long now) {
         NamespaceCopy.Status status = namespace.status();
         try {
-            found.addAll(namespace.read(view -> SpaceProblems.of(view, status.asOfMillis())));
+            found.addAll(namespace.read(view -> NamespaceProblems.of(view, status.asOfMillis())));
             if (!isCurrent(now)) {
                 found.add(unseen(
                         "the namespace",

@@ -1,5 +1,9 @@
 package io.ozone.recon.watch;
 
+import io.ozone.wire.scm.DatanodeInfo;
+import io.ozone.wire.scm.RedundancyRequest;
+import io.ozone.wire.scm.Redundancy;
+import io.ozone.common.peers.KnownPeers;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;
@@ -31,7 +35,7 @@ public final class ScmWatch {
     /** @param obstacle why the last call failed; empty = it didn't */
     public record Status(Optional<ScmOverview> overview, long asOfMillis, String obstacle) {}
 
-    public ScmWatch(Channels channels, List<String> addresses, VanishedContainers vanished, Clock clock) {
+    public ScmWatch(Channels channels, KnownPeers addresses, VanishedContainers vanished, Clock clock) {
         this.vanished = vanished;
         this.leader = new LeaderCalls(
                 "SCM", channels, addresses, RetryPolicy.growing(TIMEOUT, TIMEOUT), (waited, reason) -> {});
@@ -57,6 +61,20 @@ public final class ScmWatch {
 
     public Status status() {
         return status;
+    }
+
+    /** By the last overview. */
+    public List<DatanodeInfo> datanodes() {
+        return status.overview.map(ScmOverview::getDatanodesList).orElse(List.of());
+    }
+
+    /** Empty when SCM can't tell now, or is too old to tell. */
+    public Optional<Redundancy> redundancy(RedundancyRequest request) {
+        try {
+            return Optional.of(ask(stub -> stub.getRedundancy(request)));
+        } catch (OzoneException e) {
+            return Optional.empty();
+        }
     }
 
     /** @throws OzoneException NOT_READY when SCM has never answered */

@@ -217,6 +217,25 @@ public final class Nodes {
         return row == null ? OperationalState.IN_SERVICE : row.getState();
     }
 
+    public boolean isInMaintenance(String uuid) {
+        OperationalState state = operationalState(uuid);
+        return state == OperationalState.ENTERING_MAINTENANCE || state == OperationalState.IN_MAINTENANCE;
+    }
+
+    /** The UUIDs of the datanodes that take data now, or are expected to do so again. */
+    public List<String> expected() {
+        return nodes.keySet().stream()
+                .filter(uuid -> isInMaintenance(uuid)
+                        || (!isDead(uuid) && operationalState(uuid) == OperationalState.IN_SERVICE))
+                .toList();
+    }
+
+    /** Changes with each restart of the datanode; 0 = it has not registered. */
+    long process(String uuid) {
+        Node node = nodes.get(uuid);
+        return node == null ? 0 : node.process;
+    }
+
     /** Containers that the datanode copies from others, as it last reported. */
     public Set<Long> copying(String uuid) {
         Node node = nodes.get(uuid);

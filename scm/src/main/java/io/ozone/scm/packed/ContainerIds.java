@@ -25,6 +25,10 @@ public final class ContainerIds {
         }
     }
 
+    public synchronized boolean isEmpty() {
+        return ids.isEmpty();
+    }
+
     /** The ids that are in this set now; the caller may change it. */
     public synchronized Roaring64Bitmap copy() {
         return ids.clone();

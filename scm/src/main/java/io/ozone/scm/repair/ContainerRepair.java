@@ -1,5 +1,6 @@
 package io.ozone.scm.repair;
 
+import java.util.concurrent.TimeUnit;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.time.Clock;
 import io.ozone.scm.health.HealthCheck;
@@ -51,6 +52,9 @@ public final class ContainerRepair {
 
     private record NodeState(NodeHealth health, OperationalState service, String location) {}
 
+    /** When a repair began, and how many copies had been made before it. */
+    private record Begin(long nanos, long copied) {}
+
     private record Failure(String uuid, CopyFailure copy) {}
 
     private final BlockSpace space;
@@ -74,6 +78,8 @@ public final class ContainerRepair {
     private long fullCheckStartNanos;
     private volatile long fullCheckMillis;
     private volatile boolean stopped;
+    /** Empty while nothing is being copied. */
+    private volatile Optional<Begin> begin = Optional.empty();
     /** Whether this run begins repairs. */
     private boolean repairing;
 
@@ -135,6 +141,10 @@ public final class ContainerRepair {
         return findings.all();
     }
 
+    List<Long> nearestToLoss(int perLevel) {
+        return findings.firstOfEachLevel(perLevel);
+    }
+
     public void copyFailed(String uuid, Collection<CopyFailure> failed) {
         failed.forEach(failure -> failures.add(new Failure(uuid, failure)));
     }
@@ -174,6 +184,9 @@ public final class ContainerRepair {
         if (repairing) {
             findings.mostUrgent(REPAIRS_IN_RUN).forEach(this::repair);
         }
+        begin = copies.count() == 0
+                ? Optional.empty()
+                : begin.or(() -> Optional.of(new Begin(clock.nanos(), copies.copied())));
         return !changed.isEmpty() || fullCheckMillis == 0;
     }
 
@@ -305,7 +318,14 @@ public final class ContainerRepair {
     }
 
     public ReplicationManagerReply status() {
+        long lacking = Stream.of(
+                        ContainerHealth.CONTAINER_UNDER_REPLICATED,
+                        ContainerHealth.CONTAINER_QUASI_CLOSED_STUCK_UNDER_REPLICATED)
+                .mapToLong(findings::count)
+                .sum();
         return ReplicationManagerReply.newBuilder()
+                .setLacking(lacking)
+                .setEstimatedMillis(estimateMillis(lacking))
                 .setRunning(!stopped)
                 .setQueued(Math.max(0, findings.count() - copies.count()))
                 .setCopying(copies.count())
@@ -315,6 +335,14 @@ public final class ContainerRepair {
                 .setFailed(copies.failed())
                 .addAllLastFailures(copies.lastFailures())
                 .build();
+    }
+
+    private long estimateMillis(long containers) {
+        Optional<Begin> began = begin;
+        long done = began.map(first -> copies.copied() - first.copied).orElse(0L);
+        return done <= 0
+                ? 0
+                : TimeUnit.NANOSECONDS.toMillis(clock.nanos() - began.orElseThrow().nanos) * containers / done;
     }
 
     /** @param only this class; unspecified = all */

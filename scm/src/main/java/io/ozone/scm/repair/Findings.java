@@ -90,6 +90,13 @@ final class Findings {
         return urgent;
     }
 
+    /** The first containers of each level. Unlike {@link #mostUrgent}, this changes nothing. */
+    synchronized List<Long> firstOfEachLevel(int limit) {
+        return byLevel.stream()
+                .flatMap(level -> level.stream().limit(limit).boxed())
+                .toList();
+    }
+
     /** @param hindrance empty = none */
     synchronized void setHindrance(long id, String hindrance) {
         hindrances.remove(id);

@@ -16,6 +16,7 @@ public final class Repairs {
     public final ServiceChanges service;
     public final KnownDatanodes datanodes;
     public final Moves moves;
+    public final RedundancyCheck redundancy;
 
     /** @param term in which this SCM leads */
     public Repairs(
@@ -56,6 +57,7 @@ public final class Repairs {
                 new ReleaseCheck(
                         space, nodes, health, containers, removals, settings.get(ScmSettings.MAINTENANCE_MINIMUM)),
                 clock);
+        redundancy = new RedundancyCheck(space, nodes, health, containers);
         datanodes = new KnownDatanodes(space, nodes);
     }
 }

@@ -1,5 +1,11 @@
 package io.ozone.scm.service;
 
+import io.ozone.wire.scm.StopPermit;
+import io.ozone.wire.scm.StopRequest;
+import io.ozone.wire.scm.RedundancyRequest;
+import io.ozone.wire.scm.Redundancy;
+import io.ozone.scm.repair.RedundancyCheck;
+import io.ozone.scm.node.StopPermits;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.ScmEndpoints;
@@ -67,6 +73,8 @@ public final class AdminService extends ScmAdminGrpc.ScmAdminImplBase {
             PipelineChanges pipelines,
             ContainerAdmin containers,
             ServiceChanges departures,
+            RedundancyCheck redundancy,
+            StopPermits permits,
             Balancer balancer,
             BlockDeletion deletion,
             Finalization finalization,
@@ -123,6 +131,16 @@ public final class AdminService extends ScmAdminGrpc.ScmAdminImplBase {
                         .build());
     }
 
+    @Override
+    public void getRedundancy(RedundancyRequest request, StreamObserver<Redundancy> observer) {
+        read(observer, () -> parts.redundancy.of(request));
+    }
+
+    @Override
+    public void permitStop(StopRequest request, StreamObserver<StopPermit> observer) {
+        UnaryCalls.answer(observer, () -> parts.permits.request(request));
+    }
+
     /** The oldest first; empty while this SCM does not lead. */
     public List<Pipeline> pipelines() {
         return parts.pipelines.list();
@@ -163,11 +181,14 @@ public final class AdminService extends ScmAdminGrpc.ScmAdminImplBase {
 
     @Override
     public void listDatanodes(ListDatanodesRequest request, StreamObserver<ListDatanodesReply> observer) {
-        read(
-                observer,
-                () -> ListDatanodesReply.newBuilder()
-                        .addAllDatanodes(parts.nodes.describe())
-                        .build());
+        UnaryCalls.answer(observer, () -> {
+            if (!request.getFromAnyScm()) {
+                gate.require(ScmEndpoints.CLIENT);
+            }
+            return ListDatanodesReply.newBuilder()
+                    .addAllDatanodes(parts.nodes.describe())
+                    .build();
+        });
     }
 
     @Override

@@ -42,6 +42,7 @@ public final class ContainerRows {
     private final ContainerIds single = new ContainerIds();
 
     private final AtomicInteger highestFactor = new AtomicInteger(1);
+    private final AtomicInteger lowestSpare = new AtomicInteger(Integer.MAX_VALUE);
 
     public Optional<ContainerRow> get(long id) {
         return Optional.ofNullable(rows.get(id)).map(CODEC::decode);
@@ -75,6 +76,11 @@ public final class ContainerRows {
     /** Copies that the container with the most of them has; 1 = there is none. */
     public int highestFactor() {
         return highestFactor.get();
+    }
+
+    /** The replicas that any complete container can lose, apart from those that have only one. */
+    public int lowestSpare() {
+        return lowestSpare.get();
     }
 
     Set<Long> writable(String pipelineId) {
@@ -159,6 +165,10 @@ public final class ContainerRows {
         int factor = row.getReplication().getFactor();
         if (factor == 1) {
             single.update(id, key -> isFilled);
+        }
+        int spare = factor - Math.max(1, row.getReplication().getCode().getData());
+        if (factor > 1 && spare < lowestSpare.get()) {
+            lowestSpare.accumulateAndGet(spare, Math::min);
         }
         if (factor > highestFactor.get()) {
             highestFactor.accumulateAndGet(factor, Math::max);

@@ -24,6 +24,11 @@ final class AccessRules {
             Map.entry("ozone.scm.ScmDatanodes", Set.of(Party.DATANODES)),
             Map.entry("ozone.scm.ScmAdmin", Set.of(Party.ADMINISTRATORS)),
             Map.entry("ozone.scm.ScmAdmin/GetOverview", Set.of(Party.USERS, Party.RECON)),
+            Map.entry("ozone.scm.ScmAdmin/GetRedundancy", Set.of(Party.USERS, Party.RECON)),
+            // A node that is no peer has only the certificates of its gateway and its datanode.
+            Map.entry("ozone.scm.ScmAdmin/PermitStop", Set.of(Party.ADMINISTRATORS, Party.GATEWAYS)),
+            Map.entry("ozone.om.OmBackups/GetBackupStatus", Set.of(Party.ADMINISTRATORS, Party.GATEWAYS)),
+            Map.entry("ozone.datanode.DatanodeStates", Set.of(Party.USERS, Party.RECON)),
             Map.entry("ozone.scm.ScmAdmin/GetScmInfo", Set.of(Party.USERS)),
             Map.entry("ozone.scm.ScmAdmin/ListPipelines", Set.of(Party.USERS)),
             Map.entry("ozone.scm.ScmAdmin/ListContainers", Set.of(Party.USERS, Party.RECON)),

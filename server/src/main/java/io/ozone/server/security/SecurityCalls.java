@@ -1,5 +1,6 @@
 package io.ozone.server.security;
 
+import io.ozone.common.peers.KnownPeers;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.LeaderCalls;
@@ -30,15 +31,19 @@ final class SecurityCalls implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SecurityCalls.class);
     private static final Duration ATTEMPT = Duration.ofSeconds(5);
 
-    private final List<String> addresses;
+    private final KnownPeers scms;
     private final Channels channels;
     private final LeaderCalls calls;
 
     /** @param timeout how long a call is repeated while no SCM answers */
     SecurityCalls(List<String> addresses, Credentials credentials, Duration timeout) {
-        this.addresses = addresses;
+        this(KnownPeers.of(addresses), credentials, timeout);
+    }
+
+    SecurityCalls(KnownPeers scms, Credentials credentials, Duration timeout) {
+        this.scms = scms;
         channels = new Channels(credentials);
-        calls = new LeaderCalls("SCM", channels, addresses, RetryPolicy.steady(timeout, ATTEMPT), (time, reason) -> {});
+        calls = new LeaderCalls("SCM", channels, scms, RetryPolicy.steady(timeout, ATTEMPT), (time, reason) -> {});
     }
 
     /** @param proof null = the caller's certificate, which is to be renewed */
@@ -65,7 +70,7 @@ final class SecurityCalls implements AutoCloseable {
      * @param answered SCMs that need not be asked
      */
     void collectRevocations(Set<String> answered) {
-        for (String address : addresses) {
+        for (String address : scms.addresses()) {
             if (!answered.contains(address)) {
                 ScmSecurityGrpc.newStub(channels.to(address))
                         .withDeadlineAfter(ATTEMPT.toNanos(), TimeUnit.NANOSECONDS)
@@ -102,7 +107,7 @@ final class SecurityCalls implements AutoCloseable {
 
     /** The next call shows the newest certificate, so that SCM records it. */
     void reconnect() {
-        addresses.forEach(channels::forget);
+        scms.addresses().forEach(channels::forget);
     }
 
     JoinSecret createJoinSecret(Duration lifetime, List<String> roles) {

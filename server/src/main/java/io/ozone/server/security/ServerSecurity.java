@@ -1,5 +1,6 @@
 package io.ozone.server.security;
 
+import io.ozone.common.peers.KnownPeers;
 import com.google.protobuf.ByteString;
 import io.grpc.ServerInterceptor;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
@@ -94,7 +95,7 @@ public final class ServerSecurity implements AutoCloseable {
                     certificate.file(), e.getMessage());
         }
         readSealingKeys();
-        calls = new SecurityCalls(ScmEndpoints.SECURITY.of(settings), credentials, REFRESHING);
+        calls = new SecurityCalls(KnownPeers.following(settings.follow(ScmEndpoints.SECURITY::of)), credentials, REFRESHING);
         renewal = issuer != null ? issuer : byOtherScms();
     }
 

@@ -160,7 +160,7 @@ final class ReconPagesIT {
             cluster.all(Role.SCM).get(0).kill();
             browser.open(home);
             browser.sees(
-                    "outage", "Recon finds no leading SCM", "ozone --daemon start scm", "no current view of datanodes");
+                    "outage", "No SCM leads", "ozone --daemon start scm", "no current view of datanodes");
             recon.kill();
             browser.sees("Recon does not answer");
         }

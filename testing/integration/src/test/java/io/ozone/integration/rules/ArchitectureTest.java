@@ -50,7 +50,7 @@ class ArchitectureTest {
             Map.entry("recon", List.of("om", "raft", "kv", "server")),
             Map.entry("backup", List.of("om", "scm", "raft", "kv", "server")),
             Map.entry("s3", List.of("client", "server")),
-            Map.entry("cli", List.of("client", "kv", "s3"))));
+            Map.entry("cli", List.of("client", "kv", "s3", "server"))));
 
     static Stream<String> modules() {
         return ARROWS.keySet().stream();

@@ -1,5 +1,18 @@
-package io.ozone.recon.watch;
+package io.ozone.server.status;
 
+import io.ozone.common.settings.ScmEndpoints;
+import io.ozone.common.settings.OmEndpoints;
+import io.ozone.common.settings.ServiceNodes;
+import io.ozone.common.settings.Settings;
+import io.ozone.common.error.OzoneException;
+import io.ozone.common.error.ErrorCode;
+import org.jspecify.annotations.Nullable;
+import com.google.common.collect.Maps;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import java.util.stream.Collectors;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.common.settings.Units;
@@ -23,16 +36,20 @@ import java.util.concurrent.Future;
 
 /** Asks each member of a Raft group how far it is. One thread refreshes; any may read. */
 public final class GroupWatch {
-    private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final int MOST_REMEMBERED = 10_000;
 
     private final String name;
     private final Clock clock;
-    private final List<Seen> seen;
+    private final Supplier<Map<String, String>> addresses;
+    private List<Seen> seen = List.of();
     private volatile List<Member> members = List.of();
     /** The members in the Raft log, as last heard. */
     private volatile List<GroupPeer> voters = List.of();
 
+    /** The host in the Raft address of each member that has answered, by its address for clients. */
+    private final Map<String, String> hosts = new ConcurrentHashMap<>();
+
+    private volatile Optional<OzoneException> refusal = Optional.empty();
     private volatile String followedId = "";
     private volatile List<DaemonVersions> versions = List.of();
 
@@ -60,7 +77,12 @@ public final class GroupWatch {
             Optional<Long> appliedIndex,
             Optional<Long> entriesBehind,
             long millisBehind,
-            String failure) {}
+            String failure) {
+        /** Whether it is a member that answers. */
+        public boolean answers() {
+            return state == State.LEADER || state == State.FOLLOWER;
+        }
+    }
 
     private static final class Seen {
         final String id;
@@ -80,13 +102,32 @@ public final class GroupWatch {
     }
 
     /** @param addresses of the members that the settings list, by node id */
-    public GroupWatch(String name, Map<String, String> addresses, Clock clock) {
+    GroupWatch(String name, Supplier<Map<String, String>> addresses, Clock clock) {
         this.name = name;
         this.clock = clock;
-        this.seen = new TreeMap<>(addresses)
-                .entrySet().stream()
-                        .map(member -> new Seen(member.getKey(), member.getValue()))
-                        .toList();
+        this.addresses = addresses;
+    }
+
+    public static GroupWatch ofOm(Settings settings, Clock clock) {
+        return of(ServiceNodes.Kind.OM, settings, OmEndpoints::namedOrLocal, clock);
+    }
+
+    public static GroupWatch ofScm(Settings settings, Clock clock) {
+        return of(ServiceNodes.Kind.SCM, settings, ScmEndpoints.CLIENT::ofOrLocal, clock);
+    }
+
+    private static GroupWatch of(
+            ServiceNodes.Kind kind, Settings settings, Function<Settings, List<String>> endpoints, Clock clock) {
+        return new GroupWatch(
+                kind.name(),
+                settings.follow(latest -> {
+                    List<String> listed = endpoints.apply(latest);
+                    List<String> ids = ServiceNodes.of(kind, latest)
+                            .map(group -> group.nodes().stream().map(ServiceNodes.Node::id).toList())
+                            .orElse(listed);
+                    return IntStream.range(0, ids.size()).boxed().collect(Collectors.toMap(ids::get, listed::get));
+                }),
+                clock);
     }
 
     /** "OM" or "SCM". */
@@ -104,6 +145,35 @@ public final class GroupWatch {
         return voters.size();
     }
 
+    public Optional<Member> leader() {
+        return members.stream().filter(member -> member.state() == State.LEADER).findAny();
+    }
+
+    long answering() {
+        return members.stream().filter(Member::answers).count();
+    }
+
+    /** How many more members may fail; negative when the group has no majority. */
+    int spare() {
+        return leader().isEmpty() ? -1 : (int) answering() - (size() / 2 + 1);
+    }
+
+    public List<GroupPeer> votersOn(String host) {
+        return voters.stream()
+                .filter(peer -> hostOf(peer.getRaftAddress()).equalsIgnoreCase(host))
+                .toList();
+    }
+
+    /** The name that the group uses, which may differ from that in the caller's settings. */
+    public String hostOf(Member member) {
+        return hosts.getOrDefault(member.address(), hostOf(member.address()));
+    }
+
+    /** Present when members have refused the caller, and none has answered. */
+    Optional<OzoneException> refusal() {
+        return refusal;
+    }
+
     /** The member that the others follow, if the settings lack it. */
     public Optional<Member> unlistedLeader() {
         return members.stream()
@@ -118,29 +188,28 @@ public final class GroupWatch {
     }
 
     public void refresh(Channels channels) throws InterruptedException {
-        Map<String, Future<GroupStatus>> calls = new HashMap<>();
-        for (Seen member : seen) {
-            calls.put(
-                    member.id,
-                    RaftAdminGrpc.newFutureStub(channels.to(member.address))
-                            .withDeadlineAfter(TIMEOUT)
-                            .getGroup(GroupRequest.getDefaultInstance()));
-        }
-        Map<String, GroupStatus> answers = new HashMap<>();
-        Map<String, String> failures = new HashMap<>();
-        for (Seen member : seen) {
-            try {
-                answers.put(member.id, calls.get(member.id).get());
-            } catch (ExecutionException e) {
-                failures.put(
-                        member.id, Rpc.fromStatus(e.getCause(), member.address).getMessage());
-            }
-        }
-        update(answers, failures);
+        Map<String, String> listed = addresses.get();
+        Answers<GroupStatus> answers = Answers.of(
+                channels,
+                listed,
+                (channel, time) -> RaftAdminGrpc.newFutureStub(channel)
+                        .withDeadlineAfter(time)
+                        .getGroup(GroupRequest.getDefaultInstance()));
+        refusal = answers.failures().values().stream()
+                .filter(failure -> failure.code() == ErrorCode.PERMISSION_DENIED && answers.replies().isEmpty())
+                .findAny();
+        update(listed, answers.replies(), Maps.transformValues(answers.failures(), failure -> String.valueOf(failure.getMessage())));
     }
 
-    /** Both by node id. */
-    public void update(Map<String, GroupStatus> answers, Map<String, String> failures) {
+    /** All by node id. */
+    void update(Map<String, String> listed, Map<String, GroupStatus> answers, Map<String, String> failures) {
+        List<Seen> before = seen;
+        seen = new TreeMap<>(listed).entrySet().stream()
+                .map(member -> before.stream()
+                        .filter(known -> known.id.equals(member.getKey()))
+                        .findAny()
+                        .orElseGet(() -> new Seen(member.getKey(), member.getValue())))
+                .toList();
         Optional<GroupStatus> leader = answers.values().stream()
                 .filter(status -> status.getLeaderId().equals(status.getSelf().getId()))
                 .max(Comparator.comparingLong(GroupStatus::getTerm));
@@ -191,11 +260,14 @@ public final class GroupWatch {
     }
 
     /** Under load a follower is always some entries behind. It lags when it lacks what the leader had earlier. */
-    private Member describe(Seen member, GroupStatus answer, Optional<GroupStatus> leader, String failure) {
+    private Member describe(Seen member, @Nullable GroupStatus answer, Optional<GroupStatus> leader, String failure) {
         long now = clock.millis();
         if (answer != null) {
             member.applied = Optional.of(answer.getAppliedIndex());
             member.raftId = answer.getSelf().getId();
+            if (!answer.getSelf().getRaftAddress().isEmpty()) {
+                hosts.put(member.address, hostOf(answer.getSelf().getRaftAddress()));
+            }
         }
         if (member.lacking.size() < MOST_REMEMBERED) {
             leader.ifPresent(status -> member.lacking.putIfAbsent(status.getAppliedIndex(), now));
@@ -208,7 +280,7 @@ public final class GroupWatch {
         return new Member(member.id, member.address, state(answer, leader), member.applied, behind, lag, failure);
     }
 
-    private static State state(GroupStatus answer, Optional<GroupStatus> leader) {
+    private static State state(@Nullable GroupStatus answer, Optional<GroupStatus> leader) {
         if (answer == null) {
             return State.UNREACHABLE;
         }

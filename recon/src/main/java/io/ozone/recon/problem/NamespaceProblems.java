@@ -1,10 +1,15 @@
 package io.ozone.recon.problem;
 
+import java.util.NavigableMap;
+import io.ozone.recon.watch.VanishedContainers;
+import io.ozone.server.status.SpaceProblems;
+import io.ozone.server.status.Problem;
+import io.ozone.server.status.BackupProblems;
 import io.ozone.common.settings.Units;
 import io.ozone.common.storage.Space;
 import io.ozone.om.state.DeletionHolds;
 import io.ozone.om.state.OmTables;
-import io.ozone.recon.problem.Problem.Kind;
+import io.ozone.server.status.Problem.Kind;
 import io.ozone.recon.sums.NamespaceView;
 import io.ozone.recon.sums.Source;
 import io.ozone.server.console.Ages;
@@ -20,78 +25,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Problems of capacity, quotas and the namespace. */
-final class SpaceProblems {
-    static final String MAKE_SPACE = "Add disks or datanodes, or delete keys; the page Usage shows where the space is";
-    static final Duration SLOW_DELETION = Duration.ofHours(1);
-
-    private static final double LOW_SHARE = 0.1;
-    private static final Duration SOON = Duration.ofDays(30);
+/** The problems that only a copy of the namespace shows. */
+final class NamespaceProblems {
     private static final int MOST_QUOTAS = 1000;
 
-    private SpaceProblems() {}
-
-    static Optional<Problem> of(ScmOverview scm, Optional<Long> fullAtMillis, long nowMillis) {
-        Space space = Space.of(scm.getDatanodesList());
-        if (!Space.isKnown(scm.getDatanodesList())
-                || scm.getDatanodesList().stream()
-                        .filter(Space::takesData)
-                        .flatMap(node -> node.getReport().getVolumesList().stream())
-                        .allMatch(disk -> disk.getFailed() || disk.getCapacity() == 0)) {
-            return Optional.empty();
-        }
-        String detail = "%s are free; blocks take %s, and other files %s"
-                .formatted(
-                        Units.formatSize(space.remaining()),
-                        Units.formatSize(space.used()),
-                        Units.formatSize(space.otherUsed()));
-        if (space.remaining() == 0) {
-            return Optional.of(
-                    new Problem(Kind.NO_SPACE, "", "All disks are full: writes fail", detail, MAKE_SPACE, "capacity"));
-        }
-        return fullAtMillis
-                .map(full -> Duration.ofMillis(full - nowMillis))
-                .filter(left -> left.compareTo(SOON) < 0)
-                .map(left -> "The cluster will be full in " + Ages.of(left))
-                .or(() -> space.remaining() < LOW_SHARE * (space.capacity() + space.otherUsed())
-                        ? Optional.of("The cluster is nearly full")
-                        : Optional.empty())
-                .map(title -> new Problem(Kind.SPACE_LOW, "", title, detail, MAKE_SPACE, "capacity"));
-    }
+    private NamespaceProblems() {}
 
     static List<Problem> of(NamespaceView view, long nowMillis) {
         List<Problem> found = new ArrayList<>();
-        if (view.rows().contains(OmTables.META, OmTables.READ_ONLY)) {
-            found.add(new Problem(
-                    Kind.READ_ONLY,
-                    "",
-                    "Writes are switched off",
-                    "An administrator has made the namespace read-only",
-                    "When the reason is gone, run 'ozone admin om readonly off'",
-                    "groups"));
-        }
-        if (DeletionHolds.restoredMillis(view.rows()) > 0) {
-            found.add(new Problem(
-                    Kind.READ_ONLY,
-                    "restore",
-                    "A restore waits for its confirmation",
-                    "OM was restored to its state of " + Instant.ofEpochMilli(DeletionHolds.restoredMillis(view.rows()))
-                            + ", and takes no writes",
-                    "Check the keys, and run 'ozone admin restore confirm'",
-                    "groups"));
-        }
-        DeletionHolds.all(view.rows()).stream()
-                .filter(hold -> DeletionHolds.isOverdue(hold, nowMillis))
-                .forEach(hold -> found.add(new Problem(
-                        Kind.BACKUP_OVERDUE,
-                        hold.getId(),
-                        "The backup in " + hold.getDestination() + " is overdue",
-                        "It lacks the changes of "
-                                + Ages.of(Duration.ofMillis(DeletionHolds.ageMillis(hold, nowMillis)))
-                                + ", and deleted keys keep their space meanwhile",
-                        "Read ozone-backup.log, and start the backup. To give it up, run 'ozone backup release "
-                                + hold.getId() + "'",
-                        "groups")));
         // Deleted keys wait on purpose while a backup holds them.
         boolean held = DeletionHolds.heldFromMillis(view.rows()) != DeletionHolds.NONE;
         for (String path : view.nearlyFull(MOST_QUOTAS)) {
@@ -103,7 +44,7 @@ final class SpaceProblems {
                 .flatMap(source -> view.oldestMillis(source).stream())
                 .min(Long::compare)
                 .map(oldest -> Duration.ofMillis(nowMillis - oldest))
-                .filter(age -> age.compareTo(SLOW_DELETION) > 0)
+                .filter(age -> age.compareTo(SpaceProblems.SLOW_DELETION) > 0)
                 .ifPresent(age -> found.add(new Problem(
                         Kind.DELETION_SLOW,
                         "OM",
@@ -112,6 +53,26 @@ final class SpaceProblems {
                         "Read in the leading OM's log why SCM does not take the blocks",
                         "deletions")));
         return found;
+    }
+
+    /** @param keys of each container, by its id */
+    static Optional<Problem> ofVanished(NavigableMap<Long, Long> keys) {
+        if (keys.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean one = keys.size() == 1;
+        long affected = keys.values().stream().mapToLong(Long::longValue).sum();
+        return Optional.of(new Problem(
+                Kind.CONTAINERS_LOST,
+                "vanished",
+                "%s vanished: %s%s affected"
+                        .formatted(
+                                Problem.count(keys.size(), "container"),
+                                one ? "" : "up to ",
+                                Problem.count(affected, "key")),
+                "Container " + keys.firstKey() + ": " + VanishedContainers.REASON,
+                VanishedContainers.NEXT_STEP,
+                one ? "container?id=" + keys.firstKey() : "containers"));
     }
 
     private static Problem quota(String path, Bucket bucket) {

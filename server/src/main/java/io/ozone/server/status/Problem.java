@@ -1,4 +1,7 @@
-package io.ozone.recon.problem;
+package io.ozone.server.status;
+
+import com.google.common.base.Enums;
+import io.ozone.wire.recon.ReportedProblem;
 
 /**
  * Something that an operator should know.
@@ -24,6 +27,7 @@ public record Problem(Kind kind, String subject, String title, String detail, St
         CONTAINERS_LOST(Severity.DATA_LOSS),
         NO_LEADER(Severity.OUTAGE),
         SAFE_MODE(Severity.OUTAGE),
+        DATA_UNREACHABLE(Severity.OUTAGE),
         READ_ONLY(Severity.OUTAGE),
         NO_SPACE(Severity.OUTAGE),
         DATANODE_DEAD(Severity.AT_RISK),
@@ -34,6 +38,7 @@ public record Problem(Kind kind, String subject, String title, String detail, St
         DATANODE_STALE(Severity.AT_RISK),
         MEMBER_BEHIND(Severity.AT_RISK),
         BACKUP_OVERDUE(Severity.WARNING),
+        STATE_UNKNOWN(Severity.WARNING),
         RECON_BEHIND(Severity.WARNING),
         SPACE_LOW(Severity.WARNING),
         QUOTA(Severity.WARNING),
@@ -53,8 +58,35 @@ public record Problem(Kind kind, String subject, String title, String detail, St
         }
     }
 
+    /** A kind of a later release counts as a warning. */
+    static Problem of(ReportedProblem wire) {
+        return new Problem(
+                Enums.getIfPresent(Kind.class, wire.getKind()).or(Kind.STATE_UNKNOWN),
+                wire.getSubject(),
+                wire.getTitle(),
+                wire.getDetail(),
+                wire.getNextStep(),
+                wire.getPage());
+    }
+
+    public ReportedProblem toWire() {
+        return ReportedProblem.newBuilder()
+                .setKind(kind.name())
+                .setSubject(subject)
+                .setTitle(title)
+                .setDetail(detail)
+                .setNextStep(nextStep)
+                .setPage(page)
+                .build();
+    }
+
+    /** The kind may differ: lost containers are only a warning when no key has data in them. */
+    boolean isAboutSame(Problem other) {
+        return !subject.isEmpty() && subject.equals(other.subject);
+    }
+
     /** "1 key", "1,200 keys". */
-    static String count(long number, String thing) {
+    public static String count(long number, String thing) {
         return "%,d %s%s".formatted(number, thing, number == 1 ? "" : "s");
     }
 }

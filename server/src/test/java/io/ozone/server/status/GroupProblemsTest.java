@@ -1,10 +1,9 @@
-package io.ozone.recon.problem;
+package io.ozone.server.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.ozone.recon.VirtualClock;
-import io.ozone.recon.watch.GroupWatch;
 import io.ozone.wire.raft.GroupPeer;
 import io.ozone.wire.raft.GroupStatus;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.ozone.recon.problem;
+package io.ozone.server.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,12 +1,11 @@
-package io.ozone.recon.problem;
+package io.ozone.server.status;
 
+import java.util.Set;
 import io.ozone.common.text.UnlistedMember;
 import io.ozone.common.version.ClusterVersion;
-import io.ozone.recon.problem.Problem.Kind;
-import io.ozone.recon.watch.DaemonVersions;
-import io.ozone.recon.watch.GroupWatch;
-import io.ozone.recon.watch.GroupWatch.Member;
-import io.ozone.recon.watch.GroupWatch.State;
+import io.ozone.server.status.Problem.Kind;
+import io.ozone.server.status.GroupWatch.Member;
+import io.ozone.server.status.GroupWatch.State;
 import io.ozone.server.console.Ages;
 import java.time.Duration;
 import java.util.List;
@@ -20,11 +19,13 @@ final class GroupProblems {
 
     private GroupProblems() {}
 
-    static List<Problem> of(GroupWatch group) {
+    /** @param silentNodes hosts that have a problem of their own, which explains why their members don't answer */
+    static List<Problem> of(GroupWatch group, Deployment deployment, Set<String> silentNodes) {
         List<Member> members = group.members();
         if (members.isEmpty() || members.stream().anyMatch(member -> member.state() == State.LEADER)) {
             return members.stream()
-                    .flatMap(member -> of(group, member).stream())
+                    .filter(member -> member.state() != State.UNREACHABLE || !silentNodes.contains(group.hostOf(member)))
+                    .flatMap(member -> of(group, member, deployment).stream())
                     .toList();
         }
         Optional<UnlistedMember> leader =
@@ -46,11 +47,11 @@ final class GroupProblems {
         return List.of(new Problem(
                 Kind.NO_LEADER,
                 group.name(),
-                "Recon finds no leading " + group.name(),
+                "No " + group.name() + " leads",
                 silent.isEmpty() ? "All members answer, and none is elected" : silent,
                 silent.isEmpty()
                         ? "If it lasts, check the network between the members"
-                        : "Nothing is lost, and clients go on when a majority is back. On these hosts, " + start(group),
+                        : "Clients continue when a majority is back. On these hosts, " + deployment.start(group.name()) + ". If their disks are lost, see docs/operating/restoring.md",
                 "groups"));
     }
 
@@ -73,7 +74,7 @@ final class GroupProblems {
                 "groups"));
     }
 
-    private static Optional<Problem> of(GroupWatch group, Member member) {
+    private static Optional<Problem> of(GroupWatch group, Member member, Deployment deployment) {
         String name = group.name() + " " + member.id();
         Optional<String> lag = member.entriesBehind()
                 .filter(entries -> entries > 0)
@@ -86,8 +87,9 @@ final class GroupProblems {
                                 name,
                                 lag.map(text -> text + " and ").orElse("") + "does not answer",
                                 member.failure() + ". " + majority(group),
-                                "Stop no other " + group.name() + " now. On its host, " + start(group)
-                                        + ". If it runs already, check its network, and restart it if it hangs. It catches up by itself"));
+                                "Stop no other " + group.name() + " now. On " + group.hostOf(member) + ", " + deployment.start(group.name())
+                                        + ". If it runs already, check its network, and restart it if it hangs. It catches up by itself"
+                                        + (deployment == Deployment.NODES ? ". If it is gone for good, run 'ozone admin node remove " + group.hostOf(member) + "'" : "")));
             case UNLISTED -> {
                 UnlistedMember unlisted = new UnlistedMember(group.name(), member.id(), member.address());
                 yield Optional.of(behind(
@@ -118,18 +120,10 @@ final class GroupProblems {
     }
 
     private static String majority(GroupWatch group) {
-        long answering = group.members().stream()
-                .filter(member -> member.state() == State.LEADER || member.state() == State.FOLLOWER)
-                .count();
-        return "%d of %d members answer, and a majority must".formatted(answering, group.size());
+        return "%d of %d members answer, and a majority must".formatted(group.answering(), group.size());
     }
 
     private static Problem behind(String name, String how, String detail, String nextStep) {
         return new Problem(Kind.MEMBER_BEHIND, name, name + " " + how, detail, nextStep, "groups");
-    }
-
-    private static String start(GroupWatch group) {
-        return "read the end of ozone-%1$s.log and run 'ozone --daemon start %1$s'"
-                .formatted(group.name().toLowerCase(Locale.ROOT));
     }
 }

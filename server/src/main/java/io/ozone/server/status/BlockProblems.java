@@ -1,8 +1,7 @@
-package io.ozone.recon.problem;
+package io.ozone.server.status;
 
 import io.ozone.common.settings.Units;
-import io.ozone.recon.problem.Problem.Kind;
-import io.ozone.recon.watch.VanishedContainers;
+import io.ozone.server.status.Problem.Kind;
 import io.ozone.server.console.Ages;
 import io.ozone.wire.recon.Amount;
 import io.ozone.wire.scm.ContainerFinding;
@@ -54,30 +53,8 @@ final class BlockProblems {
                             ADOPT,
                             "containers")));
         }
-        scm.getDatanodesList().forEach(problems::datanode);
-        scm.getDatanodesList().forEach(problems::duplicates);
         scm.getDeletionsList().forEach(problems::deletion);
         return problems.found;
-    }
-
-    /** @param keys of each container, by its id */
-    static Optional<Problem> ofVanished(NavigableMap<Long, Long> keys) {
-        if (keys.isEmpty()) {
-            return Optional.empty();
-        }
-        boolean one = keys.size() == 1;
-        long affected = keys.values().stream().mapToLong(Long::longValue).sum();
-        return Optional.of(new Problem(
-                Kind.CONTAINERS_LOST,
-                "vanished",
-                "%s vanished: %s%s affected"
-                        .formatted(
-                                Problem.count(keys.size(), "container"),
-                                one ? "" : "up to ",
-                                Problem.count(affected, "key")),
-                "Container " + keys.firstKey() + ": " + VanishedContainers.REASON,
-                VanishedContainers.NEXT_STEP,
-                one ? "container?id=" + keys.firstKey() : "containers"));
     }
 
     private static Optional<SafeModeRule> unknownContainers(ScmOverview scm) {
@@ -167,84 +144,6 @@ final class BlockProblems {
                         .formatted(first.getContainerId(), some.getCount() > 1 ? ", for one" : "", first.getReason()),
                 nextStep,
                 some.getCount() == 1 ? "container?id=" + first.getContainerId() : "containers?state=" + state));
-    }
-
-    private void duplicates(DatanodeInfo node) {
-        if (node.getDuplicatesCount() == 0) {
-            return;
-        }
-        String name =
-                Units.format(node.getDatanode().getHost(), node.getDatanode().getDataPort());
-        found.add(new Problem(
-                Kind.DATANODE_DUPLICATE,
-                node.getDatanode().getUuid(),
-                "Datanode " + name + " runs twice",
-                "SCM refuses another process with its UUID, at " + String.join(" and ", node.getDuplicatesList()),
-                "Stop the copy, and keep its directories until 'ozone admin container report' shows no loss. If SCM"
-                        + " refuses the original, stop the other process and restart the original",
-                "datanodes"));
-    }
-
-    private void datanode(DatanodeInfo node) {
-        if (node.getOperationalState() == OperationalState.DECOMMISSIONED
-                || node.getOperationalState() == OperationalState.IN_MAINTENANCE) {
-            return;
-        }
-        String name =
-                Units.format(node.getDatanode().getHost(), node.getDatanode().getDataPort());
-        String uuid = node.getDatanode().getUuid();
-        String start = "On its host, read the end of ozone-datanode.log and run 'ozone --daemon start datanode'";
-        switch (node.getHealth()) {
-            case DEAD ->
-                found.add(new Problem(
-                        Kind.DATANODE_DEAD,
-                        uuid,
-                        "Datanode " + name + " is dead",
-                        silence(node),
-                        start + ". If it is lost, run 'ozone admin datanode decommission " + uuid + "'",
-                        "datanodes"));
-            case STALE ->
-                found.add(new Problem(
-                        Kind.DATANODE_STALE,
-                        uuid,
-                        "Datanode " + name + " is silent",
-                        silence(node),
-                        start,
-                        "datanodes"));
-            default -> node.getReport().getVolumesList().forEach(disk -> disk(name, disk));
-        }
-    }
-
-    private String silence(DatanodeInfo node) {
-        return node.getLastHeartbeatMillis() == 0
-                ? "SCM has not heard of it since its own start"
-                : "SCM has not heard of it for "
-                        + Ages.of(Duration.ofMillis(nowMillis - node.getLastHeartbeatMillis()));
-    }
-
-    private void disk(String datanode, VolumeReport disk) {
-        String subject = datanode + disk.getPath();
-        String title = "A disk of datanode " + datanode;
-        // As the settings name it.
-        String detail = disk.getPath().replaceFirst("/hdds/[^/]+$", "") + ": "
-                + disk.getReason().replace(disk.getPath() + "/", "");
-        if (disk.getFailed()) {
-            found.add(new Problem(
-                    Kind.DISK_FAILED,
-                    subject,
-                    title + " has failed",
-                    detail,
-                    "Mount the disk again, or replace it as the datanode's log says. Keep the old one while data loss is shown:"
-                            + " it may have the last copy. Then, on that host, run 'ozone --daemon stop datanode' and"
-                            + " 'ozone --daemon start datanode'",
-                    "datanodes"));
-        } else if (disk.getReadOnly()) {
-            found.add(new Problem(
-                    Kind.DISK_IMPAIRED, subject, title + " is full", detail, SpaceProblems.MAKE_SPACE, "datanodes"));
-        } else if (disk.getSlow()) {
-            found.add(new Problem(
-                    Kind.DISK_IMPAIRED, subject, title + " is slow", detail, "Replace it if that lasts", "datanodes"));
-        }
     }
 
     private void deletion(DeletionStage stage) {

@@ -1,5 +1,6 @@
-package io.ozone.recon.watch;
+package io.ozone.server.status;
 
+import io.ozone.wire.scm.DatanodeInfo;
 import io.ozone.common.settings.Units;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.wire.VersionRange;
@@ -14,9 +15,8 @@ public record DaemonVersions(String role, String name, int lowest, int highest, 
         return new DaemonVersions(role, name, range.getLowest(), range.getHighest(), range.getActive());
     }
 
-    public static List<DaemonVersions> all(List<GroupWatch> groups, ScmWatch scm) {
-        Stream<DaemonVersions> datanodes = scm.status().overview().stream()
-                .flatMap(overview -> overview.getDatanodesList().stream())
+    public static List<DaemonVersions> all(List<GroupWatch> groups, List<DatanodeInfo> known) {
+        Stream<DaemonVersions> datanodes = known.stream()
                 .filter(node -> node.getHealth() == NodeHealth.HEALTHY && node.hasVersions())
                 .map(node -> of(
                         "datanode",

@@ -1,0 +1,83 @@
+package io.ozone.common.peers;
+
+import com.google.common.util.concurrent.Futures;
+import io.grpc.Channel;
+import io.ozone.common.time.Clock;
+import io.ozone.wire.raft.GroupRequest;
+import io.ozone.wire.raft.GroupStatus;
+import io.ozone.wire.raft.RaftAdminGrpc;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The addresses of a replicated service, as host:port. They may change while a caller runs. */
+public final class KnownPeers {
+    private static final long REFRESH_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final long TIMEOUT_SECONDS = 10;
+
+    private final Supplier<List<String>> listed;
+    private final boolean discovers;
+    private final Clock clock;
+    private final AtomicLong dueNanos;
+    private volatile List<String> discovered = List.of();
+
+    private KnownPeers(Supplier<List<String>> listed, boolean discovers, Clock clock) {
+        this.listed = listed;
+        this.discovers = discovers;
+        this.clock = clock;
+        this.dueNanos = new AtomicLong(discovers ? clock.nanos() : 0);
+    }
+
+    public static KnownPeers of(List<String> addresses) {
+        List<String> fixed = List.copyOf(addresses);
+        return following(() -> fixed);
+    }
+
+    /** @param addresses is asked for each call, so it must be cheap */
+    public static KnownPeers following(Supplier<List<String>> addresses) {
+        return new KnownPeers(addresses, false, Clock.SYSTEM);
+    }
+
+    /** A caller that was given a single address asks for the other members, so that it outlives that member. */
+    public static KnownPeers discovering(Supplier<List<String>> addresses, Clock clock) {
+        return new KnownPeers(addresses, addresses.get().size() == 1, clock);
+    }
+
+    public List<String> addresses() {
+        List<String> found = discovered;
+        return found.isEmpty() ? listed.get() : found;
+    }
+
+    /** Nobody waits for the question, and a server that does not answer it leaves the addresses as they are. */
+    public void answeredBy(Supplier<Channel> member) {
+        if (!discovers) {
+            return;
+        }
+        long due = dueNanos.get();
+        long now = clock.nanos();
+        if (now - due >= 0 && dueNanos.compareAndSet(due, now + REFRESH_NANOS)) {
+            var unused = Futures.transform(
+                    Futures.submitAsync(
+                            () -> RaftAdminGrpc.newFutureStub(member.get())
+                                    .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                                    .getGroup(GroupRequest.getDefaultInstance()),
+                            Runnable::run),
+                    this::learn,
+                    Runnable::run);
+        }
+    }
+
+    /** The given address stays, because it may be the only name that resolves on this host. */
+    private boolean learn(GroupStatus group) {
+        boolean hasOthers = group.getEndpointsCount() > 1;
+        if (hasOthers) {
+            discovered = Stream.concat(listed.get().stream(), group.getEndpointsList().stream())
+                    .distinct()
+                    .toList();
+        }
+        return hasOthers;
+    }
+}

@@ -1,0 +1,61 @@
+package io.ozone.server.status;
+
+import io.ozone.server.console.Ages;
+import io.ozone.server.status.Problem.Kind;
+import io.ozone.wire.om.BackupStatus;
+import io.ozone.wire.om.DeletionHold;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Problems of backups and restores, and the switch that stops writes. */
+public final class BackupProblems {
+    private BackupProblems() {}
+
+    /** The age of the backup's newest state; for a backup without one, the time since it began. */
+    public static long ageMillis(DeletionHold hold, long nowMillis) {
+        return Math.max(
+                0, nowMillis - (hold.getBackedUpMillis() > 0 ? hold.getBackedUpMillis() : hold.getCreatedMillis()));
+    }
+
+    public static boolean isOverdue(DeletionHold hold, long nowMillis) {
+        return ageMillis(hold, nowMillis) > hold.getOverdueAfterMillis();
+    }
+
+    static List<Problem> of(BackupStatus status, Deployment deployment) {
+        List<Problem> found = new ArrayList<>();
+        if (status.getReadOnly()) {
+            found.add(new Problem(
+                    Kind.READ_ONLY,
+                    "",
+                    "Writes are switched off",
+                    "An administrator has made the namespace read-only",
+                    "When the reason is gone, run 'ozone admin om readonly off'",
+                    "groups"));
+        }
+        if (status.getRestoredMillis() > 0) {
+            found.add(new Problem(
+                    Kind.READ_ONLY,
+                    "restore",
+                    "A restore waits for its confirmation",
+                    "OM was restored to its state of " + Instant.ofEpochMilli(status.getRestoredMillis())
+                            + ", and takes no writes",
+                    "Check the keys, and run 'ozone admin restore confirm'",
+                    "groups"));
+        }
+        for (DeletionHold hold : status.getHoldsList()) {
+            if (isOverdue(hold, status.getTimeMillis())) {
+                found.add(new Problem(
+                        Kind.BACKUP_OVERDUE,
+                        hold.getId(),
+                        "The backup in " + hold.getDestination() + " is overdue",
+                        "It lacks the changes of " + Ages.of(Duration.ofMillis(ageMillis(hold, status.getTimeMillis())))
+                                + ", and deleted keys keep their space meanwhile",
+                        deployment.startBackup() + ". To give it up, run 'ozone backup release " + hold.getId() + "'",
+                        "groups"));
+            }
+        }
+        return found;
+    }
+}

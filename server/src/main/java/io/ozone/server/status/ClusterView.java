@@ -1,0 +1,52 @@
+package io.ozone.server.status;
+
+import io.ozone.wire.Datanode;
+import io.ozone.wire.om.BackupStatus;
+import io.ozone.wire.scm.DatanodeInfo;
+import io.ozone.wire.scm.NodeHealth;
+import io.ozone.wire.scm.OperationalState;
+import io.ozone.wire.scm.Redundancy;
+import io.ozone.wire.scm.ScmOverview;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What was observed of a cluster. An empty part is unknown.
+ *
+ * @param datanodes from SCM's leader, or else those that another SCM has heard
+ * @param redundancy without the silent datanodes
+ */
+public record ClusterView(
+        List<GroupWatch> groups,
+        Optional<ScmOverview> scm,
+        List<DatanodeInfo> datanodes,
+        DatanodeWatch.Seen seen,
+        Optional<Redundancy> redundancy,
+        Optional<BackupStatus> backups,
+        long nowMillis) {
+
+    public Deployment deployment() {
+        return seen.deployment();
+    }
+
+    public boolean isSilent(DatanodeInfo datanode) {
+        return datanode.getHealth() != NodeHealth.HEALTHY
+                || seen.silent().containsKey(datanode.getDatanode().getUuid());
+    }
+
+    /** SCM keeps the row of each datanode for good. This leaves out those that were removed or replaced. */
+    public List<DatanodeInfo> presentDatanodes() {
+        return datanodes.stream()
+                .filter(info -> !isSilent(info)
+                        || (info.getOperationalState() != OperationalState.DECOMMISSIONED && !isReplaced(info)))
+                .toList();
+    }
+
+    private boolean isReplaced(DatanodeInfo silent) {
+        Datanode former = silent.getDatanode();
+        return datanodes.stream()
+                .anyMatch(other -> other.getDatanode().getHost().equals(former.getHost())
+                        && other.getDatanode().getDataPort() == former.getDataPort()
+                        && (!isSilent(other) || other.getLastHeartbeatMillis() > silent.getLastHeartbeatMillis()));
+    }
+}

@@ -1,0 +1,127 @@
+package io.ozone.server.status;
+
+import io.ozone.common.settings.Units;
+import io.ozone.server.console.Ages;
+import io.ozone.server.status.Problem.Kind;
+import io.ozone.wire.scm.DatanodeInfo;
+import io.ozone.wire.scm.NodeHealth;
+import io.ozone.wire.scm.OperationalState;
+import io.ozone.wire.scm.VolumeReport;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Problems of datanodes and their disks. On a node, a silent datanode stands for all daemons of its machine. */
+final class DatanodeProblems {
+    private final List<Problem> found = new ArrayList<>();
+    private final Set<String> silentNodes = new HashSet<>();
+    private final ClusterView view;
+    private final boolean hasNodes;
+
+    DatanodeProblems(ClusterView view) {
+        this.view = view;
+        this.hasNodes = view.deployment() == Deployment.NODES;
+        for (DatanodeInfo node : view.presentDatanodes()) {
+            duplicates(node);
+            if (node.getOperationalState() == OperationalState.DECOMMISSIONED
+                    || node.getOperationalState() == OperationalState.IN_MAINTENANCE) {
+                continue;
+            }
+            if (view.isSilent(node)) {
+                silent(node);
+            } else {
+                node.getReport().getVolumesList().forEach(disk -> disk(node, disk));
+            }
+        }
+    }
+
+    List<Problem> all() {
+        return found;
+    }
+
+    /** The hosts whose problem also explains the silence of their OM and SCM. */
+    Set<String> silentNodes() {
+        return silentNodes;
+    }
+
+    private String name(DatanodeInfo node) {
+        String host = node.getDatanode().getHost();
+        return hasNodes ? host : Units.format(host, node.getDatanode().getDataPort());
+    }
+
+    private String title(DatanodeInfo node) {
+        return (hasNodes ? "Node " : "Datanode ") + name(node);
+    }
+
+    private void duplicates(DatanodeInfo node) {
+        if (node.getDuplicatesCount() > 0) {
+            found.add(new Problem(
+                    Kind.DATANODE_DUPLICATE,
+                    node.getDatanode().getUuid(),
+                    title(node) + " runs twice",
+                    "SCM refuses another process with its UUID, at " + String.join(" and ", node.getDuplicatesList()),
+                    "Stop the copy, and keep its directories until 'ozone status' shows no loss. If SCM refuses the"
+                            + " original, stop the other process and restart the original",
+                    "datanodes"));
+        }
+    }
+
+    private void silent(DatanodeInfo node) {
+        String host = node.getDatanode().getHost();
+        String uuid = node.getDatanode().getUuid();
+        boolean isDead = node.getHealth() == NodeHealth.DEAD;
+        String nextStep = "On " + host + ", " + view.deployment().start("datanode");
+        if (hasNodes) {
+            silentNodes.add(host);
+            boolean isPeer = view.groups().stream().anyMatch(group -> !group.votersOn(host).isEmpty());
+            nextStep += ". If it is lost, %srun 'ozone admin node remove %s'"
+                    .formatted(isPeer ? "start another peer and " : "", host);
+        } else if (isDead) {
+            nextStep += ". If it is lost, run 'ozone admin datanode decommission " + uuid + "'";
+        }
+        found.add(new Problem(
+                isDead ? Kind.DATANODE_DEAD : Kind.DATANODE_STALE,
+                uuid,
+                title(node) + (isDead ? " is dead" : " is silent"),
+                silence(node),
+                nextStep,
+                "datanodes"));
+    }
+
+    private String silence(DatanodeInfo node) {
+        if (node.getHealth() == NodeHealth.HEALTHY) {
+            return view.seen().silent().getOrDefault(node.getDatanode().getUuid(), "");
+        }
+        return node.getLastHeartbeatMillis() == 0
+                ? "SCM has not heard of it since its own start"
+                : "SCM has not heard of it for "
+                        + Ages.of(Duration.ofMillis(view.nowMillis() - node.getLastHeartbeatMillis()));
+    }
+
+    private void disk(DatanodeInfo node, VolumeReport disk) {
+        String subject = name(node) + disk.getPath();
+        String title = "A disk of " + (hasNodes ? "node " : "datanode ") + name(node);
+        // As the settings name it.
+        String path = disk.getPath().replaceFirst("/hdds/[^/]+$", "");
+        String detail = path + ": " + disk.getReason().replace(disk.getPath() + "/", "");
+        if (disk.getFailed()) {
+            found.add(new Problem(
+                    Kind.DISK_FAILED,
+                    subject,
+                    title + " has failed",
+                    detail,
+                    "Mount the disk again, or replace it as the datanode's log says. Keep the old one while data loss"
+                            + " is shown: it may have the last copy. Then, on that host, "
+                            + view.deployment().restart("datanode"),
+                    "datanodes"));
+        } else if (disk.getReadOnly()) {
+            found.add(new Problem(
+                    Kind.DISK_IMPAIRED, subject, title + " is full", detail, SpaceProblems.MAKE_SPACE, "datanodes"));
+        } else if (disk.getSlow()) {
+            found.add(new Problem(
+                    Kind.DISK_IMPAIRED, subject, title + " is slow", detail, "Replace it if that lasts", "datanodes"));
+        }
+    }
+}
