@@ -1,6 +1,5 @@
 package io.ozone.cluster;
 
-import io.ozone.cli.ShellWords;
 import io.ozone.cluster.node.Addresses;
 import io.ozone.cluster.node.FirstAdministrator;
 import io.ozone.cluster.node.Node;
@@ -10,6 +9,9 @@ import io.ozone.common.settings.Environment;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.text.PrintableText;
 import io.ozone.raft.admin.GroupMembers;
+import io.ozone.s3.S3Settings;
+import io.ozone.s3.SharedNames;
+import io.ozone.server.HttpPolicy;
 import io.ozone.server.ServerSettings;
 import io.ozone.server.security.ClusterSecret;
 import java.nio.file.Path;
@@ -35,7 +37,7 @@ import picocli.CommandLine.Option;
         footer = {
             "  export OZONE_CLUSTER_SECRET=...      # from 'openssl rand -hex 32'",
             "  export OZONE_S3_ACCESS_KEY=admin OZONE_S3_SECRET_KEY=...",
-            "  ozone node --peers host1,host2,host3 --data-dir /disk1/ozone,/disk2/ozone"
+            "  ozone node --peers host1,host2,host3 --data-dir /disk1/ozone,/disk2/ozone --tls-only"
         })
 final class RunNode extends DaemonCommand {
     @Option(
@@ -75,6 +77,20 @@ final class RunNode extends DaemonCommand {
     private Optional<String> bindHost = Optional.empty();
 
     @Option(
+            names = "--shared-name",
+            split = ",",
+            paramLabel = "NAME",
+            description = "A name or IP address by which clients reach any node, such as s3.example.com. The"
+                    + " certificate for S3 and the console is also valid for it. See docs/operating/one-address.md.")
+    private List<String> sharedNames = List.of();
+
+    @Option(
+            names = "--tls-only",
+            description = "Close the plain HTTP ports of S3, the consoles and Recon. Port 9854 stays plain, and serves"
+                    + " only health checks and the signed reports with which peers found a cluster.")
+    private boolean tlsOnly;
+
+    @Option(
             names = "--recon",
             negatable = true,
             defaultValue = "true",
@@ -84,9 +100,9 @@ final class RunNode extends DaemonCommand {
 
     @Override
     Running start(Settings given) {
-        Settings settings = bindHost.map(address -> given.with(ServerSettings.BIND_HOST, address))
-                .orElse(given);
+        Settings settings = withOptions(given);
         settings.check(SettingsManual.all());
+        List<String> shared = SharedNames.of(settings);
         Node.Options options = new Node.Options(
                 Peers.of(peers),
                 host.map(name -> Peers.host("--host", name)),
@@ -99,10 +115,19 @@ final class RunNode extends DaemonCommand {
                 new Node(options, awaited -> report("node waits for " + PrintableText.of(awaited)), this::fail));
         Addresses addresses = node.start(settings);
         return new Running(node, addresses.s3().get(0), () -> {
-            greet(addresses, options, node.groups());
+            greet(addresses, shared, options, node.groups());
             node.diskWarnings().forEach(this::warn);
             node.startRecon(addresses);
         });
+    }
+
+    private Settings withOptions(Settings given) {
+        Settings settings = bindHost.map(address -> given.with(ServerSettings.BIND_HOST, address))
+                .orElse(given);
+        if (!sharedNames.isEmpty()) {
+            settings = settings.with(S3Settings.SHARED_NAMES, sharedNames);
+        }
+        return tlsOnly ? settings.with(ServerSettings.HTTP_POLICY, HttpPolicy.HTTPS_ONLY) : settings;
     }
 
     @Override
@@ -128,25 +153,32 @@ final class RunNode extends DaemonCommand {
         return List.of("om", "scm", "datanode", "s3g", "recon");
     }
 
-    private void greet(Addresses addresses, Node.Options options, List<GroupMembers> groups) {
-        String ozone = Launcher.find().command() + " --config "
-                + ShellWords.quote(addresses.configuration().toString());
+    private void greet(Addresses addresses, List<String> shared, Node.Options options, List<GroupMembers> groups) {
+        String ozone = Launcher.find().command();
         report("  Daemons     "
                 + (options.peers().has(addresses.host())
                         ? "SCM, OM, datanode, S3 gateway"
                         : "datanode, S3 gateway; " + addresses.host() + " is not in --peers"));
         groups.forEach(group -> report("  Members     " + group.summary()));
-        report("  S3          " + String.join("  ", addresses.s3()));
-        addresses.console().ifPresent(url -> report("  Console     " + url));
+        reportAll("  S3          ", addresses.s3());
+        reportAll("  Console     ", addresses.consoleUrls());
+        reportAll("  Recon       ", options.recon() ? addresses.reconUrls() : List.of());
+        reportAll("  Shared name ", shared);
         addresses.root().ifPresent(root -> report("  Root CA     " + root));
         report("  Access key  "
                 + options.administrator()
                         .map(FirstAdministrator::accessKey)
                         .orElse("none was given; set %s and %s, or run 's3 getsecret --user NAME' on a peer"
                                 .formatted(FirstAdministrator.ACCESS_KEY, FirstAdministrator.SECRET_KEY)));
-        report("  Commands    " + ozone + " admin datanode list");
+        report("  Commands    " + ozone + " status");
         groups.stream()
                 .flatMap(group -> group.warnings().stream())
                 .forEach(warning -> warn(warning.replace("'ozone ", "'" + ozone + " ")));
+    }
+
+    private void reportAll(String label, List<String> values) {
+        if (!values.isEmpty()) {
+            report(label + String.join("  ", values));
+        }
     }
 }

@@ -108,8 +108,12 @@ public final class S3Gateway implements AutoCloseable {
         ServerSecurity security = openSecurity(settings);
         try {
             OzoneObjectStore store = OzoneObjectStore.connect(settings, security.credentials());
-            S3Gateway gateway = start(
-                    security.http(settings), store, security, Clock.SYSTEM, new OmProbe(store::ping), beforeListening);
+            Runnable prepare = () -> {
+                beforeListening.run();
+                security.renewForHosts();
+            };
+            S3Gateway gateway =
+                    start(security.http(settings), store, security, Clock.SYSTEM, new OmProbe(store::ping), prepare);
             gateway.keepCurrent(security);
             if (!SecuritySettings.checksRights(settings, S3Settings.ACL_ENABLED)) {
                 LOG.warn(
@@ -133,7 +137,9 @@ public final class S3Gateway implements AutoCloseable {
         }
         Path directory = ServerSettings.metadataDirectory(settings, ServerSettings.METADATA_DIRS);
         String host = settings.get(S3Settings.HTTP_ADDRESS).getHostString();
-        return ServerSecurity.open(settings, OwnCertificate.of(directory, Role.S3_GATEWAY, host), Clock.SYSTEM);
+        OwnCertificate certificate =
+                OwnCertificate.of(directory, Role.S3_GATEWAY, host).alsoFor(SharedNames.of(settings));
+        return ServerSecurity.open(settings, certificate, Clock.SYSTEM);
     }
 
     private void keepCurrent(ServerSecurity own) {

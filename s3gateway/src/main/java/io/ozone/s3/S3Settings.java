@@ -61,6 +61,13 @@ public final class S3Settings {
             "The gateway treats subdomains of these domains as bucket names (virtual-hosted-style requests). If"
                     + " empty, the gateway accepts only path-style requests.");
 
+    public static final Setting<List<String>> SHARED_NAMES = Setting.list(
+            "ozone.s3g.shared.names",
+            "",
+            "In a secure cluster, the gateway's certificate for S3 and the console is also valid for these host names"
+                    + " and IP addresses, such as s3.example.com. A name may begin with '*.' if the rest is in"
+                    + " ozone.s3g.domain.name.");
+
     public static final Setting<String> REGION = Setting.text(
             "ozone.s3g.region",
             "us-east-1",
@@ -270,6 +277,7 @@ public final class S3Settings {
             CONSOLE_S3_URL,
             VOLUME_NAME,
             DOMAIN_NAME,
+            SHARED_NAMES,
             REGION,
             LIST_MAX_KEYS,
             CLIENT_BUFFER_SIZE,

@@ -66,7 +66,7 @@ public final class HttpListeners {
             https.addCustomizer(new SecureRequestCustomizer(false));
             added.add(connector(
                     server,
-                    secure(setting, where),
+                    secure(settings, setting, where),
                     selectors,
                     AbstractConnectionFactory.getFactories(tls, connections.apply(https))));
         }
@@ -80,8 +80,22 @@ public final class HttpListeners {
         return Units.format(listensThere ? connector.getHost() : where.getHostString(), connector.getLocalPort());
     }
 
+    /** The URLs of a server whose setting has this plain address, the one of HTTPS first. */
+    public static List<String> urls(Settings settings, String setting, InetSocketAddress where) {
+        HttpPolicy policy = settings.get(ServerSettings.HTTP_POLICY);
+        List<String> urls = new ArrayList<>();
+        if (policy.isSecure()) {
+            int port = secure(settings, setting, where).getPort();
+            urls.add("https://" + Units.format(where.getHostString(), port));
+        }
+        if (policy.isPlain()) {
+            urls.add("http://" + Units.format(where));
+        }
+        return urls;
+    }
+
     /** Where a daemon listens for HTTPS whose plain address is this one. */
-    private InetSocketAddress secure(String setting, InetSocketAddress plain) {
+    private static InetSocketAddress secure(Settings settings, String setting, InetSocketAddress plain) {
         int port = plain.getPort() == 0 ? 0 : plain.getPort() + 1;
         return Units.parseAddress(
                 settings.text(setting.replace(PLAIN, SECURE)).orElse(""), plain.getHostString(), port);

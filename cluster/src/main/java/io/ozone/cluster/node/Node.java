@@ -237,6 +237,7 @@ public final class Node implements AutoCloseable {
                 options.secret(), settings.get(NodeSettings.HTTP_ADDRESS).getPort());
         Settings plain = settings.with(ServerSettings.HTTP_POLICY, HttpPolicy.HTTP_ONLY);
         keep(new HttpConsole("Node", plain, NodeSettings.ALL, keep(new Metrics())))
+                .onlyHealth(!settings.get(ServerSettings.HTTP_POLICY).isPlain())
                 .readiness(this::findObstacle)
                 .remarks(() -> Stream.concat(
                                 groups.stream().flatMap(group -> group.lines().stream()), diskWarnings().stream())

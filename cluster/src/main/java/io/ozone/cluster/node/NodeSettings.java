@@ -5,6 +5,7 @@ import io.ozone.common.settings.ReconEndpoint;
 import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.Setting;
 import io.ozone.common.settings.Settings;
+import io.ozone.common.settings.Units;
 import io.ozone.datanode.DatanodeSettings;
 import io.ozone.om.OmSettings;
 import io.ozone.s3.S3Settings;
@@ -27,7 +28,8 @@ public final class NodeSettings {
             "0.0.0.0",
             9854,
             "'ozone node' serves /health and /ready for all its daemons at this address, always without TLS. New"
-                    + " peers ask each other there whether the cluster exists, so all need the same port.");
+                    + " peers ask each other there whether the cluster exists, so all need the same port. With"
+                    + " --tls-only, the port serves nothing else.");
 
     public static final List<Setting<?>> ALL = List.of(HTTP_ADDRESS);
 
@@ -104,12 +106,25 @@ public final class NodeSettings {
                     });
             settings = settings.with(derived.getKey(), derived.getValue());
         }
-        // The gateway's certificate names this host.
-        settings = orElse(settings, S3Settings.HTTP_ADDRESS, bracketed(host));
+        // The gateway's certificate and the links to its console name this host.
+        for (Setting<InetSocketAddress> address : List.of(S3Settings.HTTP_ADDRESS, S3Settings.ADMIN_ADDRESS)) {
+            settings = settings.with(address, Units.format(advertised(settings, address, host)));
+        }
         settings = orElse(settings, ReconEndpoint.ADDRESS, bracketed(peers.first()));
         Set<String> administrators = new LinkedHashSet<>(settings.get(SecuritySettings.ADMINISTRATORS));
         administrator.ifPresent(administrators::add);
         return administrators.isEmpty() ? settings : settings.with(SecuritySettings.ADMINISTRATORS, administrators);
+    }
+
+    /** The setting's address, with this host unless the setting names one that clients can reach. */
+    static InetSocketAddress advertised(Settings settings, Setting<InetSocketAddress> setting, String host) {
+        InetSocketAddress given = Units.parseAddress(
+                settings.text(setting.name()).orElse(""),
+                host,
+                settings.get(setting).getPort());
+        return List.of("0.0.0.0", "::").contains(given.getHostString())
+                ? InetSocketAddress.createUnresolved(host, given.getPort())
+                : given;
     }
 
     private static Map<String, String> derive(Peers peers, String host, NodeDirectories directories) {

@@ -64,6 +64,29 @@ class NodeSettingsTest {
     }
 
     @Test
+    void allUrlsHaveRealNamesAndHttpsComesFirst() {
+        Settings given = Settings.defaults()
+                .with("ozone.s3g.http-address", ":80")
+                .with("ozone.s3g.webadmin.https-address", ":8443")
+                .with("ozone.recon.http-address", "0.0.0.0:7000");
+        Settings settings = NodeSettings.of(
+                NodeSettings.withDefaults(given, THREE), THREE, "fd00::3", DIRECTORIES, Optional.empty());
+        Addresses addresses = new Addresses(
+                "fd00::3",
+                List.of("http://b:80", "https://b:81"),
+                Optional.of("on"),
+                settings,
+                Path.of("/m/conf"),
+                Optional.empty());
+
+        assertThat(settings.text("ozone.s3g.http-address")).contains("[fd00::3]:80");
+        assertThat(addresses.s3()).containsExactly("https://b:81", "http://b:80");
+        assertThat(addresses.consoleUrls())
+                .containsExactly("https://[fd00::3]:8443/console/", "http://[fd00::3]:19878/console/");
+        assertThat(addresses.reconUrls()).containsExactly("https://a:7001", "http://a:7000");
+    }
+
+    @Test
     void onlyAPeerGetsANodeId() {
         Settings peer = NodeSettings.of(Settings.defaults(), THREE, "fd00::3", DIRECTORIES, Optional.of("admin"));
         Settings other = NodeSettings.of(Settings.defaults(), THREE, "d", DIRECTORIES, Optional.empty());

@@ -234,15 +234,67 @@ class SecurityServiceTest {
     void aDaemonWhoseHostHasANewNameGetsACertificateForIt() throws Exception {
         join(Role.DATANODE, secret(HOUR));
         OwnCertificate moved = OwnCertificate.of(directory.resolve("member"), Role.DATANODE, "host2");
-        try (ServerSecurity daemon = ServerSecurity.open(settings, moved, clock);
-                Metrics metrics = new Metrics();
+
+        assertThat(hosts(startWith(moved))).containsExactly("host2");
+    }
+
+    @Test
+    void sharedNamesAreAddedKeptAtRenewalsAndRemoved() throws Exception {
+        join(Role.S3_GATEWAY, secret(HOUR));
+        OwnCertificate plain = OwnCertificate.of(directory.resolve("member"), Role.S3_GATEWAY, "host1");
+        OwnCertificate shared = plain.alsoFor(List.of("S3.example.com", "*.s3.example.com", "fd00::1"));
+        List<String> all = List.of("host1", "s3.example.com", "*.s3.example.com", "fd00:0:0:0:0:0:0:1");
+
+        Pem added = startWith(shared);
+        assertThat(hosts(added)).isEqualTo(all);
+        assertThat(Member.of(added.certificates().get(0))).isEqualTo(new Member(CLUSTER, Role.S3_GATEWAY, "host1"));
+        assertThat(serial(startWith(shared))).isEqualTo(serial(added));
+        assertThat(hosts(startWith(plain))).containsExactly("host1");
+
+        ahead = Duration.ofDays(-300);
+        Pem old = shared.request(leader.authority()::sign);
+        ahead = Duration.ZERO;
+        Pem renewed = startWith(shared);
+        assertThat(serial(renewed)).isNotEqualTo(serial(old));
+        assertThat(hosts(renewed)).isEqualTo(all);
+    }
+
+    @Test
+    void aDaemonThatStartsWithoutScmGetsItsSharedNamesLater() throws Exception {
+        join(Role.S3_GATEWAY, secret(HOUR));
+        OwnCertificate shared = OwnCertificate.of(directory.resolve("member"), Role.S3_GATEWAY, "host1")
+                .alsoFor(List.of("s3.example.com"));
+        LeaderGate leads = new LeaderGate();
+        Settings away = settings.with("ozone.scm.security.service.address", serveAnother(leads));
+        try (ServerSecurity daemon = ServerSecurity.open(away, shared, clock)) {
+            daemon.renewForHosts();
+            assertThat(hosts(shared.read().orElseThrow())).containsExactly("host1");
+
+            leads.open(1);
+            refresh(daemon);
+        }
+        assertThat(hosts(shared.read().orElseThrow())).containsExactly("host1", "s3.example.com");
+    }
+
+    private Pem startWith(OwnCertificate certificate) throws Exception {
+        try (ServerSecurity daemon = ServerSecurity.open(settings, certificate, clock)) {
+            refresh(daemon);
+        }
+        return certificate.read().orElseThrow();
+    }
+
+    private void refresh(ServerSecurity daemon) throws Exception {
+        try (Metrics metrics = new Metrics();
                 PeriodicTasks tasks = new PeriodicTasks("test", 1, clock, metrics)) {
             daemon.schedule(tasks, metrics);
             tasks.runNow("security");
         }
+    }
 
-        assertThat(moved.read().orElseThrow().certificates().get(0).getSubjectAlternativeNames())
-                .containsExactly(List.of(2, "host2"));
+    private static List<String> hosts(Pem member) throws CertificateException {
+        return member.certificates().get(0).getSubjectAlternativeNames().stream()
+                .map(entry -> String.valueOf(entry.get(1)))
+                .toList();
     }
 
     @Test

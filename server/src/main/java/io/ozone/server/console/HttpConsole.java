@@ -123,6 +123,7 @@ public final class HttpConsole implements AutoCloseable {
     private final List<Supplier<List<String>>> remarks = new CopyOnWriteArrayList<>();
     private volatile Page otherPaths =
             query -> ConsoleResponse.text(404, "There is no page " + query.path() + "; / lists all pages\n");
+    private volatile boolean onlyHealth;
     private Server server;
     private String address = "";
 
@@ -237,6 +238,16 @@ public final class HttpConsole implements AutoCloseable {
         return Optional.ofNullable(applications.get(end < 0 ? path : path.substring(0, end)));
     }
 
+    /** @param only whether to serve nothing but the health checks and the pages of {@link #routeWithoutLogin} */
+    public HttpConsole onlyHealth(boolean only) {
+        onlyHealth = only;
+        return this;
+    }
+
+    private boolean needsNoLogin(String path) {
+        return path.equals("/health") || path.equals("/ready") || withoutLogin.contains(path);
+    }
+
     /** Serves all paths that have no page of their own. */
     public HttpConsole routeOthers(Page page) {
         otherPaths = page;
@@ -323,9 +334,7 @@ public final class HttpConsole implements AutoCloseable {
             return access.checksPass(request.getHeaders().get(HttpHeader.AUTHORIZATION));
         }
         boolean hasToken = !settings.get(ServerSettings.PROMETHEUS_TOKEN).isEmpty();
-        return path.equals("/health")
-                || path.equals("/ready")
-                || withoutLogin.contains(path)
+        return needsNoLogin(path)
                 || application(path).isPresent()
                 || (hasToken && path.equals("/prom"))
                 || path.equals("/dbCheckpoint");
@@ -381,6 +390,9 @@ public final class HttpConsole implements AutoCloseable {
         }
 
         private ConsoleResponse answer(String path, Request request) {
+            if (onlyHealth && !needsNoLogin(path)) {
+                return ConsoleResponse.text(404, "This port has no TLS, so it serves only /health and /ready\n");
+            }
             Page page = pages.getOrDefault(path, otherPaths);
             try {
                 Map<String, String> parameters = new TreeMap<>();

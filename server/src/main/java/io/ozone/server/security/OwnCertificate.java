@@ -12,14 +12,22 @@ import io.ozone.server.DurableFiles;
 import io.ozone.wire.security.SignReply;
 import io.ozone.wire.security.SignRequest;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
+import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A PEM file with a private key, its certificate, and those of its issuers up to the root.
@@ -30,6 +38,44 @@ public record OwnCertificate(Path file, Role role, String name, List<String> hos
     /** Of a daemon with this metadata directory. */
     public static OwnCertificate of(Path directory, Role role, String host) {
         return new OwnCertificate(ClientCredentials.file(directory, role), role, host, List.of(host));
+    }
+
+    /** The same certificate, for these hosts as well. */
+    public OwnCertificate alsoFor(List<String> shared) {
+        return new OwnCertificate(
+                file,
+                role,
+                name,
+                Stream.concat(hosts.stream(), shared.stream()).distinct().toList());
+    }
+
+    /** Whether the certificate is for exactly these hosts. */
+    boolean hasSameHosts(Pem pem) {
+        try {
+            Collection<List<?>> names = pem.certificates().get(0).getSubjectAlternativeNames();
+            Stream<String> signed =
+                    names == null ? Stream.empty() : names.stream().map(entry -> String.valueOf(entry.get(1)));
+            return normalize(signed).equals(normalize(hosts.stream()));
+        } catch (CertificateParsingException e) {
+            return false;
+        }
+    }
+
+    private static Set<String> normalize(Stream<String> hosts) {
+        return hosts.map(OwnCertificate::normalize).collect(Collectors.toSet());
+    }
+
+    /** One spelling for each name and each address. */
+    public static String normalize(String host) {
+        String lower = host.toLowerCase(Locale.ROOT);
+        try {
+            // Text in brackets is never looked up.
+            return lower.contains(":")
+                    ? InetAddress.getByName("[" + lower + "]").getHostAddress()
+                    : lower;
+        } catch (UnknownHostException e) {
+            return lower;
+        }
     }
 
     /** Empty when there is no file yet. */

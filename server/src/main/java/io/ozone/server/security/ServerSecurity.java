@@ -186,7 +186,8 @@ public final class ServerSecurity implements AutoCloseable {
         }
         if (given.get(ServerSettings.HTTP_POLICY) != HttpPolicy.HTTPS_ONLY) {
             LOG.warn(
-                    "{}={}: HTTP is not encrypted, though the cluster is secure; HTTPS_ONLY changes that",
+                    "{}={}: HTTP is not encrypted, though the cluster is secure; HTTPS_ONLY or"
+                            + " 'ozone node --tls-only' changes that",
                     ServerSettings.HTTP_POLICY.name(),
                     given.get(ServerSettings.HTTP_POLICY));
         }
@@ -334,12 +335,30 @@ public final class ServerSecurity implements AutoCloseable {
         }
     }
 
-    /** A member keeps its name when its host gets another one, because SCM renews only a caller's own certificate. */
-    private void renewIfDue() {
-        String name = Member.of(current.certificates().get(0)).name();
-        if (!OwnCertificate.isDue(current, clock) && (hasRenewed || name.equals(certificate.name()))) {
+    /**
+     * Gets a certificate for changed hosts before a port opens. If SCM does not answer within seconds, the daemon starts
+     * with its old certificate, and {@link #schedule} keeps trying.
+     */
+    public synchronized void renewForHosts() {
+        if (!isOn() || certificate.hasSameHosts(current)) {
             return;
         }
+        try {
+            renewIfDue();
+        } catch (OzoneException e) {
+            LOG.warn(
+                    "The certificate is for other hosts than {} until SCM renews it: {}",
+                    certificate.hosts(),
+                    e.getMessage());
+        }
+    }
+
+    /** A member keeps its name when its host gets another one, because SCM renews only a caller's own certificate. */
+    private void renewIfDue() {
+        if (!OwnCertificate.isDue(current, clock) && (hasRenewed || certificate.hasSameHosts(current))) {
+            return;
+        }
+        String name = Member.of(current.certificates().get(0)).name();
         current =
                 new OwnCertificate(certificate.file(), certificate.role(), name, certificate.hosts()).request(renewal);
         hasRenewed = true;

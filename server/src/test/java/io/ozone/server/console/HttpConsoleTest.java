@@ -13,6 +13,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -46,6 +47,18 @@ class HttpConsoleTest {
     void close() {
         console.close();
         metrics.close();
+    }
+
+    @Test
+    void aConsoleCanServeOnlyItsHealth() throws Exception {
+        console.onlyHealth(true).routeWithoutLogin("/peer", query -> ConsoleResponse.text("signed"));
+
+        assertThat(get("/health").statusCode()).isEqualTo(200);
+        assertThat(get("/ready").body()).contains("in safe mode");
+        assertThat(get("/peer").body()).isEqualTo("signed");
+        for (String path : List.of("/", "/prom", "/conf", "/stacks", "/logLevel")) {
+            assertThat(get(path).statusCode()).as(path).isEqualTo(404);
+        }
     }
 
     @Test

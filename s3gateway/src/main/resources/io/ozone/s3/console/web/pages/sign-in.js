@@ -20,11 +20,13 @@ export function signIn(ways, remark, onSignedIn) {
     h('main',
       h('h1', 'Sign in'),
       h('p.faint', 'Use the key pair that you use for S3.'),
+      // Browsers count HTTPS and loopback addresses as secure.
+      !isSecureContext && note('warn', 'Secrets travel unencrypted on this connection. Others on the network can read '
+        + 'your secret key and your session. Use the HTTPS address of the console, by default on port 19879.'),
       form(submit,
         remark && note('info', remark),
         field('Access key', input('accessKey', { required: true, autocomplete: 'username' })),
         field('Secret key', input('secretKey', { type: 'password', required: true, autocomplete: 'current-password' })),
-        !isSecureContext && note('warn', 'This connection is not encrypted. Others on the network can read your secret key.'),
         submitButton('Sign in')),
       ways.length > 0 && h('div.stack', h('div.or', 'or'), ways.map(({ label, href }) => h('a.button', { href }, label))),
       h('p.faint.help', 'No key yet? An administrator can create one for you. ',
