@@ -336,8 +336,8 @@ public final class ServerSecurity implements AutoCloseable {
     }
 
     /**
-     * Gets a certificate for changed hosts before a port opens. If SCM does not answer within seconds, the daemon starts
-     * with its old certificate, and {@link #schedule} keeps trying.
+     * Gets a certificate for changed hosts before a port opens. If SCM does not answer within seconds, the daemon
+     * starts with its old certificate, and {@link #schedule} keeps trying.
      */
     public synchronized void renewForHosts() {
         if (!isOn() || certificate.hasSameHosts(current)) {
