@@ -20,6 +20,11 @@ public abstract class Action implements Callable<Integer> {
     public final Integer call() throws Exception {
         run();
         terminal.out().flush();
+        return exitCode();
+    }
+
+    /** For a command whose result is also its exit code. */
+    protected int exitCode() {
         return 0;
     }
 

@@ -21,7 +21,8 @@ public final class CommonOptions {
     @Option(
             names = "--config",
             paramLabel = "DIR",
-            description = "Read the settings from ozone-site.xml in this directory (default: $OZONE_CONF_DIR).")
+            description = "Read the settings from ozone-site.xml in this directory (default: $OZONE_CONF_DIR, or the"
+ + " settings of the node on this machine).")
     private Path directory;
 
     @Option(names = "-D", paramLabel = "NAME=VALUE", description = "Override a setting for this command.")
@@ -47,8 +48,9 @@ public final class CommonOptions {
         if (siteFile != null) {
             return Settings.loadFile(siteFile, overrides).with(Environment.ofProcess());
         }
-        return Settings.load(directory != null ? directory : Settings.defaultDirectory(), overrides)
-                .with(Environment.ofProcess());
+        return directory != null
+                ? Settings.load(directory, overrides).with(Environment.ofProcess())
+                : LocalNode.settings(overrides);
     }
 
     public boolean json() {

@@ -54,6 +54,11 @@ public final class Terminal {
         return interactive;
     }
 
+    /** Whether nobody reads the standard output any more, as behind a closed pipe. */
+    public boolean isOutputClosed() {
+        return givenOut.checkError();
+    }
+
     /** The error to report when a part of the standard output could not be written. */
     public Optional<OzoneException> lostOutput() {
         return CheckedOutput.failureOf(givenOut);

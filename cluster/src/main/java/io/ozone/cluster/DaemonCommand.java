@@ -1,5 +1,6 @@
 package io.ozone.cluster;
 
+import io.ozone.cli.LocalNode;
 import io.ozone.cli.ErrorReport;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Environment;
@@ -320,6 +321,10 @@ abstract class DaemonCommand implements Callable<Integer> {
     private Settings settings() {
         if (siteFile != null) {
             return Settings.loadFile(siteFile, overrides);
+        }
+        if (directory == null && spec.qualifiedName().startsWith("ozone backup")) {
+            // A backup is a client of its cluster. Any other daemon must not take a node's directories by mistake.
+            return LocalNode.settings(overrides);
         }
         return Settings.load(directory != null ? directory : Settings.defaultDirectory(), overrides);
     }

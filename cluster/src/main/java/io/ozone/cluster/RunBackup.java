@@ -81,7 +81,7 @@ final class RunBackup extends DaemonCommand {
         if (!settings.isSet(BackupSettings.OVERDUE_AFTER)) {
             settings = settings.with(BackupSettings.OVERDUE_AFTER, OVERDUE_AFTER_ONCE);
         }
-        Archive archive = open(settings);
+        Archive archive = open(settings, shorten);
         long millis;
         try (ShownSteps steps = new ShownSteps(Terminal.system());
                 Backup backup = new Backup(settings, archive, steps)) {
@@ -92,7 +92,7 @@ final class RunBackup extends DaemonCommand {
     }
 
     /** A mistyped retention would delete the backup's past at once. */
-    private Archive open(Settings settings) {
+    static Archive open(Settings settings, boolean shorten) {
         Optional<String> given = settings.text(BackupSettings.KEEP.name()).map(String::strip);
         if (given.filter(text -> text.matches("\\d+")).isPresent()) {
             throw ErrorCode.INVALID_ARGUMENT.failure(
@@ -124,7 +124,7 @@ final class RunBackup extends DaemonCommand {
 
     @Override
     Running start(Settings settings) {
-        Archive archive = open(settings);
+        Archive archive = open(settings, shorten);
         try {
             Backup backup = new Backup(settings, archive, Steps.QUIET);
             return new Running(backup, archive.toString(), () -> backup.keepCurrent(full));

@@ -1,5 +1,7 @@
 package io.ozone.cluster;
 
+import io.ozone.backup.BackupSettings;
+import picocli.CommandLine.Mixin;
 import io.ozone.cluster.node.Addresses;
 import io.ozone.cluster.node.FirstAdministrator;
 import io.ozone.cluster.node.Node;
@@ -98,18 +100,48 @@ final class RunNode extends DaemonCommand {
             description = "Run Recon on the peer whose name sorts first (default: yes).")
     private boolean recon;
 
+    @Option(
+            names = "--backup-to",
+            paramLabel = "BACKUP",
+            description = "Keep a backup in this directory, or at https://HOST/BUCKET/PREFIX, with the key in"
+                    + " OZONE_BACKUP_KEY. Give all peers the same destination: one writes at a time.")
+    private Optional<String> backupTo = Optional.empty();
+
+    @Mixin
+    private NodeRestoreOptions restore = new NodeRestoreOptions();
+
     @Override
-    Running start(Settings given) {
+    int run(String name, Settings given) throws Exception {
+        if (!restore.isGiven()) {
+            return super.run(name, given);
+        }
+        requireDisks(given);
         Settings settings = withOptions(given);
+        restore.run(options(settings), settings, this::say);
+        return 0;
+    }
+
+    @Override
+    boolean printsResult() {
+        return restore.isGiven();
+    }
+
+    private Node.Options options(Settings settings) {
         settings.check(SettingsManual.all());
-        List<String> shared = SharedNames.of(settings);
-        Node.Options options = new Node.Options(
+        return new Node.Options(
                 Peers.of(peers),
                 host.map(name -> Peers.host("--host", name)),
                 NodeDirectories.of(data, metadata),
                 ClusterSecret.require(settings),
                 FirstAdministrator.of(Environment.ofProcess()),
                 recon);
+    }
+
+    @Override
+    Running start(Settings given) {
+        Settings settings = withOptions(given);
+        Node.Options options = options(settings);
+        List<String> shared = SharedNames.of(settings);
         DaemonLog.requestsToFile(logDirectory());
         Node node = closeAtExit(
                 new Node(options, awaited -> report("node waits for " + PrintableText.of(awaited)), this::fail));
@@ -118,6 +150,7 @@ final class RunNode extends DaemonCommand {
             greet(addresses, shared, options, node.groups());
             node.diskWarnings().forEach(this::warn);
             node.startRecon(addresses);
+            backupTo.ifPresent(any -> node.startBackup(addresses, () -> RunBackup.open(settings, false)));
         });
     }
 
@@ -126,6 +159,9 @@ final class RunNode extends DaemonCommand {
                 .orElse(given);
         if (!sharedNames.isEmpty()) {
             settings = settings.with(S3Settings.SHARED_NAMES, sharedNames);
+        }
+        if (backupTo.isPresent()) {
+            settings = settings.with(BackupSettings.DESTINATION, backupTo.get());
         }
         return tlsOnly ? settings.with(ServerSettings.HTTP_POLICY, HttpPolicy.HTTPS_ONLY) : settings;
     }

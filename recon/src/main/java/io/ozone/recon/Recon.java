@@ -6,7 +6,6 @@ import io.ozone.common.rpc.Channels;
 import io.ozone.common.settings.OmEndpoints;
 import io.ozone.common.settings.ReconEndpoint;
 import io.ozone.common.settings.ScmEndpoints;
-import io.ozone.common.settings.ServiceNodes;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.Units;
 import io.ozone.common.storage.Space;
@@ -40,8 +39,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The daemon. The constructor wires its components in reading order. */

@@ -1,5 +1,6 @@
 package io.ozone.cli.admin;
 
+import io.ozone.cli.status.NodeCommands;
 import static io.ozone.cli.Word.absent;
 import static io.ozone.cli.Word.word;
 
@@ -14,6 +15,7 @@ public final class AdminCommands {
 
     public static Group group() {
         return new Group("Show and change the state of the cluster.")
+                .add(word("node", "Stop and remove whole nodes safely", NodeCommands::group))
                 .add(word("safemode", "Show SCM's safe mode, wait for it to end, or leave it", AdminCommands::safeMode))
                 .add(word(
                         "pipeline",

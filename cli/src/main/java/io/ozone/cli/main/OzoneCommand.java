@@ -1,5 +1,6 @@
 package io.ozone.cli.main;
 
+import io.ozone.cli.status.StatusCommand;
 import static io.ozone.cli.Word.absent;
 import static io.ozone.cli.Word.word;
 
@@ -70,6 +71,7 @@ public final class OzoneCommand {
         return new Group("Ozone, a distributed object store.")
                 .add(word("local", "Run a complete cluster in one process", OzoneCommand::launched))
                 .add(word("node", "Run one machine of a cluster in one process", OzoneCommand::launched))
+                .add(word("status", "Show whether the cluster is fine, and what to do", StatusCommand::new))
                 .add(word("sh shell", "Work with volumes, buckets and keys", ShellCommands::group))
                 .add(word(
                         "fs",
@@ -79,7 +81,7 @@ public final class OzoneCommand {
                 .add(word("iam", "Manage the users, keys, groups, roles and policies of S3", IamCommands::group))
                 .add(word(
                         "admin",
-                        "Inspect and manage OM, SCM, safe mode, pipelines, datanodes and containers",
+                        "Inspect and manage nodes, OM, SCM, safe mode, pipelines, datanodes and containers",
                         AdminCommands::group))
                 .add(word("backup", "Back up OM and SCM, and list, verify or open a backup", OzoneCommand::launched))
                 .add(word("freon", "Generate load and measure performance", FreonCommand::group))
@@ -106,7 +108,7 @@ public final class OzoneCommand {
                 .example("ozone local                                   start a cluster for trying Ozone")
                 .example("ozone sh volume create vol1")
                 .example("ozone sh key put vol1/bucket1/key1 file.bin")
-                .example("ozone admin safemode status")
+                .example("ozone status")
                 .example("ozone --daemon start|stop|status om           manage a daemon in the background");
     }
 

@@ -1,5 +1,7 @@
 package io.ozone.cli.upgrade;
 
+import io.ozone.wire.scm.AdoptContainersRequest;
+import io.ozone.wire.scm.AdoptContainersReply;
 import static io.ozone.cli.Word.word;
 
 import io.ozone.cli.Group;
@@ -71,6 +73,7 @@ public abstract class RestoreCommand extends ClusterAction {
             boolean om = restoredOm(channels) > 0;
             boolean scm = restoredScm(channels) > 0;
             if (scm) {
+                adoptNewerContainers(channels);
                 callScm(channels, stub -> stub.confirmRestore(RestoreStatusRequest.getDefaultInstance()));
             }
             if (om) {
@@ -79,6 +82,20 @@ public abstract class RestoreCommand extends ClusterAction {
             output().done(
                             om || scm ? "The restore is confirmed." : "No restore waits for a confirmation.",
                             Map.of("om", om, "scm", scm));
+        }
+
+        /** SCM reports those of datanodes that start later, and it stays in safe mode while it lacks any. */
+        private void adoptNewerContainers(Channels channels) {
+            AdoptContainersReply reply =
+                    callScm(channels, stub -> stub.adoptContainers(AdoptContainersRequest.getDefaultInstance()));
+            if (reply.getAdopted() > 0) {
+                note("SCM has adopted %,d containers that are newer than its backup.", reply.getAdopted());
+            }
+            if (reply.getSkipped() > 0) {
+                warn(("SCM does not know the erasure code of %,d newer containers. Name it with 'ozone admin container"
+                                + " adopt --replication CODE'")
+                        .formatted(reply.getSkipped()));
+            }
         }
     }
 }

@@ -18,7 +18,6 @@ import java.util.Optional;
  *
  * @param s3 the URLs of its gateway
  * @param console a URL of its web console; empty = off
- * @param configuration the directory for {@code ozone --config}
  * @param root the certificate that HTTPS clients must trust; empty without security
  */
 public record Addresses(
@@ -26,7 +25,6 @@ public record Addresses(
         List<String> s3,
         Optional<String> console,
         Settings settings,
-        Path configuration,
         Optional<Path> root) {
     public Addresses {
         s3 = s3.stream()

@@ -1,5 +1,6 @@
 package io.ozone.cluster.node;
 
+import java.util.Collection;
 import io.ozone.common.error.ErrorCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,10 +20,16 @@ final class Founding {
     sealed interface Answer {}
 
     /**
-     * @param members the hosts in the SCM group; none while the sender is in no group with a leader; absent from a
+     * @param members the hosts in the sender's groups; none while the sender is in no group with a leader; absent from a
      *     release before 0.4
+     * @param restore present while the sender runs a restore in place of its node
      */
-    record Report(Peers peers, boolean isEmpty, Optional<List<String>> members) implements Answer {
+    record Report(Peers peers, boolean isEmpty, Optional<List<String>> members, Optional<RestoreStage> restore)
+            implements Answer {
+        Report(Peers peers, boolean isEmpty, Optional<List<String>> members) {
+            this(peers, isEmpty, members, Optional.empty());
+        }
+
         Report(Peers peers, boolean isEmpty) {
             this(peers, isEmpty, Optional.empty());
         }
@@ -44,6 +51,9 @@ final class Founding {
 
     /** @param answers of all other peers */
     static Decision decide(Peers peers, String self, boolean isEmpty, Map<String, Answer> answers) {
+        if (admitsNewPeers(answers.values())) {
+            return new Decision(Step.JOIN, "");
+        }
         List<String> obstacles = new ArrayList<>();
         for (String other : peers.without(self)) {
             Answer answer = answers.getOrDefault(other, new Silence("was not asked"));
@@ -71,6 +81,16 @@ final class Founding {
         return self.equals(peers.first())
                 ? new Decision(Step.FOUND, "")
                 : new Decision(Step.WAIT, peers.first() + " to found the cluster");
+    }
+
+    /** Nodes follow a change of their groups since release 0.4. A single peer has other defaults, and needs a restart. */
+    private static boolean admitsNewPeers(Collection<Answer> answers) {
+        List<Report> used = answers.stream()
+                .flatMap(answer -> answer instanceof Report report && !report.isEmpty() ? Stream.of(report) : Stream.empty())
+                .toList();
+        return !used.isEmpty()
+                && used.stream()
+                        .allMatch(report -> report.members().isPresent() && report.peers().hosts().size() > 1);
     }
 
     /**

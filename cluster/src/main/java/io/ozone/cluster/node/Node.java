@@ -1,5 +1,7 @@
 package io.ozone.cluster.node;
 
+import io.ozone.common.settings.SettingUpdates;
+import io.ozone.backup.Archive;
 import io.ozone.cluster.node.Founding.Decision;
 import io.ozone.cluster.node.Founding.Report;
 import io.ozone.cluster.node.Founding.Step;
@@ -11,7 +13,6 @@ import io.ozone.common.settings.Units;
 import io.ozone.datanode.DatanodeServer;
 import io.ozone.om.OmServer;
 import io.ozone.raft.admin.GroupMembers;
-import io.ozone.recon.Recon;
 import io.ozone.s3.S3Gateway;
 import io.ozone.scm.ScmServer;
 import io.ozone.scm.ScmSettings;
@@ -101,6 +102,11 @@ public final class Node implements AutoCloseable {
     private final List<Supplier<Optional<String>>> obstacles = new CopyOnWriteArrayList<>();
 
     private final List<GroupMembers> groups = new CopyOnWriteArrayList<>();
+    private final CurrentPeers current;
+    private final NodeRecon recon = new NodeRecon();
+    /** Closed first, because they call this node's daemons. */
+    private final OpenParts clients = new OpenParts();
+
     private volatile @Nullable String host;
     private volatile Supplier<List<VolumeReport>> failedDisks = List::of;
     private volatile boolean up;
@@ -116,6 +122,7 @@ public final class Node implements AutoCloseable {
         this.options = options;
         this.peers = options.peers();
         this.directories = options.directories();
+        this.current = new CurrentPeers(peers, directories.peersFile());
         this.progress = new Progress(onWait);
         this.onFailure = onFailure;
     }
@@ -135,8 +142,10 @@ public final class Node implements AutoCloseable {
         PeerReports reports = begin(common);
 
         String self = findSelf();
+        SettingUpdates updates = new SettingUpdates();
         Settings settings = NodeSettings.of(
-                common, peers, self, directories, options.administrator().map(FirstAdministrator::accessKey));
+                        common, peers, self, directories, options.administrator().map(FirstAdministrator::accessKey))
+                .following(updates);
         host = self;
         progress.waitsFor("its peers");
         if (isAbsent) {
@@ -151,7 +160,9 @@ public final class Node implements AutoCloseable {
         boolean isPeer = peers.has(self);
         // A start that addGroup refuses must leave the settings for commands as they were.
         if (!isPeer || peers.hosts().size() > 1) {
-            NodeFiles.writeSettings(directories, settings);
+            follow(common, settings, updates, self, reports);
+        } else {
+            recon.setFirst(true);
         }
 
         if (isPeer) {
@@ -175,8 +186,18 @@ public final class Node implements AutoCloseable {
                 gateway.urls(),
                 gateway.consoleUrl(),
                 settings,
-                directories.configuration(),
                 NodeFiles.writeRoot(directories, settings));
+    }
+
+    private void follow(Settings given, Settings settings, SettingUpdates updates, String self, PeerReports reports) {
+        if (!directories.isEmpty()) {
+            current.recall(self);
+        }
+        keep(settings.onUpdate(latest -> NodeFiles.writeSettings(directories, latest)));
+        keep(new PeerFollower(current, self, this::memberHosts, reports, latest -> {
+            updates.set(NodeSettings.updates(given, latest, self, directories));
+            recon.setFirst(latest.first().equals(self));
+        }));
     }
 
     /** For a separate daemon: only founds or joins, with the SCMs of the settings as peers. */
@@ -212,14 +233,18 @@ public final class Node implements AutoCloseable {
                 .toList();
     }
 
-    /** Recon only reads, so the node serves without it if it can't start. */
     public void startRecon(Addresses addresses) {
-        try {
-            if (options.recon() && addresses.host().equals(peers.first())) {
-                keep(Recon.start(addresses.settings()));
+        if (options.recon()) {
+            recon.allow(addresses.settings());
+        }
+    }
+
+    /** Only a peer has the certificate that a backup needs. */
+    public void startBackup(Addresses addresses, Supplier<Archive> destination) {
+        synchronized (parts) {
+            if (!emptied && peers.has(addresses.host())) {
+                clients.add(new NodeBackup(addresses.settings(), destination));
             }
-        } catch (RuntimeException e) {
-            LOG.error("Recon did not start; restart this node to try again", e);
         }
     }
 
@@ -247,7 +272,7 @@ public final class Node implements AutoCloseable {
                     return self == null
                             ? ConsoleResponse.text(503, "This node does not know its name yet\n")
                             : reports.answer(
-                                    query, self, new Report(peers, directories.isEmpty(), Optional.of(scmHosts())));
+                                    query, self, new Report(peers, directories.isEmpty(), Optional.of(memberHosts())));
                 })
                 .start(NodeSettings.HTTP_ADDRESS.name(), settings.get(NodeSettings.HTTP_ADDRESS));
         return reports;
@@ -261,12 +286,12 @@ public final class Node implements AutoCloseable {
         return peers.without(self).stream().collect(Collectors.toMap(peer -> peer, reports::ask));
     }
 
-    /** SCM starts first. */
-    private List<String> scmHosts() {
+    /** A group without a leader, or one that this node has not joined yet, may have an outdated list. */
+    private List<String> memberHosts() {
         return groups.stream()
-                .limit(1)
                 .flatMap(group -> group.current().stream())
                 .map(member -> Peers.host("A member", member.address().replaceFirst(":\\d+$", "")))
+                .distinct()
                 .toList();
     }
 
@@ -289,21 +314,9 @@ public final class Node implements AutoCloseable {
     }
 
     private String findSelf() {
-        boolean wasPeer = directories.hasScm();
-        Optional<String> known = directories.omId();
-        String self = options.host()
-                .or(() -> peers.hosts().stream()
-                        .filter(peer -> known.equals(Optional.of(Peers.id(peer))))
-                        .findAny())
-                .orElseGet(() ->
-                        progress.repeat("its own name", () -> OwnName.find(peers, !wasPeer && !directories.isEmpty())));
-        if (wasPeer && !(peers.has(self) && known.orElse(Peers.id(self)).equals(Peers.id(self)))) {
-            throw ErrorCode.CONFIGURATION.failure(
-                    "%s belongs to the peer %s, but this node is %s and its peers are %s. A peer keeps its name:"
-                            + " correct --peers or --host",
-                    directories.metadata(), known.orElse("of another name"), self, peers);
-        }
-        return self;
+        boolean hasOnlyBlocks = !directories.hasScm() && !directories.isEmpty();
+        return directories.identify(
+                peers, options.host(), () -> progress.repeat("its own name", () -> OwnName.find(peers, hasOnlyBlocks)));
     }
 
     private ScmServer startScm(Settings settings, String self, PeerReports reports) {
@@ -357,6 +370,7 @@ public final class Node implements AutoCloseable {
     private void startDatanode(Settings settings) {
         DatanodeServer datanode = keep(progress.repeat("SCM's leader", () -> DatanodeServer.start(settings)));
         datanode.serveLocally();
+        datanode.runInNode(this::findObstacle);
         failedDisks = datanode::failedDisks;
         handOvers.add(datanode::handOver);
         Supplier<Optional<String>> obstacle = () -> datanode.findUnreadiness().map(reason -> "its datanode " + reason);
@@ -389,6 +403,8 @@ public final class Node implements AutoCloseable {
         awaitStart();
         synchronized (parts) {
             emptied = true;
+            clients.close();
+            recon.close();
             handOvers.parallelStream().forEach(Runnable::run);
             handOvers.clear();
             parts.close();

@@ -1,5 +1,6 @@
 package io.ozone.cluster.node;
 
+import java.util.function.Supplier;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
 import io.ozone.server.DurableFiles;
@@ -135,8 +136,40 @@ public record NodeDirectories(Path metadata, List<Path> data) {
                 .isPresent();
     }
 
+    boolean hasCompleteScm() {
+        return VersionFile.find(VersionFile.pathIn(metadata, "scm"), VersionFile.NodeType.SCM)
+                .filter(version -> !version.isRestoreUnfinished())
+                .isPresent();
+    }
+
+    /**
+     * The name of the node that has these directories.
+     *
+     * @param given by {@code --host}
+     * @param find is asked when nothing else tells
+     */
+    String identify(Peers peers, Optional<String> given, Supplier<String> find) {
+        Optional<String> known = omId();
+        String self = given.or(() -> peers.hosts().stream()
+                        .filter(peer -> known.equals(Optional.of(Peers.id(peer))))
+                        .findAny())
+                .orElseGet(find);
+        if (hasScm() && !(peers.has(self) && known.orElse(Peers.id(self)).equals(Peers.id(self)))) {
+            throw ErrorCode.CONFIGURATION.failure(
+                    "%s belongs to the peer %s, but this node is %s and its peers are %s. A peer keeps its name:"
+                            + " correct --peers or --host",
+                    metadata, known.orElse("of another name"), self, peers);
+        }
+        return self;
+    }
+
+    /** See {@link CurrentPeers}. */
+    Path peersFile() {
+        return configuration().resolve("peers");
+    }
+
     /** The node id with which this node's OM was initialised. */
-    Optional<String> omId() {
+    private Optional<String> omId() {
         return VersionFile.find(VersionFile.pathIn(metadata, "om"), VersionFile.NodeType.OM)
                 .map(version -> version.more().get("nodeId"));
     }

@@ -1,5 +1,6 @@
 package io.ozone.cluster.node;
 
+import io.ozone.cli.LocalNode;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.signin.ClientCredentials;
 import io.ozone.common.tls.Pem;
@@ -19,6 +20,11 @@ final class NodeFiles {
 
     static void writeSettings(NodeDirectories directories, Settings settings) {
         write(directories.configuration().resolve(Settings.SITE_FILE), settings.toSiteFile());
+        try {
+            LocalNode.announce(directories.configuration());
+        } catch (IOException e) {
+            LOG.warn("Commands on this machine need --config {}: {}", directories.configuration(), e.toString());
+        }
     }
 
     static Optional<Path> writeRoot(NodeDirectories directories, Settings settings) {

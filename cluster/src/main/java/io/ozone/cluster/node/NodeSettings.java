@@ -1,5 +1,6 @@
 package io.ozone.cluster.node;
 
+import io.ozone.server.status.Deployment;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.ReconEndpoint;
 import io.ozone.common.settings.SecuritySettings;
@@ -33,7 +34,7 @@ public final class NodeSettings {
 
     public static final List<Setting<?>> ALL = List.of(HTTP_ADDRESS);
 
-    private static final String SERVICE = "ozone";
+    private static final String SERVICE = Deployment.SERVICE_OF_NODES;
 
     /** With these, a node could take itself for empty although its daemons have data elsewhere. */
     private static final List<Setting<?>> REFUSED = List.of(
@@ -125,6 +126,15 @@ public final class NodeSettings {
         return List.of("0.0.0.0", "::").contains(given.getHostString())
                 ? InetSocketAddress.createUnresolved(host, given.getPort())
                 : given;
+    }
+
+    /** The settings that change with the peers. */
+    static Map<String, String> updates(Settings given, Peers current, String host, NodeDirectories directories) {
+        Map<String, String> values = derive(current, host, directories);
+        if (!given.isSet(ReconEndpoint.ADDRESS)) {
+            values.put(ReconEndpoint.ADDRESS.name(), bracketed(current.first()));
+        }
+        return values;
     }
 
     private static Map<String, String> derive(Peers peers, String host, NodeDirectories directories) {

@@ -35,14 +35,15 @@ record PeerReports(ClusterSecret secret, int port) {
     private static final int TIMEOUT_MILLIS = 2_000;
     private static final int LARGEST_REPORT_BYTES = 8 << 10;
 
-    /** The lines of a report are: the sender, its peers, whether it is empty, the members, and the HMAC. */
+    /** The lines of a report are: the sender, its peers, whether it is empty, the members, a restore's stage, and the HMAC. */
     ConsoleResponse answer(HttpConsole.Query query, String self, Report report) {
         String challenge = query.parameter("challenge").orElse("");
         if (!isSame(query.parameter("proof").orElse(""), proof(QUESTION, challenge, ""))) {
             return ConsoleResponse.text(HttpURLConnection.HTTP_FORBIDDEN, "This page is for the cluster's nodes\n");
         }
         String text = String.join("\n", self, report.peers().toString(), report.isEmpty() ? EMPTY : "used") + "\n"
-                + report.members().map(hosts -> String.join(",", hosts) + "\n").orElse("");
+                + report.members().map(hosts -> String.join(",", hosts) + "\n").orElse("")
+                + report.restore().map(stage -> stage + "\n").orElse("");
         return ConsoleResponse.text(text + proof(REPORT, challenge, text));
     }
 
@@ -92,7 +93,8 @@ record PeerReports(ClusterSecret secret, int port) {
                         lines.stream()
                                 .skip(3)
                                 .findFirst()
-                                .map(hosts -> hosts.isEmpty() ? List.of() : List.of(hosts.split(","))))
+                                .map(hosts -> hosts.isEmpty() ? List.of() : List.of(hosts.split(","))),
+                        lines.stream().skip(4).findFirst().map(RestoreStage::parse))
                 : new Silence("calls itself " + lines.get(0) + "; correct its address or its --host");
     }
 

@@ -68,6 +68,13 @@ final class Progress {
         }
     }
 
+    /** One pause of a thread that has nothing else to do. */
+    void await(String what) {
+        waitsFor(what);
+        sayIfDue();
+        pause();
+    }
+
     /** Repeats a step for as long as it fails because other daemons are missing or busy. */
     <T> T repeat(String what, Supplier<T> step) {
         requireRunning();

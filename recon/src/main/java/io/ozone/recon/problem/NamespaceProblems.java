@@ -4,9 +4,7 @@ import java.util.NavigableMap;
 import io.ozone.recon.watch.VanishedContainers;
 import io.ozone.server.status.SpaceProblems;
 import io.ozone.server.status.Problem;
-import io.ozone.server.status.BackupProblems;
 import io.ozone.common.settings.Units;
-import io.ozone.common.storage.Space;
 import io.ozone.om.state.DeletionHolds;
 import io.ozone.om.state.OmTables;
 import io.ozone.server.status.Problem.Kind;
@@ -15,11 +13,9 @@ import io.ozone.recon.sums.Source;
 import io.ozone.server.console.Ages;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.Volume;
-import io.ozone.wire.scm.ScmOverview;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +43,7 @@ final class NamespaceProblems {
                 .filter(age -> age.compareTo(SpaceProblems.SLOW_DELETION) > 0)
                 .ifPresent(age -> found.add(new Problem(
                         Kind.DELETION_SLOW,
-                        "OM",
+                        "deletions at OM",
                         "OM does not keep up with deletions",
                         "The oldest has waited for " + Ages.of(age),
                         "Read in the leading OM's log why SCM does not take the blocks",

@@ -17,7 +17,6 @@ import io.ozone.common.time.Clock;
 import io.ozone.recon.copy.NamespaceCopy;
 import io.ozone.server.status.Problem.Kind;
 import io.ozone.recon.watch.CapacityHistory;
-import io.ozone.server.status.DaemonVersions;
 import io.ozone.server.status.GroupWatch;
 import io.ozone.recon.watch.ScmWatch;
 import io.ozone.server.console.Ages;

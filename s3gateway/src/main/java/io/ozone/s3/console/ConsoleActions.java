@@ -38,7 +38,7 @@ public final class ConsoleActions {
     private final BucketAuthorizer authorizer;
     private final Presigner presigner;
     private final S3Address address;
-    private final ReconReports recon;
+    private final ClusterReports reports;
     private final Traffic traffic;
     private final String region;
     private final Clock clock;
@@ -56,7 +56,7 @@ public final class ConsoleActions {
         this.region = settings.get(S3Settings.REGION);
         this.presigner = new Presigner(tokens, region, clock);
         this.address = new S3Address(settings, listeners);
-        this.recon = new ReconReports(settings, channels);
+        this.reports = new ClusterReports(settings, channels);
         this.traffic = traffic;
         this.clock = clock;
     }
@@ -75,7 +75,7 @@ public final class ConsoleActions {
                 ConsoleAction.match("GET", Level.SERVICE, "GetClusterState"),
                 this::requireClusterState,
                 (exchange, caller) -> Map.of(
-                        "recon", recon.fetch(), "stepSeconds", Traffic.STEP.toSeconds(), "traffic", traffic.points())));
+                        "status", reports.status(), "recon", reports.ofRecon(), "stepSeconds", Traffic.STEP.toSeconds(), "traffic", traffic.points())));
         return all;
     }
 
@@ -90,7 +90,7 @@ public final class ConsoleActions {
                 "expires", caller.sessionEnd().map(Instant::toEpochMilli).orElse(0L),
                 "endpoint", address.of(exchange),
                 "region", region,
-                "recon", cluster ? recon.url() : "",
+                "recon", cluster ? reports.url() : "",
                 "may",
                         Map.of(
                                 "cluster", cluster,

@@ -13,6 +13,7 @@ import java.util.Optional;
 /**
  * What was observed of a cluster. An empty part is unknown.
  *
+ * @param groups of OM and of SCM
  * @param datanodes from SCM's leader, or else those that another SCM has heard
  * @param redundancy without the silent datanodes
  */
@@ -24,6 +25,14 @@ public record ClusterView(
         Optional<Redundancy> redundancy,
         Optional<BackupStatus> backups,
         long nowMillis) {
+
+    public GroupWatch oms() {
+        return groups.get(0);
+    }
+
+    public GroupWatch scms() {
+        return groups.get(1);
+    }
 
     public Deployment deployment() {
         return seen.deployment();

@@ -9,7 +9,6 @@ import io.ozone.server.status.GroupWatch.State;
 import io.ozone.server.console.Ages;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 

@@ -14,25 +14,20 @@ import java.util.stream.Collectors;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import io.ozone.common.rpc.Channels;
-import io.ozone.common.rpc.Rpc;
 import io.ozone.common.settings.Units;
 import io.ozone.common.time.Clock;
 import io.ozone.wire.raft.GroupPeer;
 import io.ozone.wire.raft.GroupRequest;
 import io.ozone.wire.raft.GroupStatus;
 import io.ozone.wire.raft.RaftAdminGrpc;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 
 /** Asks each member of a Raft group how far it is. One thread refreshes; any may read. */
 public final class GroupWatch {

@@ -541,7 +541,7 @@ final class ConsoleIT {
         ozone.client.setBucket("s3v", "research", BucketChange.NONE.withSpaceQuota(used + used / 20));
         look("buckets", "buckets", "A bucket holds", "research");
         user.click("Cluster");
-        user.sees("Bucket /s3v/research has used 95 %", "Datanodes", "1 healthy");
+        user.sees("Bucket /s3v/research has used 95 %", "Survives", "1 up");
         user.awaitTrue("document.querySelectorAll('.scale')[1].textContent.includes('MB/s')");
         user.photograph("cluster");
         user.click("Open Recon");
@@ -552,7 +552,7 @@ final class ConsoleIT {
 
         ozone.cluster.stopRecon();
         user.click("Cluster");
-        user.sees("Recon does not answer", "Traffic of this gateway");
+        user.sees("Recon does not answer", "Survives", "1 up", "Traffic of this gateway");
         user.click("Sign out");
         user.sees("Sign in", "Secret key");
     }

@@ -1,16 +1,17 @@
-// Recon's problems and capacity, and the traffic of the gateway that serves this page.
+// The status of the cluster, and the traffic of the gateway that serves this page.
 
 import { fill, h } from '../lib/dom.js';
 import { count, number, size } from '../lib/format.js';
 import { call, session } from '../lib/http.js';
 import { chart } from '../parts/chart.js';
 import { badge, bar, heading, note, tiles } from '../parts/controls.js';
+import { table } from '../parts/table.js';
 import { icon } from '../shared/icons.js';
 
 const SHOWN_PROBLEMS = 5;
 const TONES = { DATA_LOSS: 'bad', OUTAGE: 'bad', AT_RISK: 'risk', WARNING: 'warn' };
 
-/** In Recon's texts, commands stand in single quotes. */
+/** In the texts of problems, commands stand in single quotes. */
 const sentence = text => text.split(/'(ozone [^']*)'/).map((part, i) => i % 2 ? h('code', part) : part);
 const notice = (tone, title, ...text) => h(`div.card.notice.${tone}`, h('h2', title), h('p.faint', text));
 const load = () => call('GET', '/', 'GetClusterState');
@@ -20,14 +21,17 @@ export async function cluster(_, signal) {
   const stale = h('div');
   const health = h('div');
   const graphs = charts(first.stepSeconds);
-  let shownRecon;
-  const show = ({ recon, traffic }) => {
+  const figures = h('div');
+  let shownProblems;
+  const show = ({ status, recon, traffic }) => {
     fill(stale);
-    // An unchanged report keeps its links, and with them the keyboard's focus.
-    if (JSON.stringify(recon) !== shownRecon) {
-      shownRecon = JSON.stringify(recon);
-      fill(health, report(recon));
+    // Unchanged problems keep their links, and with them the keyboard's focus.
+    const problems = JSON.stringify([status.problems, status.failure]);
+    if (problems !== shownProblems) {
+      shownProblems = problems;
+      fill(health, status.failure ? notice('warn', 'This gateway can\'t observe the cluster', sentence(status.failure)) : problemList(status.problems));
     }
+    fill(figures, !status.failure && report(status, recon));
     for (const graph of graphs) {
       graph.update(traffic);
     }
@@ -46,27 +50,15 @@ export async function cluster(_, signal) {
   const { recon: href } = session.user;
   return [
     heading({ title: 'Cluster', actions: href && h('a.button', { href }, icon('external'), 'Open Recon') }),
-    stale, health,
+    stale, health, figures,
     h('h2', 'Traffic of this gateway ', badge('Live', 'good')),
     h('div.pair', graphs.map(graph => graph.element)),
     h('p.faint', 'The last ten minutes. A request counts when it finishes. Latency is the time until the response begins.')];
 }
 
-function report({ configured, problems, state, failure }) {
-  if (!configured) {
-    return notice('info', 'This cluster has no Recon', 'Recon finds problems and tracks capacity. Start it with ',
-      h('code', '--recon'), ', or set ', h('code', 'ozone.recon.address'), ' at this gateway.');
-  }
-  return [
-    problems && problemList(problems),
-    failure && notice('warn', problems ? 'Recon does not know the capacity' : 'Recon does not answer',
-      sentence(failure), !problems && [h('br'), 'Problems and capacity come from Recon. It runs only if it was started, for example with ', h('code', '--recon'), '.']),
-    state && capacity(state)];
-}
-
-function problemList({ totalCount, problems }) {
-  if (totalCount === 0) {
-    return notice('good', 'Nothing is wrong', 'Recon has looked at containers, datanodes, disks, OM, SCM, space, quotas and deletions.');
+function problemList(problems) {
+  if (problems.length === 0) {
+    return notice('good', 'Nothing is wrong', 'Nodes, disks, containers, OM, SCM, space and backups were checked.');
   }
   const { recon } = session.user;
   return [
@@ -76,16 +68,38 @@ function problemList({ totalCount, problems }) {
           recon ? h('a', { href: `${recon}#/${page}` }, title) : title),
         h('p.faint', sentence(detail)),
         h('p', h('strong', 'Next: '), sentence(nextStep))))),
-    totalCount > SHOWN_PROBLEMS && h('p.faint', `Recon shows ${count(totalCount - SHOWN_PROBLEMS, 'more problem')}.`)];
+    problems.length > SHOWN_PROBLEMS &&
+      h('p.faint', h('code', 'ozone status'), ` shows ${count(problems.length - SHOWN_PROBLEMS, 'more problem')}.`)];
 }
 
-function capacity({ storageReport: { used, remaining, capacity: total }, allReported, healthyDatanodes, totalDatanodes, buckets, keys }) {
-  return tiles([
-    ['Used', size(used), [`of ${size(total)}`, bar(used / (total || 1), used > 0.9 * total ? 'risk' : '')]],
-    ['Free', size(remaining), allReported === false ? 'some datanodes have not reported' : ''],
-    ['Datanodes', number(totalDatanodes), `${number(healthyDatanodes)} healthy`],
-    ['Buckets', number(buckets), 'in all volumes'],
-    ['Objects', number(keys), 'with versions']]);
+function report({ survivesFailures, limitedBy, space, repair, backups, nodes, remarks }, { state, failure }) {
+  const up = nodes.filter(node => node.state === 'up').length;
+  return [
+    tiles([
+      ['Survives', survivesFailures === null ? '–' : count(survivesFailures, 'failure'), limitedBy ? `limited by ${limitedBy}` : 'not known'],
+      ['Nodes', number(nodes.length), `${number(up)} up`],
+      space ? ['Used', size(space.used), [`of ${size(space.capacity)}`, bar(space.used / (space.capacity || 1), space.used > 0.9 * space.capacity ? 'risk' : '')]] : ['Used', '–', 'not known'],
+      state && ['Objects', number(state.keys), state.buckets === null ? '' : `in ${count(state.buckets, 'bucket')}, with versions`],
+      repair?.containers > 0 && ['Repair', count(repair.containers, 'container'), repair.secondsLeft ? `about ${duration(repair.secondsLeft)} left` : ''],
+      backups && backup(backups)].filter(Boolean)),
+    h('div.card', table(nodes, [
+      ['Node', node => node.host],
+      ['State', node => badge(node.state, node.state === 'up' ? 'good' : 'risk')],
+      ['Roles', node => node.roles.join(', ')],
+      ['Version', node => node.version],
+      ['Disks', node => node.disks ? number(node.disks) + (node.failedDisks ? ` (${number(node.failedDisks)} failed)` : '') : ''],
+      ['Free', node => node.disks ? size(node.remaining) : '']])),
+    [...remarks, failure && `Recon does not answer: ${failure}`].filter(Boolean).map(text => h('p.faint', sentence(`${text}.`)))];
+}
+
+function backup(backups) {
+  const ages = backups.map(one => one.ageSeconds).filter(age => age !== undefined);
+  return ages.length ? ['Backup', duration(Math.min(...ages)), 'since its newest state'] : ['Backup', 'None', backups.length ? 'not complete yet' : ''];
+}
+
+function duration(seconds) {
+  const [unit, length] = [['d', 86400], ['h', 3600], ['min', 60]].find(([, least]) => seconds >= least) ?? ['s', 1];
+  return `${number(seconds / length)} ${unit}`;
 }
 
 function charts(seconds) {

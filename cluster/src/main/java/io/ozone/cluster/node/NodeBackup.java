@@ -1,0 +1,84 @@
+package io.ozone.cluster.node;
+
+import io.ozone.backup.Archive;
+import io.ozone.backup.Backup;
+import io.ozone.backup.ClusterCalls;
+import io.ozone.backup.Group;
+import io.ozone.backup.Steps;
+import io.ozone.common.settings.Settings;
+import io.ozone.server.DaemonThreads;
+import io.ozone.wire.om.BackupStatus;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the backup in a peer. All peers may do so with one destination: the backup's hold lets one of them write, and
+ * the others wait until it stops. A failure is only logged, because the status reports an overdue backup.
+ */
+final class NodeBackup implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeBackup.class);
+    private static final Duration PAUSE = Duration.ofSeconds(20);
+    private static final Duration STOPPING = Duration.ofSeconds(10);
+
+    private final Settings settings;
+    private final Supplier<Archive> destination;
+    private final Thread thread;
+
+    /** @param destination opens the backup's files; it may fail for as long as they are unreachable */
+    NodeBackup(Settings settings, Supplier<Archive> destination) {
+        this.settings = settings;
+        this.destination = destination;
+        thread = DaemonThreads.factory("node-backup").newThread(this::run);
+        thread.start();
+    }
+
+    private void run() {
+        String lastFailure = "";
+        try {
+            while (true) {
+                try {
+                    writeIfFree(destination.get());
+                } catch (RuntimeException e) {
+                    if (!lastFailure.equals(String.valueOf(e.getMessage())) && !thread.isInterrupted()) {
+                        lastFailure = String.valueOf(e.getMessage());
+                        LOG.warn("This node does not write the backup now: {}", lastFailure);
+                    }
+                }
+                TimeUnit.MILLISECONDS.sleep(PAUSE.toMillis());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // close() was called
+        }
+    }
+
+    private void writeIfFree(Archive archive) throws InterruptedException {
+        if (isWritten(archive)) {
+            return;
+        }
+        try (Backup backup = new Backup(settings, archive, Steps.QUIET)) {
+            LOG.info("This node writes the backup in {}", archive);
+            backup.keepCurrent(false);
+            thread.join();
+        }
+    }
+
+    private boolean isWritten(Archive archive) {
+        try (ClusterCalls cluster = new ClusterCalls(settings)) {
+            BackupStatus status = cluster.status();
+            return archive.findInfo(archive.histories(Group.OM)).stream()
+                    .anyMatch(info -> status.getHoldsList().stream()
+                            .anyMatch(hold -> hold.getId().equals(info.getId())
+                                    && hold.getWriterUntilMillis() > status.getTimeMillis()));
+        }
+    }
+
+    /** Waits briefly, so that the hold is handed back while this node's OM still runs. */
+    @Override
+    public void close() throws InterruptedException {
+        thread.interrupt();
+        thread.join(STOPPING.toMillis());
+    }
+}

@@ -1,0 +1,205 @@
+package io.ozone.cluster.node;
+
+import java.util.function.Predicate;
+import io.ozone.backup.Archive;
+import io.ozone.backup.Group;
+import io.ozone.backup.History;
+import io.ozone.backup.Replay;
+import io.ozone.backup.Restore;
+import io.ozone.backup.Steps;
+import io.ozone.cluster.node.Founding.Answer;
+import io.ozone.cluster.node.Founding.Report;
+import io.ozone.cluster.node.Founding.Silence;
+import io.ozone.cluster.node.RestoreStage.Step;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
+import io.ozone.common.settings.Settings;
+import io.ozone.server.HttpPolicy;
+import io.ozone.server.Metrics;
+import io.ozone.server.OpenParts;
+import io.ozone.server.ServerSettings;
+import io.ozone.server.console.HttpConsole;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Restores a cluster of nodes. It runs on every peer in place of the node, which proves that no former OM runs. One
+ * peer restores OM, and also SCM if a majority has lost it. Then the others set their former directories aside, so that
+ * they join the restored groups at their next start.
+ *
+ * <p>Nothing is deleted, and no peer changes anything before all are ready. The stages are only in memory, so a
+ * repeated command begins anew.
+ */
+public final class NodeRestore {
+    private final Peers peers;
+    private final NodeDirectories directories;
+    private final String self;
+    private final Settings settings;
+    private final PeerReports reports;
+    private final Request request;
+    private final Consumer<String> say;
+    private final Progress progress;
+    private final SetAside aside;
+    private volatile RestoreStage stage;
+
+    /** @param force see {@link Replay} */
+    public record Request(Supplier<Archive> backup, long untilMillis, boolean force, Steps steps) {}
+
+    public NodeRestore(Node.Options options, Settings given, Request request, Consumer<String> say) {
+        this.peers = options.peers();
+        this.directories = options.directories();
+        this.request = request;
+        this.say = say;
+        this.progress = new Progress(awaited -> say.accept("The restore waits for " + awaited));
+        self = directories.identify(peers, options.host(), () -> OwnName.find(peers, false));
+        requirePeer();
+        Settings common = NodeSettings.withDefaults(given, peers);
+        settings = NodeSettings.of(common, peers, self, directories, Optional.empty());
+        reports = new PeerReports(options.secret(), common.get(NodeSettings.HTTP_ADDRESS).getPort());
+        aside = new SetAside(directories.metadata());
+        stage = new RestoreStage(Step.READY, directories.hasCompleteScm(), backupMillis());
+    }
+
+    private void requirePeer() {
+        if (!peers.has(self)) {
+            throw ErrorCode.INVALID_ARGUMENT.failure(
+                    "%s is not in --peers. Only the peers take part in a restore; other nodes may keep running", self);
+        }
+        CurrentPeers known = new CurrentPeers(peers, directories.peersFile());
+        known.recall(self);
+        if (!known.get().equals(peers)) {
+            throw ErrorCode.INVALID_ARGUMENT.failure(
+                    "The peers were last %s. Repeat the command with that list in --peers", known.get());
+        }
+    }
+
+    /** The backup may be in a directory that only another peer has. */
+    private long backupMillis() {
+        try {
+            Archive archive = request.backup.get();
+            List<History> histories = archive.histories(Group.OM);
+            archive.info(histories);
+            return histories.stream().mapToLong(History::endMillis).max().orElse(0);
+        } catch (OzoneException e) {
+            request.steps.warn("This peer can't read the backup, so another peer must: " + e.getMessage());
+            return 0;
+        }
+    }
+
+    /** Checks what this peer can check alone, and says what a restore would do. */
+    public String describe() {
+        if (stage.backupMillis() > 0) {
+            checkBackup();
+        }
+        return "%s%s would set its OM aside in %s. It has %s. SCM is restored too if most peers have none."
+                .formatted(
+                        stage.backupMillis() > 0
+                                ? "The backup ends at %s, and has the state. ".formatted(Instant.ofEpochMilli(stage.backupMillis()))
+                                : "",
+                        self,
+                        directories.metadata(),
+                        stage.hasScm() ? "its SCM" : "no SCM");
+    }
+
+    private void checkBackup() {
+        Replay unused = new Replay(request.backup.get(), Group.OM, request.untilMillis, request.force, request.steps);
+    }
+
+    /** Returns the sentence for the operator when all peers are done. */
+    public String run() {
+        try (OpenParts parts = new OpenParts()) {
+            parts.add(directories.lock());
+            parts.add(new HttpConsole(
+                            "Node",
+                            settings.with(ServerSettings.HTTP_POLICY, HttpPolicy.HTTP_ONLY),
+                            NodeSettings.ALL,
+                            parts.add(new Metrics())))
+                    .onlyHealth(true)
+                    .readiness(() -> Optional.of("the node is being restored"))
+                    .routeWithoutLogin(PeerReports.PATH, query -> reports.answer(
+                            query, self, new Report(peers, false, Optional.of(List.of()), Optional.of(stage))))
+                    .start(NodeSettings.HTTP_ADDRESS.name(), settings.get(NodeSettings.HTTP_ADDRESS));
+            Map<String, RestoreStage> all = awaitAll(step -> true);
+            String restorer = RestoreStage.restorer(all)
+                    .orElseThrow(() -> ErrorCode.CONFIGURATION.failure("No peer can read the backup; nothing was changed"));
+            String result = restorer.equals(self) ? restore(RestoreStage.needsScm(all)) : follow(restorer);
+            return result + aside.describe() + " Start all peers as usual, check the keys, and run 'ozone admin restore"
+                    + " confirm'.";
+        }
+    }
+
+    private String restore(boolean withScm) {
+        checkBackup();
+        Restore restore = new Restore(settings, request.backup.get(), request.force, request.steps);
+        long millis;
+        try {
+            if (withScm) {
+                aside.scm();
+                restore.scm();
+            }
+            aside.om();
+            millis = restore.om(request.untilMillis);
+        } catch (OzoneException e) {
+            say.accept("The other peers have changed nothing." + aside.describe());
+            throw e;
+        }
+        stage = stage.at(withScm ? Step.RESTORED_BOTH : Step.RESTORED_OM);
+        awaitAll(step -> step == Step.DONE);
+        return "%s restored, and OM has its state of %s."
+                .formatted(withScm ? "OM and SCM are" : "OM is", Instant.ofEpochMilli(millis));
+    }
+
+    private String follow(String restorer) {
+        Step restored = Step.READY;
+        while (restored != Step.RESTORED_OM && restored != Step.RESTORED_BOTH) {
+            progress.await(restorer + " to restore the backup; see its output");
+            restored = stageOf(reports.ask(restorer)).map(RestoreStage::step).orElse(Step.READY);
+        }
+        if (restored == Step.RESTORED_BOTH) {
+            aside.scm();
+        }
+        aside.om();
+        stage = stage.at(Step.DONE);
+        // The restorer must see this stage, and exits when it has seen that of all peers.
+        while (stageOf(reports.ask(restorer)).isPresent()) {
+            progress.await("the other peers to finish");
+        }
+        return restorer + " has restored the backup.";
+    }
+
+    private Map<String, RestoreStage> awaitAll(Predicate<Step> isFarEnough) {
+        Map<String, RestoreStage> found = new TreeMap<>(Map.of(self, stage));
+        while (true) {
+            List<String> missing = new ArrayList<>();
+            for (String peer : peers.without(self)) {
+                Answer answer = reports.ask(peer);
+                stageOf(answer)
+                        .filter(other -> isFarEnough.test(other.step()))
+                        .ifPresentOrElse(other -> found.put(peer, other), () -> missing.add(peer + explain(answer)));
+            }
+            if (missing.isEmpty()) {
+                return found;
+            }
+            progress.await("the same command on " + String.join("; ", missing));
+        }
+    }
+
+    private Optional<RestoreStage> stageOf(Answer answer) {
+        return answer instanceof Report report && report.peers().equals(peers) ? report.restore() : Optional.empty();
+    }
+
+    private String explain(Answer answer) {
+        if (answer instanceof Report report) {
+            return report.restore().isEmpty()
+                    ? ", whose node must be stopped first"
+                    : report.peers().equals(peers) ? "" : ", which has --peers " + report.peers();
+        }
+        return ", which " + ((Silence) answer).reason();
+    }
+}
