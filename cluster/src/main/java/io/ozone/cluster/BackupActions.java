@@ -37,10 +37,10 @@ final class BackupActions {
 
     /** Runs in the JVM of a daemon, because it needs the daemons' code. */
     abstract static class BackupAction extends Action {
-        abstract void run(ShownSteps steps) throws IOException;
+        abstract void run(ShownSteps steps) throws IOException, InterruptedException;
 
         @Override
-        protected final void run() throws IOException {
+        protected final void run() throws IOException, InterruptedException {
             DaemonLog.onlyErrors();
             attach(Terminal.system());
             try (ShownSteps steps = new ShownSteps(terminal())) {

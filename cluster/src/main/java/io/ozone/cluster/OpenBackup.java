@@ -4,19 +4,10 @@ import io.ozone.backup.Group;
 import io.ozone.backup.Replay;
 import io.ozone.cli.Terminal;
 import io.ozone.common.error.ErrorCode;
-import io.ozone.common.error.IoReason;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.Units;
-import io.ozone.kv.Reader;
-import io.ozone.om.OmRestore;
-import io.ozone.om.ReadOnlyOm;
-import io.ozone.server.OpenParts;
-import io.ozone.wire.om.OmCommand;
-import io.ozone.wire.om.OmReply;
-import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Instant;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -25,8 +16,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "open",
         mixinStandardHelpOptions = true,
-        description = "Serve a backup's namespace read-only beside the live cluster, to fetch single keys. In a secure"
-                + " cluster, run it on the host of an OM.",
+        description = "Serve a backup's namespace read-only beside the live cluster, to list and read its keys. In a"
+                + " secure cluster, run it on the host of an OM. 'ozone backup fetch' brings keys back.",
         footerHeading = "%nExample:%n",
         footer = {
             "  ozone backup open /backup/ozone --until 1h",
@@ -52,28 +43,17 @@ final class OpenBackup extends DaemonCommand {
 
     @Override
     Running start(Settings settings) {
-        OpenParts parts = new OpenParts();
         try (ShownSteps steps = new ShownSteps(Terminal.system())) {
             InetSocketAddress address = address();
             // Reading harms nothing, so damage and freed blocks are only warnings.
             Replay replay =
                     new Replay(BackupActions.open(settings, from), Group.OM, PointInTime.parse(until), true, steps);
-            Path directory = parts.add(new WorkDirectory(work)).path();
-            Replay.Result<OmCommand, OmReply> state = replay.into(directory.resolve("om.db"), OmRestore::open);
-            Reader rows = parts.add(state.replica()).store().reader();
-            ReadOnlyOm om = parts.add(new ReadOnlyOm(settings, replay.info().getClusterId(), rows, address, directory));
+            OpenedBackup opened = OpenedBackup.open(settings, replay, address, work);
             return new Running(
-                    parts,
-                    om.address(),
+                    opened,
+                    opened.address(),
                     () -> say("It has the state of %s. Read it with: ozone sh key list o3://%s/VOLUME/BUCKET"
-                            .formatted(Instant.ofEpochMilli(state.millis()), om.address())));
-        } catch (IOException e) {
-            parts.close();
-            throw ErrorCode.IO_ERROR.failure(
-                    "The backup can't be unpacked: %s; --work-dir chooses another directory", IoReason.of(e));
-        } catch (RuntimeException e) {
-            parts.close();
-            throw e;
+                            .formatted(opened.state(), opened.address())));
         }
     }
 

@@ -33,6 +33,7 @@ import picocli.CommandLine.Option;
             BackupActions.Verify.class,
             BackupActions.Status.class,
             BackupActions.Release.class,
+            FetchFromBackup.class,
             OpenBackup.class,
             CheckBlocks.class
         },
@@ -40,7 +41,8 @@ import picocli.CommandLine.Option;
         footer = {
             "  export OZONE_BACKUP_KEY=...          # from 'openssl rand -hex 32'",
             "  ozone --daemon start backup --to /backup/ozone --keep 7d",
-            "  ozone backup --once --to https://s3.example.com/bucket/ozone"
+            "  ozone backup --once --to https://s3.example.com/bucket/ozone",
+            "  ozone backup fetch /backup/ozone s3v/photos/2026/ --until 1h"
         })
 final class RunBackup extends DaemonCommand {
     /** A day, and time for the run. */

@@ -81,7 +81,7 @@ public final class OzoneCommand {
                         "admin",
                         "Inspect and manage OM, SCM, safe mode, pipelines, datanodes and containers",
                         AdminCommands::group))
-                .add(word("backup", "Back up OM and SCM, and list, verify or open a backup", OzoneCommand::launched))
+                .add(word("backup", "Back up OM and SCM, and fetch keys from a backup", OzoneCommand::launched))
                 .add(word("freon", "Generate load and measure performance", FreonCommand::group))
                 .add(word("debug", "Inspect RocksDB stores and Raft logs on disk", DebugCommands::group))
                 .add(word("daemonlog", "Show or change the log levels of a running daemon", DaemonLogCommand::new))

@@ -123,7 +123,7 @@ public final class ShellCommands {
                 .add(word("cat", "Print the content of a key", CatKey::new))
                 .add(word("info", "Show the properties of a key and the locations of its blocks", InfoKey::new))
                 .add(word("list ls", "List the keys of a bucket", ListKeys::new))
-                .add(word("cp", "Copy a key", CopyKey::new))
+                .add(word("cp", "Copy a key, or all keys below a prefix", CopyKey::new))
                 .add(word("rename mv", "Rename a key within its bucket", RenameKey::new))
                 .add(word("rewrite", "Rewrite a key with a different replication", RewriteKey::new))
                 .add(word("delete rm", "Delete a key", DeleteKey::new))

@@ -5,6 +5,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.kv.Reader;
 import io.ozone.om.block.BlockTokens;
+import io.ozone.om.owner.OwnerView;
 import io.ozone.om.query.OmQueries;
 import io.ozone.om.state.Refusal;
 import io.ozone.wire.om.OmAnswer;
@@ -53,6 +54,7 @@ public final class ReadOnlyService extends OzoneManagerGrpc.OzoneManagerImplBase
         if (!queries.serves(query) || query.hasGetS3Secret() || query.hasGetEncryptionKey()) {
             throw ErrorCode.NOT_IMPLEMENTED.failure("An opened backup does not answer %s", query.getQueryCase());
         }
-        return locator.complete(query, queries.answer(rows, query));
+        // A copy of a key must not revive an ACL or tags that were meant for earlier content.
+        return locator.complete(query, new OwnerView(false, true).show(rows, query, queries.answer(rows, query)));
     }
 }

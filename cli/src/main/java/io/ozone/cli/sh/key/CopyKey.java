@@ -2,18 +2,21 @@ package io.ozone.cli.sh.key;
 
 import io.ozone.cli.ReplicationOptions;
 import io.ozone.cli.Size;
+import io.ozone.cli.sh.Address;
 import io.ozone.cli.sh.ShellAction;
 import io.ozone.cli.sh.Show;
 import io.ozone.cli.sh.transfer.Progress;
+import io.ozone.cli.sh.transfer.ThreadsOption;
+import io.ozone.cli.sh.transfer.Transfers;
 import io.ozone.client.KeyInfo;
 import io.ozone.client.OzoneBucket;
 import io.ozone.client.OzoneClient;
 import io.ozone.client.PutOptions;
-import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
-import io.ozone.wire.om.Condition;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -23,12 +26,16 @@ import picocli.CommandLine.Parameters;
         description = {
             "Copy a key, with its metadata, tags and ETag.",
             "",
+            "If both addresses end in /, the command copies all keys below the first prefix to the second, and"
+                    + " replaces the keys that exist there. Older versions are not copied.",
+            "",
             "The two keys can be in different clusters. An address without o3://host means the configured" + " cluster."
         },
         footerHeading = "%nExamples:%n",
         footer = {
             "  ozone sh key cp vol1/bucket1/key1 vol1/bucket2/key1",
             "  ozone sh key cp vol1/bucket1 key1 key2",
+            "  ozone sh key cp vol1/bucket1/dir/ vol1/bucket2/dir/",
             "  ozone sh key cp o3://west/vol1/bucket1/key1 vol1/bucket1/key1"
         })
 public final class CopyKey extends ShellAction {
@@ -46,16 +53,50 @@ public final class CopyKey extends ShellAction {
     @Mixin
     private ReplicationOptions replication;
 
+    @Mixin
+    private ThreadsOption threads;
+
     @Override
-    protected void run() throws IOException {
+    protected void run() throws IOException, InterruptedException {
+        Optional<KeyPair> prefixes = KeyPair.parsePrefixes(words);
+        if (prefixes.isPresent()) {
+            copyPrefix(prefixes.get());
+            return;
+        }
         KeyPair keys = KeyPair.parse(words);
+        try {
+            copyKey(keys);
+        } catch (OzoneException e) {
+            Address directory = keys.from().withKey(keys.from().key().replaceFirst("/$", ""));
+            throw KeyPrefix.withDirectoryHint(e, this, directory, "to copy them, end both addresses in /");
+        }
+    }
+
+    private void copyPrefix(KeyPair prefixes) throws InterruptedException {
+        int parallel = threads.count();
+        PutOptions options = PutOptions.DEFAULT.withReplication(replication.replication());
+        try (OzoneClient reader = connect(prefixes.from());
+                OzoneClient writer = connect(prefixes.to())) {
+            PrefixCopy copy = new PrefixCopy(reader, writer, prefixes, options);
+            long total = terminal().interactive() && !noProgress ? copy.measure() : 0;
+            Progress progress = Progress.ofMany(
+                    "cp " + KeyPrefix.path(prefixes.from()), total, " MB", 1 << 20, terminal(), noProgress);
+            try (Transfers transfers = new Transfers(parallel, "key", progress, this::report)) {
+                copy.run(transfers, progress);
+                transfers.await();
+                transfers.finish("written below " + KeyPrefix.path(prefixes.to()), output(), Map.of());
+            }
+        }
+    }
+
+    private void copyKey(KeyPair keys) throws IOException {
         try (OzoneClient reader = connect(keys.from());
                 OzoneClient writer = connect(keys.to())) {
             OzoneBucket source = bucket(reader, keys.from());
             OzoneBucket target = bucket(writer, keys.to());
             PutOptions options = PutOptions.DEFAULT
                     .withReplication(replication.replication())
-                    .withCondition(condition(keys, target));
+                    .withCondition(Copying.condition(keys.from().key(), target, keys.to().key()));
             KeyInfo from = source.lookup(keys.from().key());
             KeyInfo copy;
             try (Progress progress =
@@ -63,27 +104,6 @@ public final class CopyKey extends ShellAction {
                 copy = Copying.copy(source, from, target, keys.to().key(), options, progress);
             }
             output().done("Key " + keys.to().path() + " written, " + new Size(copy.length()) + ".", Show.key(copy));
-        }
-    }
-
-    /**
-     * A copy of a key onto itself must not undo a write that happens meanwhile. Links and host names hide whether two
-     * buckets are the same, so every copy to an existing key of the same name is conditional.
-     */
-    private static Condition condition(KeyPair keys, OzoneBucket target) {
-        if (!keys.from().key().equals(keys.to().key())) {
-            return Condition.getDefaultInstance();
-        }
-        try {
-            return Condition.newBuilder()
-                    .setUpdateId(target.head(keys.to().key()).generation())
-                    .build();
-        } catch (OzoneException e) {
-            // A key that is missing or that this user can't read is not the source.
-            if (e.code() == ErrorCode.KEY_NOT_FOUND || e.code() == ErrorCode.PERMISSION_DENIED) {
-                return Condition.getDefaultInstance();
-            }
-            throw e;
         }
     }
 }

@@ -7,6 +7,9 @@ import io.ozone.client.KeyOutputStream;
 import io.ozone.client.OzoneBucket;
 import io.ozone.client.PutOptions;
 import io.ozone.common.acl.GatewayMetadata;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
+import io.ozone.wire.om.Condition;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
@@ -41,6 +44,27 @@ final class Copying {
             }
             out.close();
             return out.info();
+        }
+    }
+
+    /**
+     * A copy of a key onto itself must not undo a write that happens meanwhile. Links and host names hide whether two
+     * buckets are the same, so every copy to an existing key of the same name is conditional.
+     */
+    static Condition condition(String from, OzoneBucket target, String to) {
+        if (!from.equals(to)) {
+            return Condition.getDefaultInstance();
+        }
+        try {
+            return Condition.newBuilder()
+                    .setUpdateId(target.head(to).generation())
+                    .build();
+        } catch (OzoneException e) {
+            // A key that is missing or that this user can't read is not the source.
+            if (e.code() == ErrorCode.KEY_NOT_FOUND || e.code() == ErrorCode.PERMISSION_DENIED) {
+                return Condition.getDefaultInstance();
+            }
+            throw e;
         }
     }
 }

@@ -27,18 +27,19 @@ public final class Transfers implements AutoCloseable {
     private static final int MAX_NAMED = 5;
 
     /** One file. */
-    interface Transfer {
+    public interface Transfer {
         /** @return the bytes transferred, or {@link #unchanged} of the length when the file was up to date */
         long run() throws Exception;
     }
 
     /** The result of a transfer whose target was up to date. */
-    static long unchanged(long length) {
+    public static long unchanged(long length) {
         return ~length;
     }
 
     private final ExecutorService threads;
     private final Semaphore permits;
+    private final String noun;
     private final Progress progress;
     private final Consumer<OzoneException> report;
     private final List<String> failed = new ArrayList<>();
@@ -54,6 +55,12 @@ public final class Transfers implements AutoCloseable {
      * @param report receives each failure at once
      */
     public Transfers(int threads, Progress progress, Consumer<OzoneException> report) {
+        this(threads, "file", progress, report);
+    }
+
+    /** @param noun what messages call the things that are transferred */
+    public Transfers(int threads, String noun, Progress progress, Consumer<OzoneException> report) {
+        this.noun = noun;
         this.threads = Executors.newFixedThreadPool(threads);
         this.permits = new Semaphore(2 * threads);
         this.progress = progress;
@@ -61,7 +68,7 @@ public final class Transfers implements AutoCloseable {
     }
 
     /** Waits while too many files are queued, then transfers the file in the background. */
-    void add(String name, Transfer transfer) throws InterruptedException {
+    public void add(String name, Transfer transfer) throws InterruptedException {
         permits.acquire();
         threads.execute(() -> {
             try {
@@ -78,7 +85,7 @@ public final class Transfers implements AutoCloseable {
     }
 
     /** Counts a file that could not be transferred. */
-    void fail(String name, Throwable failure) {
+    public void fail(String name, Throwable failure) {
         OzoneException error = ErrorReport.error(failure);
         synchronized (this) {
             failures++;
@@ -103,11 +110,11 @@ public final class Transfers implements AutoCloseable {
             files++;
             bytes += length;
         }
-        progress.detail(Show.counted(files, "file"));
+        progress.detail(Show.counted(files, noun));
     }
 
     /** Whether to skip the remaining files after too many failures. */
-    synchronized boolean isStopped() {
+    public synchronized boolean isStopped() {
         return failuresInARow >= MAX_FAILURES_IN_A_ROW;
     }
 
@@ -137,16 +144,25 @@ public final class Transfers implements AutoCloseable {
         output.done(
                 "%s %s, %s%s."
                         .formatted(
-                                Show.counted(files, "file"),
+                                Show.counted(files, noun),
                                 what,
                                 new Size(bytes),
                                 unchanged == 0 ? "" : "; " + unchanged + " unchanged"),
                 fields);
+        requireSuccess();
+    }
+
+    public synchronized long failures() {
+        return failures;
+    }
+
+    /** @throws OzoneException with the code of the first failure, when there was one */
+    public synchronized void requireSuccess() {
         if (failures > 0) {
             throw firstCode.failure(
                     "%d of %s failed: %s%s%s",
                     failures,
-                    Show.counted(failures + files + unchanged, "file"),
+                    Show.counted(failures + files + unchanged, noun),
                     String.join(", ", failed),
                     failures > failed.size() ? " and more" : "",
                     isStopped() ? "; the rest was not tried, since so many failed in a row" : "");

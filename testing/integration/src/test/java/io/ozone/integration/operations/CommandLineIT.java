@@ -357,6 +357,37 @@ final class CommandLineIT {
     }
 
     @Test
+    void aPrefixIsCopiedWithItsMetadataButNotIntoItself() throws IOException {
+        assertThat(ozone("sh volume create copying")).isZero();
+        assertThat(ozone("sh bucket create copying/one")).isZero();
+        assertThat(ozone("sh bucket create copying/two")).isZero();
+        assertThat(ozone("sh bucket link copying/one copying/link")).isZero();
+        Path file = Files.writeString(files.resolve("f"), "content");
+        for (String name : List.of("a/1", "a/a/2", "ab")) {
+            assertThat(ozone("sh key put copying/one/" + name + " " + file + " --metadata colour=red"))
+                    .isZero();
+        }
+
+        assertThat(ozone("sh key cp copying/one/a/ copying/two/b/")).isZero();
+        assertThat(out()).startsWith("2 keys written below copying/two/b/");
+        assertThat(ozone("sh key info copying/two/b/a/2")).isZero();
+        assertThat(out()).contains("colour : red");
+        assertThat(ozone("sh key cp copying/one/ copying/two/")).isZero();
+        assertThat(ozone("sh key cat copying/two/ab")).isZero();
+        assertThat(out()).isEqualTo("content");
+
+        for (String source : List.of("a", "a/")) {
+            assertThat(ozone("sh key cp copying/one/" + source + " copying/two/c"))
+                    .isEqualTo(3);
+            assertThat(err()).contains("There are keys below copying/one/a/; to copy them, end both addresses in /");
+        }
+        assertThat(ozone("sh key cp copying/one/a/ copying/link/a/inner/")).isEqualTo(2);
+        assertThat(err()).contains("would be copied again");
+        assertThat(ozone("sh key cp copying/one/a/ copying/one/")).isEqualTo(2);
+        assertThat(err()).contains("a/a/2: its copy a/2 could replace");
+    }
+
+    @Test
     void administratorsChangePipelinesAndSeeRacks() {
         assertThat(ozone("admin pipeline create -t RATIS -f ONE --json")).isZero();
         Matcher created = Pattern.compile("\"id\" : \"(.*?)\"").matcher(out());

@@ -1,0 +1,39 @@
+package io.ozone.cluster.fetch;
+
+import io.ozone.client.BucketFiles;
+import io.ozone.client.FileEntry;
+import io.ozone.wire.om.AttributeChange;
+import io.ozone.wire.om.ExtendedAttribute;
+import io.ozone.wire.om.FileAttributes;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** What a file or directory has in a file system, beyond what its key has. */
+record FileProperties(String owner, FileAttributes attributes, List<ExtendedAttribute> extended) {
+    private static final int MODE_OF_PARENTS = 0755;
+
+    /** Empty for an entry that only writers of keys have touched. */
+    static Optional<FileProperties> find(BucketFiles files, String path) {
+        FileEntry entry = files.get(path);
+        List<ExtendedAttribute> extended = files.attributes(path).extended();
+        return entry.attributes().hasMode() || !entry.attributes().getGroup().isEmpty() || !extended.isEmpty()
+                ? Optional.of(new FileProperties(entry.owner(), entry.attributes(), extended))
+                : Optional.empty();
+    }
+
+    /** Creates entries with the mode, so that a private one is never open to all. */
+    BucketFiles creating(BucketFiles files) {
+        return attributes.hasMode() ? files.withModes(attributes.getMode(), MODE_OF_PARENTS) : files;
+    }
+
+    /** The owner comes last, so an entry that has its owner is complete. */
+    void apply(Consumer<AttributeChange> change) {
+        extended.forEach(one ->
+                change.accept(AttributeChange.newBuilder().setSetExtended(one).build()));
+        change.accept(AttributeChange.newBuilder()
+                .setOwner(owner)
+                .setGroup(attributes.getGroup().isEmpty() ? owner : attributes.getGroup())
+                .build());
+    }
+}
