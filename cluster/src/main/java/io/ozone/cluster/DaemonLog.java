@@ -104,6 +104,8 @@ public final class DaemonLog {
         context().reset();
         LibraryLogs.restrict();
         context().getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).setLevel(Level.ERROR);
+        // A command that reads an opened backup would print the audit line of each row that it does not find.
+        context().getLogger(AuditLog.OM).setLevel(Level.OFF);
         errorsToConsole();
     }
 

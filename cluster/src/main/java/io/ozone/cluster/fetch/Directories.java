@@ -39,7 +39,8 @@ final class Directories {
             if (!prepared.startsWith(directory) && !live.isEmpty()) {
                 String path = name.substring(0, slash);
                 Optional<FileProperties> properties = FileProperties.find(source, path);
-                created = properties.isPresent() && create(path, live.substring(0, live.length() - 1), properties.get());
+                created =
+                        properties.isPresent() && create(path, live.substring(0, live.length() - 1), properties.get());
                 prepared = directory;
             }
         }

@@ -230,7 +230,8 @@ final class FetchFromBackupIT {
                 .content()
                 .contains("Fetched 6 keys with 16 versions and 4 delete markers")
                 .contains("does not get these back: ")
-                .contains("LIFECYCLE");
+                .contains("LIFECYCLE")
+                .doesNotContain("ERROR");
         assertThat(describe("photos", "")).isEqualTo(photos);
         assertThat(alice.getBucketTagging(r -> r.bucket("photos")).tagSet()).hasSize(1);
         assertThatThrownBy(() -> alice.getBucketLifecycleConfiguration(r -> r.bucket("photos")))
