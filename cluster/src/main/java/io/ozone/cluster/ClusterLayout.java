@@ -66,6 +66,15 @@ public final class ClusterLayout {
         return Settings.of(values);
     }
 
+    /** Also names the consoles, so that commands don't call those of another cluster at the default ports. */
+    Settings commandLine() {
+        Map<String, String> values = daemon();
+        if (datanodes > 0) {
+            values.put("hdds.datanode.http-address", address("datanode0.http"));
+        }
+        return withSecurePorts(values);
+    }
+
     public Settings scm() {
         Map<String, String> values = daemon();
         values.put("ozone.metadata.dirs", directory.resolve("scm").toString());

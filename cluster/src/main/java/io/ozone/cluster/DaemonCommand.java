@@ -3,6 +3,7 @@ package io.ozone.cluster;
 import io.ozone.cli.ErrorReport;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Environment;
+import io.ozone.common.settings.LiveSettings;
 import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.ServiceNodes;
 import io.ozone.common.settings.Setting;
@@ -132,7 +133,8 @@ abstract class DaemonCommand implements Callable<Integer> {
         Thread.setDefaultUncaughtExceptionHandler(
                 (thread, failure) -> LOG.error("Thread {} ended", thread.getName(), failure));
         try {
-            Settings settings = settings().with(Environment.ofProcess());
+            Settings settings = LiveSettings.start(
+                    settingsFile(), () -> settings().with(Environment.ofProcess()), SettingsManual.all());
             settings.remarks().forEach(this::warn);
             UnknownNames.warnings(settings, SettingsManual.all()).forEach(this::warn);
             List<String> idle = UnknownNames.withoutEffect(settings, SettingsManual.all());
@@ -315,6 +317,12 @@ abstract class DaemonCommand implements Callable<Integer> {
         } catch (Exception e) {
             LOG.error("The daemon did not shut down in order", e);
         }
+    }
+
+    private Path settingsFile() {
+        return siteFile != null
+                ? siteFile
+                : (directory != null ? directory : Settings.defaultDirectory()).resolve(Settings.SITE_FILE);
     }
 
     private Settings settings() {

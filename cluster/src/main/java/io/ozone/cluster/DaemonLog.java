@@ -20,6 +20,7 @@ import io.ozone.server.LibraryLogs;
 import io.ozone.server.LogMessageConverter;
 import io.ozone.server.audit.AuditFile;
 import io.ozone.server.audit.AuditLog;
+import io.ozone.server.console.RecentLog;
 import io.ozone.server.trace.RequestIdConverter;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -93,6 +94,7 @@ public final class DaemonLog {
                         ? rollingFile(context, log.get(), limits, PATTERN)
                         : StandardOutputLog.appender(
                                 context, stdoutFormat().orElseThrow(), printsResult ? "System.err" : "System.out"));
+        RecentLog.record(context);
         // Ratis logs each step of each group at INFO, and each failed call to an unreachable follower at WARN.
         context.getLogger("org.apache.ratis").setLevel(Level.WARN);
         context.getLogger("org.apache.ratis.grpc.server.GrpcLogAppender").setLevel(Level.ERROR);

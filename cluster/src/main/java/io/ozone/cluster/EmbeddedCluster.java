@@ -322,6 +322,10 @@ public final class EmbeddedCluster implements AutoCloseable {
                 .getSafeMode();
     }
 
+    Settings commandLineSettings() {
+        return layout.commandLine();
+    }
+
     /** Settings for clients of this cluster. */
     public Settings clientSettings() {
         return layout.client();

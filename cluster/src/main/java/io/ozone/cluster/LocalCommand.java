@@ -375,7 +375,7 @@ final class LocalCommand implements Callable<Integer> {
         }
         Files.createDirectories(conf);
         Files.writeString(
-                conf.resolve(Settings.SITE_FILE), cluster.clientSettings().toSiteFile());
+                conf.resolve(Settings.SITE_FILE), cluster.commandLineSettings().toSiteFile());
         return conf;
     }
 

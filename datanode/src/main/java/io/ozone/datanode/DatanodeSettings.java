@@ -267,7 +267,7 @@ public final class DatanodeSettings {
             "100MB",
             "The datanode receives container copies at no more than this many bytes per second. The same limit"
                     + " applies separately to the copies that it sends. Copies slow down while clients are delayed. 0"
-                    + " means no limit. If not set, the limit applies to each disk.");
+                    + " means no limit. If not set, the limit applies to each disk.").settable();
 
     // Disks
     public static final Setting<Duration> DISK_CHECK_INTERVAL = Setting.duration(

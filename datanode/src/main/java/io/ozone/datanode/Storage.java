@@ -196,9 +196,7 @@ final class Storage {
                 "duplicates",
                 settings.get(DatanodeSettings.DELETING_INTERVAL),
                 new DuplicateCleanup(
-                        containers,
-                        pipelines.ties()::cut,
-                        new DiskPace(settings.get(DatanodeSettings.REPLICATION_BANDWIDTH), clientDelay, clock)));
+                        containers, pipelines.ties()::cut, DiskPaces.oneForAllDisks(settings, clientDelay, clock)));
 
         if (settings.get(DatanodeSettings.DISK_BALANCER)) {
             DiskBalancer balancer = new DiskBalancer(

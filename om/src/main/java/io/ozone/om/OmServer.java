@@ -5,6 +5,7 @@ import io.grpc.ServerInterceptors;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;
+import io.ozone.common.settings.LiveSettings;
 import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
@@ -182,9 +183,7 @@ public final class OmServer implements AutoCloseable {
                 new Replications(OmSettings.defaultReplication(settings), settings.get(OmSettings.LEAST_STRIPED));
         Limits limits = limits(settings);
         Names names = new Names(settings.get(OmSettings.STRICT_NAMES));
-        NotificationTargets targets = new NotificationTargets(
-                Set.copyOf(settings.get(OmSettings.WEBHOOK_NAMES)), settings.get(OmSettings.NOTIFICATION_LIMIT));
-        List<Webhook> webhooks = webhooks(settings, targets);
+        List<Webhook> webhooks = webhooks(LiveSettings.current(settings));
         OmPeers configured = OmPeers.of(settings);
         List<String> scmAddresses = ScmEndpoints.BLOCK.of(settings);
         this.settings = settings;
@@ -256,6 +255,12 @@ public final class OmServer implements AutoCloseable {
             BlockEnds ends = new BlockEnds(locations, parts.add(new Channels(security.credentials())), tokens);
             FileLeases leases = new FileLeases(settings.get(OmSettings.FILE_LEASE), System::nanoTime, node::term);
             FileRecovery recovery = new FileRecovery(node, ends, leases);
+            Proposals proposals = new Proposals(node);
+            Notifier notifier = parts.add(newNotifier(settings, proposals));
+            notifier.prepare(webhooks).run();
+            LiveSettings.follow(settings, next -> notifier.prepare(webhooks(next)));
+            NotificationTargets targets =
+                    new NotificationTargets(notifier.names(), settings.get(OmSettings.NOTIFICATION_LIMIT));
             OmService service = new OmService(
                     node,
                     new Admission(authorizer, names, limits, keys, targets),
@@ -297,9 +302,8 @@ public final class OmServer implements AutoCloseable {
             addresses.putAll(peers.addresses());
 
             // Background work, which the leader does.
-            Proposals proposals = new Proposals(node);
             tasks = parts.add(new PeriodicTasks("om", TASK_THREADS, Clock.SYSTEM, metrics));
-            new OmTasks(tasks, node, group, clock, scm, proposals, targets)
+            new OmTasks(tasks, node, group, clock, scm, proposals, notifier.everConfigured())
                     .schedule(settings, recovery, listThreads, metrics);
             service.onSnapshotWork(() -> {
                 tasks.trigger(OmTasks.SNAPSHOT_RESTORE);
@@ -321,7 +325,6 @@ public final class OmServer implements AutoCloseable {
                         SEALING_INTERVAL,
                         new SecretSealing(proposals, security.sealingKeys(), secrets));
             }
-            parts.add(newNotifier(settings, proposals, webhooks));
             console = parts.add(newConsole(security.http(settings)));
             services.know(peers, console.address());
         } catch (RuntimeException e) {
@@ -499,9 +502,9 @@ public final class OmServer implements AutoCloseable {
                 settings);
     }
 
-    private static List<Webhook> webhooks(Settings settings, NotificationTargets targets) {
-        return targets.names().stream()
-                .sorted()
+    private static List<Webhook> webhooks(Settings settings) {
+        return settings.get(OmSettings.WEBHOOK_NAMES).stream()
+                .distinct()
                 .map(name -> new Webhook(
                         name,
                         settings.get(OmSettings.WEBHOOK_ENDPOINT.named(name)),
@@ -510,10 +513,9 @@ public final class OmServer implements AutoCloseable {
                 .toList();
     }
 
-    private Notifier newNotifier(Settings settings, Proposals proposals, List<Webhook> webhooks) {
+    private Notifier newNotifier(Settings settings, Proposals proposals) {
         return new Notifier(
                 proposals,
-                webhooks,
                 settings.get(OmSettings.NOTIFICATION_INTERVAL),
                 new DeliveryOptions(
                         settings.get(OmSettings.NOTIFICATION_LIMIT),

@@ -3,7 +3,6 @@ package io.ozone.om;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.TokenSettings;
 import io.ozone.common.time.Clock;
-import io.ozone.om.admission.NotificationTargets;
 import io.ozone.om.background.BlockLeaseCleanup;
 import io.ozone.om.background.DirectoryDeletion;
 import io.ozone.om.background.GroupTime;
@@ -31,6 +30,7 @@ import io.ozone.server.PeriodicTasks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
@@ -66,7 +66,7 @@ final class OmTasks {
     private final GroupClock clock;
     private final ScmCalls scm;
     private final Proposals proposals;
-    private final NotificationTargets targets;
+    private final Set<String> keptTargets;
     private final List<TaskRuns> remembered = new ArrayList<>();
 
     /** @param clock is updated every few seconds with the clocks of the other OMs */
@@ -77,14 +77,14 @@ final class OmTasks {
             GroupClock clock,
             ScmCalls scm,
             Proposals proposals,
-            NotificationTargets targets) {
+            Set<String> keptTargets) {
         this.tasks = tasks;
         this.node = node;
         this.group = group;
         this.clock = clock;
         this.scm = scm;
         this.proposals = proposals;
-        this.targets = targets;
+        this.keptTargets = keptTargets;
     }
 
     void schedule(Settings settings, FileRecovery recovery, Executor listThreads, Metrics metrics) {
@@ -128,10 +128,7 @@ final class OmTasks {
                 runs -> new TokenCleanup(proposals, time, runs));
         tasks.add(GROUP_CLOCK, GROUP_CLOCK_INTERVAL, this::updateClock);
         tasks.trigger(GROUP_CLOCK);
-        tasks.add(
-                NOTIFICATION_CLEANUP,
-                NOTIFICATION_CLEANUP_INTERVAL,
-                new NotificationCleanup(proposals, targets.names()));
+        tasks.add(NOTIFICATION_CLEANUP, NOTIFICATION_CLEANUP_INTERVAL, new NotificationCleanup(proposals, keptTargets));
         double trashMinutes = settings.get(OmSettings.TRASH_INTERVAL);
         if (trashMinutes > 0) {
             double checkpoint = settings.get(OmSettings.TRASH_CHECKPOINT_INTERVAL);

@@ -11,6 +11,7 @@ import io.ozone.scm.safemode.SafeMode;
 import io.ozone.scm.service.AdminService;
 import io.ozone.scm.service.LeaderGate;
 import io.ozone.server.console.Ages;
+import io.ozone.server.console.ConsoleResponse;
 import io.ozone.server.console.ConsoleTable;
 import io.ozone.server.console.ConsoleTable.Tone;
 import io.ozone.server.console.HttpConsole;
@@ -20,6 +21,7 @@ import io.ozone.wire.PipelineState;
 import io.ozone.wire.scm.DatanodeInfo;
 import io.ozone.wire.scm.NodeHealth;
 import io.ozone.wire.scm.NodeReport;
+import io.ozone.wire.scm.OperationalState;
 import io.ozone.wire.scm.SafeModeRule;
 import io.ozone.wire.scm.VolumeReport;
 import java.time.Duration;
@@ -53,6 +55,16 @@ final class ScmConsole {
                 .table(this::datanodes)
                 .table(this::pipelines)
                 .table(this::rules);
+        console.routeForAdministrators("/datanodes", query -> "LIST_DATANODES", query -> hosts());
+    }
+
+    /** Followers know the hosts too, so commands find the datanodes while the group has no leader. */
+    private ConsoleResponse hosts() {
+        return ConsoleResponse.text(nodes.describe().stream()
+                .filter(node -> node.getHealth() != NodeHealth.DEAD
+                        || node.getOperationalState() != OperationalState.DECOMMISSIONED)
+                .map(node -> node.getDatanode().getHost() + "\n")
+                .collect(Collectors.joining()));
     }
 
     /** A follower has no such figure, or only the one from when it last led. */

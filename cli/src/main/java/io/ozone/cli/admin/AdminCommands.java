@@ -4,6 +4,8 @@ import static io.ozone.cli.Word.absent;
 import static io.ozone.cli.Word.word;
 
 import io.ozone.cli.Group;
+import io.ozone.cli.console.BugReportCommand;
+import io.ozone.cli.console.ReloadCommand;
 import io.ozone.cli.group.GroupCommands;
 import io.ozone.cli.upgrade.RestoreCommand;
 import io.ozone.cli.upgrade.UpgradeCommand;
@@ -34,6 +36,8 @@ public final class AdminCommands {
                 .add(word("containerbalancer", "Balance the disk usage of the datanodes", AdminCommands::balancer))
                 .add(word("upgrade", "Show the progress of an upgrade, and finalize it", UpgradeCommand::group))
                 .add(word("restore", "Show or confirm a restore from a backup", RestoreCommand::group))
+                .add(word("reload", "Apply changed settings to running daemons", ReloadCommand::new))
+                .add(word("bug-report", "Collect a report for a bug from all daemons", BugReportCommand::new))
                 .add(absent("reconfig"))
                 .example("ozone admin safemode wait --timeout 60s")
                 .example("ozone admin datanode list --json");

@@ -3,6 +3,7 @@ package io.ozone.cli.console;
 import io.ozone.cli.CliSettings;
 import io.ozone.client.ClientSettings;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.login.UserLogin;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.LeaderCalls;
@@ -40,19 +41,48 @@ final class ConsoleClient {
     private final Settings settings;
     private final Duration timeout;
     private final String base;
+    private final int longestPageBytes;
     /** Null = the JVM's own authorities are trusted. */
     private SSLSocketFactory clusterTls;
 
     /** @param challenge the header WWW-Authenticate; empty = none */
     private record Reply(int status, String challenge, String text) {}
 
+    /** The console has understood the request, and refuses its values. */
+    static final class WrongRequest extends OzoneException {
+        private static final long serialVersionUID = 1L;
+
+        private final String reason;
+
+        WrongRequest(String base, String reason) {
+            super(ErrorCode.INVALID_ARGUMENT, base + " answers with status 400: " + reason);
+            this.reason = reason;
+        }
+
+        String reason() {
+            return reason;
+        }
+    }
+
     /** @param address host:port, or a URL with them */
     ConsoleClient(Settings settings, String address, boolean encrypted) {
+        this(settings, address, encrypted, LONGEST_PAGE_BYTES);
+    }
+
+    /** @param longestPageBytes the rest of a longer page is cut off */
+    ConsoleClient(Settings settings, String address, boolean encrypted, int longestPageBytes) {
+        this.longestPageBytes = longestPageBytes;
         this.settings = settings;
         this.timeout = settings.get(CliSettings.REQUEST_TIMEOUT);
         this.base = base(address.contains("://") ? address : (encrypted ? "https://" : "http://") + address)
                 .orElseThrow(() -> ErrorCode.INVALID_ARGUMENT.failure(
                         "'%s' is not the HOST:PORT of a console, such as localhost:9874", address));
+    }
+
+    static boolean needsHttps(Settings settings) {
+        return settings.text("ozone.http.policy")
+                .filter("HTTPS_ONLY"::equalsIgnoreCase)
+                .isPresent();
     }
 
     private static Optional<String> base(String url) {
@@ -84,6 +114,10 @@ final class ConsoleClient {
         }
         return switch (reply.status()) {
             case 200 -> reply.text();
+            case 400 -> throw new WrongRequest(base, reply.text());
+            case 404 ->
+                throw ErrorCode.INVALID_ARGUMENT.failure(
+                        "%s has no page %s: it is no console, or runs an older release", base, uri.split("\\?", -1)[0]);
             case 401, 403 -> throw ErrorCode.PERMISSION_DENIED.failure("%s refuses: %s", base, reply.text());
             default ->
                 throw (reply.status() < 500 ? ErrorCode.INVALID_ARGUMENT : ErrorCode.IO_ERROR)
@@ -127,8 +161,10 @@ final class ConsoleClient {
                 return attempt(method, uri, authorization);
             }
         } catch (IOException | GeneralSecurityException e) {
-            throw ErrorCode.UNREACHABLE.failure(
-                    "The console %s can't be reached: %s. Check its port and -protocol", base, e);
+            throw new OzoneException(
+                    ErrorCode.UNREACHABLE,
+                    "The console %s can't be reached: %s. Check its port and protocol".formatted(base, e),
+                    e);
         }
     }
 
@@ -156,11 +192,12 @@ final class ConsoleClient {
             connection.setReadTimeout(millis);
             int status = connection.getResponseCode();
             try (InputStream in = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
-                byte[] page = in == null ? new byte[0] : in.readNBytes(LONGEST_PAGE_BYTES);
+                byte[] page = in == null ? new byte[0] : in.readNBytes(longestPageBytes);
                 return new Reply(
                         status,
                         Objects.toString(connection.getHeaderField("WWW-Authenticate"), ""),
-                        new String(page, StandardCharsets.UTF_8).strip());
+                        new String(page, StandardCharsets.UTF_8).strip()
+                                + (page.length == longestPageBytes ? "\n(The rest is cut off.)" : ""));
             }
         } finally {
             connection.disconnect();

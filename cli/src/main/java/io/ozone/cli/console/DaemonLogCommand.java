@@ -97,11 +97,7 @@ public final class DaemonLogCommand extends Action {
 
     private ConsoleClient console(String address) {
         Settings settings = settings();
-        boolean encrypted = protocol != null
-                ? protocol == Protocol.HTTPS
-                : settings.text("ozone.http.policy")
-                        .filter("HTTPS_ONLY"::equalsIgnoreCase)
-                        .isPresent();
+        boolean encrypted = protocol != null ? protocol == Protocol.HTTPS : ConsoleClient.needsHttps(settings);
         return new ConsoleClient(settings, address, encrypted);
     }
 

@@ -1,2 +1,2 @@
-/** {@code ozone daemonlog}, which calls the HTTP console of a daemon. */
+/** Commands that call the HTTP consoles: {@code daemonlog}, {@code admin reload} and {@code admin bug-report}. */
 package io.ozone.cli.console;

@@ -28,6 +28,13 @@ public final class Setting<T> {
         CHOICE
     }
 
+    /** How the value changes in a running daemon. */
+    private enum Change {
+        NEVER,
+        BY_FILE,
+        BY_FILE_OR_COMMAND
+    }
+
     private static final String NAME = ".NAME.";
 
     private final String name;
@@ -36,9 +43,22 @@ public final class Setting<T> {
     private final String doc;
     private final List<String> aliases;
     private final Function<String, T> parser;
+    private final Change change;
 
     private Setting(
             String name, String defaultText, Kind kind, String doc, List<String> aliases, Function<String, T> parser) {
+        this(name, defaultText, kind, doc, aliases, parser, Change.NEVER);
+    }
+
+    private Setting(
+            String name,
+            String defaultText,
+            Kind kind,
+            String doc,
+            List<String> aliases,
+            Function<String, T> parser,
+            Change change) {
+        this.change = change;
         this.name = Objects.requireNonNull(name);
         this.defaultText = defaultText;
         this.kind = kind;
@@ -138,12 +158,40 @@ public final class Setting<T> {
 
     /** Returns this setting with aliases, which are also accepted in the file. */
     public Setting<T> alias(String... olderNames) {
-        return new Setting<>(name, defaultText, kind, doc, List.of(olderNames), parser);
+        return new Setting<>(name, defaultText, kind, doc, List.of(olderNames), parser, change);
+    }
+
+    /** Returns this setting as one that a running daemon changes. Its readers must follow {@link LiveSettings}. */
+    public Setting<T> reloadable() {
+        return changing(Change.BY_FILE, " 'ozone admin reload' applies a change without a restart.");
+    }
+
+    /** As {@link #reloadable}, for a value that is no secret, and that a restart may undo without harm. */
+    public Setting<T> settable() {
+        return changing(
+                Change.BY_FILE_OR_COMMAND, " 'ozone admin reload', also with --set, applies a change without a restart.");
+    }
+
+    private Setting<T> changing(Change how, String remark) {
+        return new Setting<>(name, defaultText, kind, doc + remark, aliases, parser, how);
+    }
+
+    boolean isReloadable() {
+        return change != Change.NEVER;
+    }
+
+    boolean isSettable() {
+        return change == Change.BY_FILE_OR_COMMAND;
+    }
+
+    /** Whether a value under the given name is a value of this setting. */
+    boolean hasName(String given) {
+        return name.equals(given) || aliases.contains(given) || isNamed(given);
     }
 
     /** For a setting whose name contains {@code NAME}: returns the setting of one named thing. */
     public Setting<T> named(String thing) {
-        return new Setting<>(name.replace(NAME, "." + thing + "."), defaultText, kind, doc, List.of(), parser);
+        return new Setting<>(name.replace(NAME, "." + thing + "."), defaultText, kind, doc, List.of(), parser, change);
     }
 
     /** Whether the given name is this setting's for any named thing. */

@@ -41,16 +41,36 @@ public final class Settings {
     private final Map<String, Rank> ranks;
     private final Set<String> empty;
     private final List<String> remarks;
+    /** Null = no running process reloads these settings. */
+    private final LiveSettings live;
 
     private Settings(Map<String, String> values) {
-        this(values, Map.of(), Set.of(), List.of());
+        this(values, Map.of(), Set.of(), List.of(), null);
     }
 
-    private Settings(Map<String, String> values, Map<String, Rank> ranks, Set<String> empty, List<String> remarks) {
+    private Settings(
+            Map<String, String> values,
+            Map<String, Rank> ranks,
+            Set<String> empty,
+            List<String> remarks,
+            LiveSettings live) {
         this.values = values;
         this.ranks = ranks;
         this.empty = empty;
         this.remarks = remarks;
+        this.live = live;
+    }
+
+    Settings leadingTo(LiveSettings process) {
+        return new Settings(values, ranks, empty, remarks, process);
+    }
+
+    LiveSettings live() {
+        return live;
+    }
+
+    boolean isFinal(String name) {
+        return ranks.get(name) == Rank.FINAL;
     }
 
     /** No values: every setting has its default. */
@@ -106,7 +126,7 @@ public final class Settings {
             }
         }
         empty.removeAll(values.keySet());
-        return new Settings(values, ranks, empty, remarks);
+        return new Settings(values, ranks, empty, remarks, null);
     }
 
     /** Adds the settings of the environment. They override a site file, except for its final properties. */
@@ -126,7 +146,7 @@ public final class Settings {
         });
         Set<String> stillEmpty = new TreeSet<>(empty);
         stillEmpty.removeAll(changed.keySet());
-        return new Settings(changed, changedRanks, stillEmpty, moreRemarks);
+        return new Settings(changed, changedRanks, stillEmpty, moreRemarks, live);
     }
 
     /**
@@ -189,7 +209,7 @@ public final class Settings {
     public Settings with(String name, String value) {
         Map<String, String> changed = new TreeMap<>(values);
         changed.put(name, value);
-        return new Settings(changed, ranks, empty, remarks);
+        return new Settings(changed, ranks, empty, remarks, live);
     }
 
     /** @param value of the setting's type, or its text */
@@ -197,7 +217,7 @@ public final class Settings {
         Map<String, String> changed = new TreeMap<>(values);
         setting.aliases().forEach(changed::remove);
         changed.put(setting.name(), textOf(value));
-        return new Settings(changed, ranks, empty, remarks);
+        return new Settings(changed, ranks, empty, remarks, live);
     }
 
     /** All invalid values of these settings, one line each; empty when all are valid. */

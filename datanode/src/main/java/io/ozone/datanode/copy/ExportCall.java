@@ -7,7 +7,6 @@ import io.ozone.common.lane.SharedBuffer;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
-import io.ozone.datanode.volume.DiskPace;
 import io.ozone.datanode.volume.DiskPaces;
 import io.ozone.server.lane.CallData;
 import io.ozone.wire.datanode.ExportReply;
@@ -18,7 +17,7 @@ import io.ozone.wire.datanode.ExportedReplica;
 final class ExportCall {
     private final Container container;
     private final ExportedReplica replica;
-    private final DiskPace pace;
+    private final DiskPaces paces;
     private final ServerCallStreamObserver<ExportReply> receiver;
     private final ChunkReader reader;
     private final ReplicaPages pages;
@@ -36,7 +35,7 @@ final class ExportCall {
         this.container = container;
         this.replica = describe(container, request, selfUuid);
         this.request = request;
-        this.pace = paces.of(container.volume());
+        this.paces = paces;
         this.receiver = receiver;
         this.reader = new ChunkReader(containers, container);
         this.pages = new ReplicaPages(
@@ -118,7 +117,8 @@ final class ExportCall {
             return true;
         }
         ReplicaPages.Page page = pages.next();
-        pace.await(page.bytes(), !request.getUrgent() && container.volume().servesClients());
+        paces.of(container.volume())
+                .await(page.bytes(), !request.getUrgent() && container.volume().servesClients());
         SharedBuffer data = CallData.allocate(page.bytes());
         reader.read(page.chunks(), data.bytes());
         CallData.send(receiver, page.reply(), data);

@@ -26,14 +26,16 @@ public final class DiskPace {
     /** After a pause so long the work begins anew. */
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(2 * ClientDelay.CYCLE_MILLIS);
 
-    private final long bytesPerSecond;
+    private static final long LIMIT_CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private volatile long bytesPerSecond;
     private final ClientDelay delay;
     private final Clock clock;
     private long freeNanos;
     /** When the share beside clients is free again. Urgent work does not wait for that. */
     private long shareFreeNanos;
 
-    private final double leastShare;
+    private double leastShare;
     private double share;
     private double neededRate;
     /** Number of the last measurement that is contained in {@link #share}. */
@@ -41,9 +43,20 @@ public final class DiskPace {
 
     /** @param bytesPerSecond 0 = no limit */
     public DiskPace(long bytesPerSecond, ClientDelay delay, Clock clock) {
-        this.bytesPerSecond = bytesPerSecond;
         this.delay = delay;
         this.clock = clock;
+        begin(bytesPerSecond);
+    }
+
+    /** Forgets the turns that the old limit has given out, because those of a low limit may be hours ahead. */
+    synchronized void changeLimit(long newBytesPerSecond) {
+        if (newBytesPerSecond != bytesPerSecond) {
+            begin(newBytesPerSecond);
+        }
+    }
+
+    private void begin(long bytesPerSecond) {
+        this.bytesPerSecond = bytesPerSecond;
         this.freeNanos = clock.nanos();
         this.shareFreeNanos = freeNanos;
         this.leastShare =
@@ -54,8 +67,12 @@ public final class DiskPace {
     /** Beside clients, copies get the rate that moves a full disk in a week, up to half of the limit. */
     static DiskPace forCopies(long capacityBytes, long bytesPerSecond, ClientDelay delay, Clock clock) {
         DiskPace pace = new DiskPace(bytesPerSecond, delay, clock);
-        pace.need(Math.min(bytesPerSecond / 2.0, (double) capacityBytes / TimeUnit.DAYS.toSeconds(7)));
+        pace.needToMove(capacityBytes);
         return pace;
+    }
+
+    void needToMove(long capacityBytes) {
+        need(Math.min(bytesPerSecond / 2.0, (double) capacityBytes / TimeUnit.DAYS.toSeconds(7)));
     }
 
     /**
@@ -66,20 +83,23 @@ public final class DiskPace {
     }
 
     /**
-     * Waits until so many bytes may pass. Returns early when the thread is interrupted.
+     * Waits until so many bytes may pass. Returns early when the thread is interrupted, or the limit changes.
      *
      * @param besideClients whether clients use the disk and are given way
      * @return whether the bytes had to wait
      */
     public boolean await(long bytes, boolean besideClients) {
-        if (bytesPerSecond == 0) {
+        long limit = bytesPerSecond;
+        if (limit == 0) {
             return false;
         }
         long until = reserve(bytes, besideClients);
         boolean waits = until - clock.nanos() > 0;
         for (long left;
-                (left = until - clock.nanos()) > 0 && !Thread.currentThread().isInterrupted(); ) {
-            LockSupport.parkNanos(this, left);
+                (left = until - clock.nanos()) > 0
+                        && limit == bytesPerSecond
+                        && !Thread.currentThread().isInterrupted(); ) {
+            LockSupport.parkNanos(this, Math.min(left, LIMIT_CHECK_NANOS));
         }
         return waits;
     }
@@ -87,6 +107,10 @@ public final class DiskPace {
     /** @return when the bytes may pass */
     synchronized long reserve(long bytes, boolean besideClients) {
         long now = clock.nanos();
+        if (bytesPerSecond == 0) {
+            // The limit was lifted after the caller had read it.
+            return now;
+        }
         if (now - Math.max(freeNanos, shareFreeNanos) > PAUSE_NANOS) {
             share = Math.max(FIRST_SHARE, leastShare);
             measured = delay.last().number();

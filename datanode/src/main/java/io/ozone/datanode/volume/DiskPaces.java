@@ -1,8 +1,8 @@
 package io.ozone.datanode.volume;
 
+import io.ozone.common.settings.LiveSettings;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
-import io.ozone.datanode.DatanodeSettings;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -11,14 +11,18 @@ import java.util.function.Function;
 public interface DiskPaces {
     DiskPace of(Volume volume);
 
-    /** An operator's limit is for the whole datanode, because it usually protects the network. */
+    /** These paces follow a reload of the settings. */
     static DiskPaces forCopies(Settings settings, ClientDelay delay, Clock clock) {
-        long limit = settings.get(DatanodeSettings.REPLICATION_BANDWIDTH);
-        if (!settings.isSet(DatanodeSettings.REPLICATION_BANDWIDTH)) {
-            return forEachDisk(volume -> DiskPace.forCopies(volume.capacity(), limit, delay, clock));
-        }
-        DiskPace shared = new DiskPace(limit, delay, clock);
-        return volume -> shared;
+        CopyPaces paces = new CopyPaces(settings, delay, clock);
+        LiveSettings.follow(settings, paces);
+        return paces;
+    }
+
+    /** A pace with the limit of copies, for work that uses one disk at a time. */
+    static DiskPace oneForAllDisks(Settings settings, ClientDelay delay, Clock clock) {
+        CopyPaces paces = new CopyPaces(settings, delay, clock);
+        LiveSettings.follow(settings, paces);
+        return paces.shared();
     }
 
     static DiskPaces forEachDisk(Function<Volume, DiskPace> create) {

@@ -2,7 +2,9 @@ package io.ozone.datanode.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ozone.common.settings.LiveSettings;
 import io.ozone.common.settings.Settings;
+import io.ozone.datanode.DatanodeSettings;
 import io.ozone.datanode.ManualClock;
 import io.ozone.datanode.scan.Scrubber;
 import java.nio.file.Path;
@@ -128,8 +130,30 @@ class DiskPaceTest {
         }
     }
 
+    @Test
+    void aNewLimitAppliesAtOnceWhateverTheOldOneHasGivenOut(@TempDir Path directory) {
+        String uuid = "5c1a5a0e-93a7-4ac2-9c5e-111111111111";
+        List<Path> disks = Stream.of("a", "b").map(directory::resolve).toList();
+        Settings settings = LiveSettings.start(directory.resolve("none"), Settings::defaults, DatanodeSettings.ALL);
+        LiveSettings live = LiveSettings.of(settings).orElseThrow();
+        String name = DatanodeSettings.REPLICATION_BANDWIDTH.name();
+        DiskPaces paces = DiskPaces.forCopies(settings, delay, clock);
+        try (Volumes volumes = Volumes.open(disks, "CID-" + uuid, uuid, new SpaceGuard(0, 0, 0, 0), clock, random)) {
+            assertThat(megabytesCopiedInASecond(volumes, paces)).isEqualTo(200);
+            live.set(name, "1KB", false);
+            assertThat(megabytesCopiedInASecond(volumes, paces)).isEqualTo(1);
+            live.set(name, "50MB", false);
+            assertThat(megabytesCopiedInASecond(volumes, paces)).isEqualTo(50);
+            live.set(name, "", false);
+            assertThat(megabytesCopiedInASecond(volumes, paces)).isEqualTo(200);
+        }
+    }
+
     private int megabytesCopiedInASecond(Volumes volumes, Map<String, String> settings) {
-        DiskPaces paces = DiskPaces.forCopies(Settings.of(settings), delay, clock);
+        return megabytesCopiedInASecond(volumes, DiskPaces.forCopies(Settings.of(settings), delay, clock));
+    }
+
+    private int megabytesCopiedInASecond(Volumes volumes, DiskPaces paces) {
         int megabytes = 0;
         for (Volume volume : volumes.working()) {
             while (paces.of(volume).reserve(MESSAGE, false) < TimeUnit.SECONDS.toNanos(1)) {

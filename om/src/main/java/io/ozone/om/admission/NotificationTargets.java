@@ -11,7 +11,7 @@ import java.util.Set;
 /**
  * The targets that buckets can send event notifications to.
  *
- * @param names configured targets
+ * @param names configured targets, which a reload of the settings changes
  * @param limit most events that may be queued for one target
  */
 public record NotificationTargets(Set<String> names, long limit) {

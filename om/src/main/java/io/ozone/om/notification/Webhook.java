@@ -59,6 +59,10 @@ public final class Webhook implements AutoCloseable {
         return name;
     }
 
+    boolean postsLike(Webhook other) {
+        return endpoint.equals(other.endpoint) && token.equals(other.token) && timeout.equals(other.timeout);
+    }
+
     /**
      * Posts a JSON document, and returns when the target has accepted it.
      *
@@ -92,7 +96,7 @@ public final class Webhook implements AutoCloseable {
         } catch (TimeoutException e) {
             throw new IOException(endpoint + " did not answer in " + timeout.toMillis() + " ms", e);
         } catch (CancellationException e) {
-            throw new IOException("OM stops", e);
+            throw new IOException("OM stops, or the settings of the target have changed", e);
         } finally {
             answer.cancel(true);
         }
@@ -107,15 +111,16 @@ public final class Webhook implements AutoCloseable {
                 return url;
             }
         } catch (URISyntaxException e) {
-            throw noUrl(name, endpoint);
+            throw noUrl(name);
         }
-        throw noUrl(name, endpoint);
+        throw noUrl(name);
     }
 
-    private static RuntimeException noUrl(String name, String endpoint) {
+    /** The message leaves the URL out, because it may have a password. */
+    private static RuntimeException noUrl(String name) {
         return ErrorCode.CONFIGURATION.failure(
-                "ozone.om.notification.webhook.%s.endpoint: '%s' is no http or https URL, or has a user in it, or a host with an underscore",
-                name, endpoint);
+                "ozone.om.notification.webhook.%s.endpoint is no http or https URL, or has a user in it, or a host with an underscore",
+                name);
     }
 
     @Override

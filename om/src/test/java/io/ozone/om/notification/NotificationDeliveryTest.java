@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -400,6 +401,31 @@ class NotificationDeliveryTest {
         new NotificationCleanup(new Proposals(log), Set.of("hook")).run();
         assertThat(replica.rows(OmTables.NOTIFICATIONS)).isEmpty();
         assertThat(replica.rows(OmTables.NOTIFICATION_TARGETS)).containsExactly("/hook");
+    }
+
+    @Test
+    void aNewEndpointGetsTheQueuedEventsAndOnlyAnEmptyQueueLetsATargetBeRemoved() {
+        tellUntested("hook");
+        put(0, 3);
+        Duration timeout = Duration.ofMinutes(1);
+        try (Notifier notifier =
+                new Notifier(new Proposals(log), Duration.ofMillis(1), OPTIONS, replica::reader, Clock.SYSTEM, metrics)) {
+            notifier.prepare(List.of(new Webhook("hook", target.url().replace("events", "wrong"), "", timeout)))
+                    .run();
+            Awaitility.await().atMost(timeout).until(() -> counted("ozone.om.notifications.failed") > 0);
+            assertThatThrownBy(() -> notifier.prepare(List.of())).hasMessageContaining("3 queued events");
+
+            notifier.prepare(List.of(new Webhook("hook", target.url(), "", timeout)))
+                    .run();
+            Awaitility.await()
+                    .atMost(timeout)
+                    .ignoreException(OzoneException.class)
+                    .untilAsserted(() -> notifier.prepare(List.of()).run());
+
+            assertThat(target.keys()).isEqualTo(names(0, 3));
+            assertThat(notifier.names()).isEmpty();
+            assertThat(notifier.everConfigured()).containsExactly("hook");
+        }
     }
 
     @Test

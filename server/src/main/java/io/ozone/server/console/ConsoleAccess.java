@@ -105,7 +105,7 @@ final class ConsoleAccess {
     ConsoleResponse audited(String operation, String user, Page page, Query query) throws Exception {
         long start = System.nanoTime();
         AuditLine line = new AuditLine(user, query.address(), operation);
-        for (String name : List.of("log", "level", "name")) {
+        for (String name : List.of("log", "level", "name", "value", "part")) {
             query.parameter(name).ifPresent(value -> line.with(name, value));
         }
         try {
@@ -113,7 +113,8 @@ final class ConsoleAccess {
             if (response.status() == 200) {
                 write(log -> log.succeeded(operation, () -> line.succeeded(System.nanoTime() - start)));
             } else {
-                ErrorCode code = response.status() == 404 ? ErrorCode.INVALID_ARGUMENT : ErrorCode.PERMISSION_DENIED;
+                boolean isWrong = response.status() == 400 || response.status() == 404;
+                ErrorCode code = isWrong ? ErrorCode.INVALID_ARGUMENT : ErrorCode.PERMISSION_DENIED;
                 failed(line, code, "HTTP status " + response.status(), start);
             }
             return response;

@@ -3,6 +3,7 @@ package io.ozone.server.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.settings.ConsoleEndpoints;
 import io.ozone.common.settings.Setting;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.Units;
@@ -49,8 +50,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The daemon's HTTP console: a front page at {@code /}, and {@code /prom}, {@code /conf}, {@code /stacks}, {@code
- * /logLevel}, {@code /health} and {@code /ready}. The daemon adds its own pages with {@link #route}, before or after
- * {@link #start}. {@link ConsoleAccess} guards the pages for administrators.
+ * /logLevel}, {@code /report}, {@code /reload}, {@code /health} and {@code /ready}. The daemon adds its own pages with
+ * {@link #route}, before or after {@link #start}. {@link ConsoleAccess} guards the pages for administrators.
  */
 public final class HttpConsole implements AutoCloseable {
     /** Handles one request. May block, because the console has threads of its own. */
@@ -93,7 +94,7 @@ public final class HttpConsole implements AutoCloseable {
     }
 
     /** Host name that disables the console: {@code ozone.scm.http-address=off}. */
-    public static final String OFF = "off";
+    public static final String OFF = ConsoleEndpoints.OFF;
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpConsole.class);
     private static final int IDLE_MILLIS = 30_000;
@@ -138,7 +139,7 @@ public final class HttpConsole implements AutoCloseable {
         this.access = new ConsoleAccess(settings);
         LibraryLogs.restrict();
         StandardPages standard = new StandardPages(settings, declared, metrics);
-        Map<String, String> others = OtherConsoles.of(settings);
+        Map<String, String> others = ConsoleEndpoints.of(settings);
         route(
                 "/",
                 query -> FrontPage.of(
@@ -162,6 +163,14 @@ public final class HttpConsole implements AutoCloseable {
                     }
                     return LogLevels.answer(query);
                 });
+        routeForAdministrators(
+                "/report",
+                query -> "GET_REPORT",
+                query -> new ReportPages(title, VERSION, settings, declared, metrics).answer(query));
+        routeForAdministrators(
+                "/reload",
+                query -> ReloadPage.isDryRun(query) ? "CHECK_SETTINGS" : "RELOAD_SETTINGS",
+                new ReloadPage(settings));
         route("/health", query -> ConsoleResponse.text("alive\n"));
         route("/ready", query -> ready());
     }
@@ -191,7 +200,7 @@ public final class HttpConsole implements AutoCloseable {
     }
 
     /** @param operation names a request in the audit log */
-    private void routeForAdministrators(String path, Function<Query, String> operation, Page page) {
+    public void routeForAdministrators(String path, Function<Query, String> operation, Page page) {
         forAdministrators.add(path);
         route(path, query -> access.forAdministrators(operation.apply(query), page, query));
     }

@@ -1,6 +1,7 @@
 package io.ozone.server.console;
 
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.settings.LiveSettings;
 import io.ozone.common.settings.Setting;
 import io.ozone.common.settings.Settings;
 import io.ozone.server.Metrics;
@@ -71,9 +72,7 @@ final class StandardPages {
                     .forEach(alias ->
                             values.put(setting.name(), settings.text(alias).orElse("")));
         }
-        settings.given()
-                .keySet()
-                .forEach(name -> values.put(name, settings.text(name).orElse("")));
+        values.putAll(LiveSettings.textsInEffect(settings));
         values.replaceAll((name, value) -> SECRET.matcher(name).find() && !value.isEmpty() ? "<not shown>" : value);
         return values;
     }
@@ -104,7 +103,10 @@ final class StandardPages {
     }
 
     private String source(String name) {
-        return settings.given().containsKey(name) ? Settings.SITE_FILE : "default";
+        return settings.given().containsKey(name)
+                        || LiveSettings.current(settings).given().containsKey(name)
+                ? Settings.SITE_FILE
+                : "default";
     }
 
     static ConsoleResponse stacks() {

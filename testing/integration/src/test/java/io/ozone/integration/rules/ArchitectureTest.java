@@ -182,6 +182,19 @@ class ArchitectureTest {
                 .check(CLASSES);
     }
 
+    /** Bug reports have the names of threads, and take pooled strings for constants; see {@code SafeLogLine}. */
+    @Test
+    void noTextOfARequestCanBecomeAThreadNameOrAPooledString() {
+        noClasses()
+                .that()
+                .doNotHaveSimpleName("SafeLogLine")
+                .should()
+                .callMethod(Thread.class, "setName", String.class)
+                .orShould()
+                .callMethod(String.class, "intern")
+                .check(CLASSES);
+    }
+
     /** Replicas apply the same commands to the same state: nothing that differs between them may be in reach. */
     @ParameterizedTest
     @ValueSource(strings = {"io.ozone.om.command..", "io.ozone.scm.command.."})
