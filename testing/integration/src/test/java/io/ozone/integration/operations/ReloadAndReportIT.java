@@ -154,6 +154,7 @@ final class ReloadAndReportIT {
         }
     }
 
+    @SuppressWarnings("unchecked")
     private void writeWithEvents() {
         try (S3Client s3 = S3Client.builder()
                 .endpointOverride(nodes.get(0).url(9878))
