@@ -2,6 +2,7 @@ package io.ozone.cli.console;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.settings.ConsoleEndpoints;
 import io.ozone.common.settings.LiveSettings;
 import io.ozone.common.settings.Units;
 import java.net.URLEncoder;
@@ -60,6 +61,7 @@ public final class ReloadCommand extends ConsolesAction {
         refuseWrongValues(checks.failures());
         if (set == null) {
             refuseDifferentWebhooks(checks.values());
+            warnOfOtherOms(checks.values());
         }
 
         // The daemons of a node share their settings, so one console speaks for each process.
@@ -158,6 +160,22 @@ public final class ReloadCommand extends ConsolesAction {
                     "Nothing was changed. The OMs would have different webhooks: %s. Give %s the same value in the"
                             + " file of each",
                     names, WEBHOOKS);
+        }
+    }
+
+    private void warnOfOtherOms(Map<DaemonConsole, Reply> checks) {
+        long configured = ConsoleEndpoints.of(settings()).keySet().stream()
+                .filter(name -> name.startsWith("OM"))
+                .count();
+        long asked = checks.keySet().stream()
+                .filter(console -> console.daemon().equals("om"))
+                .count();
+        boolean changesWebhooks = checks.values().stream()
+                .flatMap(reply -> reply.outcome().changes().stream())
+                .anyMatch(change -> change.name().equals(WEBHOOKS));
+        if (changesWebhooks && asked < configured) {
+            warn("Not all OMs were reached. Give the others the same webhooks before a bucket uses a new one, because a"
+                    + " leader drops the events of webhooks that it lacks");
         }
     }
 
