@@ -45,14 +45,12 @@ public final class Settings {
     private final Map<String, Rank> ranks;
     private final Set<String> empty;
     private final List<String> remarks;
+    /** Null = no running process reloads these settings. */
+    private final LiveSettings live;
     private final Optional<SettingUpdates> updates;
 
     private Settings(Map<String, String> values) {
-        this(values, Map.of(), Set.of(), List.of());
-    }
-
-    private Settings(Map<String, String> values, Map<String, Rank> ranks, Set<String> empty, List<String> remarks) {
-        this(values, ranks, empty, remarks, Optional.empty());
+        this(values, Map.of(), Set.of(), List.of(), null, Optional.empty());
     }
 
     private Settings(
@@ -60,12 +58,26 @@ public final class Settings {
             Map<String, Rank> ranks,
             Set<String> empty,
             List<String> remarks,
+            LiveSettings live,
             Optional<SettingUpdates> updates) {
         this.updates = updates;
         this.values = values;
         this.ranks = ranks;
         this.empty = empty;
         this.remarks = remarks;
+        this.live = live;
+    }
+
+    Settings leadingTo(LiveSettings process) {
+        return new Settings(values, ranks, empty, remarks, process, updates);
+    }
+
+    LiveSettings live() {
+        return live;
+    }
+
+    boolean isFinal(String name) {
+        return ranks.get(name) == Rank.FINAL;
     }
 
     /** No values: every setting has its default. */
@@ -121,7 +133,7 @@ public final class Settings {
             }
         }
         empty.removeAll(values.keySet());
-        return new Settings(values, ranks, empty, remarks);
+        return new Settings(values, ranks, empty, remarks, null, Optional.empty());
     }
 
     /** Adds the settings of the environment. They override a site file, except for its final properties. */
@@ -141,7 +153,7 @@ public final class Settings {
         });
         Set<String> stillEmpty = new TreeSet<>(empty);
         stillEmpty.removeAll(changed.keySet());
-        return new Settings(changed, changedRanks, stillEmpty, moreRemarks, updates);
+        return new Settings(changed, changedRanks, stillEmpty, moreRemarks, live, updates);
     }
 
     /**
@@ -204,7 +216,7 @@ public final class Settings {
     public Settings with(String name, String value) {
         Map<String, String> changed = new TreeMap<>(values);
         changed.put(name, value);
-        return new Settings(changed, ranks, empty, remarks, updates);
+        return new Settings(changed, ranks, empty, remarks, live, updates);
     }
 
     /** @param value of the setting's type, or its text */
@@ -212,12 +224,12 @@ public final class Settings {
         Map<String, String> changed = new TreeMap<>(values);
         setting.aliases().forEach(changed::remove);
         changed.put(setting.name(), textOf(value));
-        return new Settings(changed, ranks, empty, remarks, updates);
+        return new Settings(changed, ranks, empty, remarks, live, updates);
     }
 
     /** The same values, and a source of later ones for {@link #follow} and {@link #onUpdate}. */
     public Settings following(SettingUpdates source) {
-        return new Settings(values, ranks, empty, remarks, Optional.of(source));
+        return new Settings(values, ranks, empty, remarks, live, Optional.of(source));
     }
 
     public boolean isFollowing() {
@@ -253,7 +265,7 @@ public final class Settings {
     private Settings updatedBy(Map<String, String> latest) {
         Map<String, String> changed = new TreeMap<>(values);
         changed.putAll(latest);
-        return new Settings(changed, ranks, empty, remarks, updates);
+        return new Settings(changed, ranks, empty, remarks, live, updates);
     }
 
     /** All invalid values of these settings, one line each; empty when all are valid. */
