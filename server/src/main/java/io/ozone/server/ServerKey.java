@@ -6,6 +6,7 @@ import io.ozone.common.text.TextFile;
 import io.ozone.common.tls.Pem;
 import io.ozone.common.tls.RenewableKeys;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.X509ExtendedKeyManager;
@@ -22,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A server's private key and certificates, from a key store of Java or a PEM file. When the file changes, the next
- * connection gets the new ones; a file that can't be read leaves the old ones in use.
+ * A server's private key and certificates, from a key store of Java, a PEM file, or the directory of a Kubernetes TLS
+ * Secret. When a file changes, the next connection gets the new ones; a file that can't be read leaves the old ones in
+ * use.
  */
 final class ServerKey {
     private static final Logger LOG = LoggerFactory.getLogger(ServerKey.class);
@@ -35,7 +38,7 @@ final class ServerKey {
     private final Path file;
     private final char[] storePassword;
     private final char[] keyPassword;
-    private Stamp stamp;
+    private List<Stamp> stamp;
     private X509ExtendedKeyManager keys;
 
     /**
@@ -63,7 +66,7 @@ final class ServerKey {
 
     private synchronized X509ExtendedKeyManager newest() {
         try {
-            Stamp now = stamp();
+            List<Stamp> now = stamp();
             if (!now.equals(stamp)) {
                 stamp = now;
                 keys = load();
@@ -75,19 +78,33 @@ final class ServerKey {
         return keys;
     }
 
-    private Stamp stamp() throws IOException {
-        // A certificate manager may replace the file, or a link to it, within one tick of the clock.
-        Path real = file.toRealPath();
-        BasicFileAttributes now = Files.readAttributes(real, BasicFileAttributes.class);
-        return new Stamp(now.lastModifiedTime(), real, now.fileKey(), now.size());
+    private List<Path> parts() {
+        return Files.isDirectory(file) ? List.of(file.resolve("tls.crt"), file.resolve("tls.key")) : List.of(file);
+    }
+
+    private List<Stamp> stamp() throws IOException {
+        List<Stamp> stamps = new ArrayList<>();
+        for (Path part : parts()) {
+            // A certificate manager may replace the file, or a link to it, within one tick of the clock.
+            Path real = part.toRealPath();
+            BasicFileAttributes now = Files.readAttributes(real, BasicFileAttributes.class);
+            stamps.add(new Stamp(now.lastModifiedTime(), real, now.fileKey(), now.size()));
+        }
+        return stamps;
     }
 
     private String reason(Exception e) {
-        return file + ": " + (e instanceof NoSuchFileException ? "there is no such file" : e.getMessage());
+        return e instanceof NoSuchFileException missing
+                ? missing.getFile() + ": there is no such file"
+                : file + ": " + e.getMessage();
     }
 
     private X509ExtendedKeyManager load() throws IOException, GeneralSecurityException {
-        byte[] content = Files.readAllBytes(file);
+        ByteArrayOutputStream joined = new ByteArrayOutputStream();
+        for (Path part : parts()) {
+            joined.writeBytes(Files.readAllBytes(part));
+        }
+        byte[] content = joined.toByteArray();
         String text = TextFile.decodeLeniently(content);
         X509ExtendedKeyManager loaded =
                 Pem.isPem(text) ? RenewableKeys.of(Pem.parse(text)) : RenewableKeys.of(fromStore(content), keyPassword);

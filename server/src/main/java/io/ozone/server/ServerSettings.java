@@ -48,8 +48,8 @@ public final class ServerSettings {
     public static final Setting<String> KEYSTORE = Setting.text(
             "ssl.server.keystore.location",
             "",
-            "This PEM file or Java key store holds the private key and the certificates for HTTPS. Daemons"
-                    + " reload the file when it changes.");
+            "This PEM file or Java key store holds the private key and the certificates for HTTPS. It may"
+                    + " also be a directory with tls.crt and tls.key. Daemons reload a file when it changes.");
 
     public static final Setting<String> KEYSTORE_PASSWORD = Setting.text(
             "ssl.server.keystore.password",

@@ -2,8 +2,10 @@ package io.ozone.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ozone.common.settings.Settings;
+import io.ozone.common.tls.Pem;
 import io.ozone.server.console.HttpConsole;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -16,6 +18,7 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
@@ -68,6 +71,43 @@ class HttpsTest {
         }
     }
 
+    /** cert-manager writes keys in these forms by default, and the kubelet renews a Secret by replacing a link. */
+    @Test
+    void theDirectoryOfAKubernetesSecretIsServedAndRenewedWithTraditionalKeys() throws Exception {
+        assumeTrue(run(directory, "command -v openssl"), "skipped without openssl");
+        file = directory.resolve("secret");
+        renewSecret("openssl genrsa 2048 | openssl rsa -traditional");
+        try (HttpConsole console = console(HttpPolicy.HTTPS_ONLY)) {
+            assertThat(get("https://" + console.address(), ofSecret())).isEqualTo("alive\n");
+            for (String curve : List.of("prime256v1", "secp384r1", "secp521r1")) {
+                renewSecret("openssl ecparam -genkey -name " + curve);
+                assertThat(get("https://" + console.address(), ofSecret())).isEqualTo("alive\n");
+            }
+        }
+    }
+
+    private void renewSecret(String newKey) throws Exception {
+        Path next = Files.createTempDirectory(directory, "secret");
+        String certify = "openssl req -x509 -key tls.key -subj /CN=s3 -addext subjectAltName=IP:127.0.0.1 -out tls.crt";
+        assertThat(run(next, newKey + " >tls.key && " + certify)).isTrue();
+        assertThat(Files.readString(next.resolve("tls.key"))).containsPattern("BEGIN (RSA|EC) PRIVATE KEY");
+        Files.deleteIfExists(file);
+        Files.createSymbolicLink(file, next);
+    }
+
+    private Certificate ofSecret() throws Exception {
+        return Pem.read(file.resolve("tls.crt")).certificates().get(0);
+    }
+
+    private static boolean run(Path where, String command) throws IOException, InterruptedException {
+        Process shell = new ProcessBuilder("sh", "-c", command)
+                .directory(where.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        return shell.waitFor() == 0;
+    }
+
     @Test
     void bothKindsAreServedWhenBothAreWanted() throws Exception {
         try (HttpConsole console = console(HttpPolicy.HTTP_AND_HTTPS)) {
@@ -81,7 +121,7 @@ class HttpsTest {
         assertThatThrownBy(() -> new HttpListeners(https)).hasMessageContaining("ssl.server.keystore.location");
         assertThatThrownBy(() -> new HttpListeners(https.with(ServerSettings.KEYSTORE, directory + "/none")))
                 .hasMessageContaining("there is no such file");
-        Files.writeString(file, pem(file).replace("PRIVATE KEY", "RSA PRIVATE KEY"));
+        Files.writeString(file, pem(file).replace("PRIVATE KEY", "ENCRYPTED PRIVATE KEY"));
         assertThatThrownBy(() -> new HttpListeners(https.with(ServerSettings.KEYSTORE, file.toString())))
                 .hasMessageContaining("openssl pkcs8");
         Files.writeString(file, "-----BEGIN PRIVATE KEY-----\nA\n-----END PRIVATE KEY-----\n");

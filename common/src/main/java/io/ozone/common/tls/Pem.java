@@ -54,6 +54,10 @@ public record Pem(PrivateKey key, List<X509Certificate> certificates) {
             String kind = block.group(1);
             if (kind.equals(KEY)) {
                 key = key(Base64.getMimeDecoder().decode(block.group(2)));
+            } else if (kind.equals("RSA " + KEY)) {
+                key = key(TraditionalKeys.ofRsa(Base64.getMimeDecoder().decode(block.group(2))));
+            } else if (kind.equals("EC " + KEY)) {
+                key = key(TraditionalKeys.ofEc(Base64.getMimeDecoder().decode(block.group(2))));
             } else if (kind.endsWith(KEY)) {
                 throw new GeneralSecurityException("its key is a '" + kind
                         + "'; 'openssl pkcs8 -topk8 -nocrypt -in OLD -out NEW' writes it as a '" + KEY + "'");
