@@ -4,19 +4,16 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.recon.api.Api;
 import io.ozone.server.console.ConsoleResponse;
 import io.ozone.server.console.HttpConsole;
-import io.ozone.server.console.WebFiles;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 
-/** Serves the API, and the files of the pages from the class path. */
+/** Serves the API, and the files of the pages. */
 final class Pages implements HttpConsole.Page {
     private final Api api;
     private final PageAccess access;
     private final String consoleUrl;
-    private final WebFiles files = new WebFiles(Pages.class);
+    private final PageFiles files = new PageFiles();
 
     /** @param consoleUrl of the S3 gateway's web console; empty = not known */
     Pages(Api api, PageAccess access, String consoleUrl) {
@@ -46,19 +43,8 @@ final class Pages implements HttpConsole.Page {
         if (path.equals("/links.json")) {
             return ConsoleResponse.json(Map.of("console", consoleUrl));
         }
-        return (path.equals("/d3.js") ? Optional.of(d3()) : files.find(path))
+        return files.find(path)
                 .map(file -> new ConsoleResponse(200, file.contentType(), Map.of(), out -> out.write(file.bytes())))
                 .orElseGet(() -> ConsoleResponse.text(404, "There is no page " + path + "\n"));
-    }
-
-    private static WebFiles.File d3() throws IOException {
-        Properties d3 = new Properties();
-        try (InputStream in = Pages.class.getResourceAsStream("/META-INF/maven/org.webjars.npm/d3/pom.properties")) {
-            d3.load(in);
-        }
-        String path = "/META-INF/resources/webjars/d3/" + d3.getProperty("version") + "/dist/d3.min.js";
-        try (InputStream in = Pages.class.getResourceAsStream(path)) {
-            return new WebFiles.File("text/javascript;charset=utf-8", in.readAllBytes());
-        }
     }
 }

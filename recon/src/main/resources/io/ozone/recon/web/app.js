@@ -82,6 +82,7 @@ addEventListener('hashchange', () => {
 });
 document.querySelector('.account').append(themeButton());
 fetch(new URL('links.json', location.origin + location.pathname)).then(response => response.json()).then(links => {
+  document.getElementById('own-port').hidden = Boolean(links.inConsole);
   if (links.console) {
     consoleLink = [h('small', 'Objects and users'), h('a', { href: links.console }, icon('external'), 'Console')];
   }

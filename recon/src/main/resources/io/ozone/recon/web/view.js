@@ -4,6 +4,7 @@ import { size, words } from './format.js';
 
 export const PAGE_ROWS = 100;
 
+const SIGNED_OUT = /^(InvalidToken|ExpiredToken|InvalidClientTokenId)$/;
 const TONES = {
   good: /^(HEALTHY|OPEN|LEADER|FOLLOWER)$/,
   bad: /^(DATA_LOSS|OUTAGE|DEAD|FAILED|UNREACHABLE|MISSING|VANISHED|UNHEALTHY)/,
@@ -13,14 +14,24 @@ const TONES = {
 
 const query = parameters => new URLSearchParams(Object.entries(parameters).filter(([, value]) => value)).toString();
 
+/** The console answers with the error documents of S3, and Recon's own port with text. */
+function reason(body) {
+  if (!body.startsWith('<?xml')) {
+    return body;
+  }
+  const error = new DOMParser().parseFromString(body, 'application/xml');
+  const field = name => error.querySelector(name)?.textContent;
+  return SIGNED_OUT.test(field('Code')) ? 'You are not signed in. Open the console, and sign in.' : field('Message') ?? body;
+}
+
 /** Addresses are relative, for proxies that serve Recon below a path. A request must not carry a password in it. */
 export async function api(path, parameters = {}) {
   const address = new URL(`api/v1/${path}?${query(parameters)}`, location.origin + location.pathname);
   const response = await fetch(address, { signal: AbortSignal.timeout(20_000) }).catch(() => {
-    throw new Error("Recon does not answer. On its host, run 'ozone --daemon status recon'");
+    throw new Error("Recon does not answer. Run 'ozone status' to see what is wrong");
   });
   if (!response.ok) {
-    throw new Error(await response.text());
+    throw new Error(reason(await response.text()));
   }
   return response.json();
 }

@@ -6,6 +6,7 @@ import io.ozone.s3.error.S3Exception;
 import io.ozone.s3.http.Api;
 import io.ozone.s3.http.ForwardedRequest;
 import io.ozone.server.console.WebFiles;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -94,27 +95,37 @@ public final class Console implements Request.Handler {
         try {
             Replies.protect(response.getHeaders(), PAGE_POLICY);
             SameOrigin.requireForChange(request);
-            routes.getOrDefault(request.getMethod() + " " + Request.getPathInContext(request), this::file)
+            routes.getOrDefault(request.getMethod() + " " + Request.getPathInContext(request), this::page)
                     .handle(request, response, callback);
         } catch (Exception | Error e) {
             Replies.failure(response, callback, e);
         }
     }
 
-    private boolean file(Request request, Response response, Callback callback) {
+    private boolean page(Request request, Response response, Callback callback) throws Exception {
         if (!SameOrigin.isReading(request)) {
             throw S3Error.METHOD_NOT_ALLOWED.failure("The console has no %s for this path", request.getMethod());
         }
         String path = Request.getPathInContext(request).substring(PATH.length());
-        if (path.isEmpty()) {
-            Replies.redirect(response, callback, "console/");
+        if (path.isEmpty() || path.equals(ReconPages.PATH)) {
+            Replies.redirect(response, callback, path.isEmpty() ? "console/" : ReconPages.LINK);
             return true;
         }
-        WebFiles.File file = files.find(path)
+        if (path.startsWith(ReconPages.API + "/")) {
+            String target = QueryRecon.target(path.substring(ReconPages.API.length()), query(request, ""));
+            return forward(Api.CONSOLE, target, request, response, callback);
+        }
+        WebFiles.File file = file(path)
                 .orElseThrow(() -> S3Error.NO_SUCH_ENTITY.failure("The console has no such page; open %s/", PATH));
         response.getHeaders().put(HttpHeader.CONTENT_TYPE, file.contentType());
         response.write(true, ByteBuffer.wrap(file.bytes()), callback);
         return true;
+    }
+
+    private Optional<WebFiles.File> file(String path) throws IOException {
+        return path.startsWith(ReconPages.PATH + "/")
+                ? ReconPages.find(path.substring(ReconPages.PATH.length()))
+                : files.find(path);
     }
 
     private boolean describeSession(Request request, Response response, Callback callback) {
@@ -133,14 +144,23 @@ public final class Console implements Request.Handler {
 
     /** The query is the target, since browsers resolve dot segments in a path: {@code s3?/bucket/a/../b?tagging}. */
     private boolean forward(Api api, Request request, Response response, Callback callback) throws Exception {
+        return forward(api, query(request, "/"), request, response, callback);
+    }
+
+    private boolean forward(Api api, String target, Request request, Response response, Callback callback)
+            throws Exception {
         SameOrigin.refuseOtherSites(request);
         ForwardedRequest forwarded = new ForwardedRequest(
                 request,
                 api,
-                Objects.requireNonNullElse(request.getHttpURI().getQuery(), "/"),
+                target,
                 sessions.token(request),
                 new SharedThreads(request.getComponents(), s3.getThreadPool()));
         Request.addCompletionListener(request, failure -> s3.getRequestLog().log(forwarded, response));
         return gateway.handle(forwarded, new InertResponse(forwarded, response), callback);
+    }
+
+    private static String query(Request request, String otherwise) {
+        return Objects.requireNonNullElse(request.getHttpURI().getQuery(), otherwise);
     }
 }

@@ -36,6 +36,7 @@ public final class ConsoleActions {
     private static final int MAX_POLICY_BYTES = 128 << 10;
 
     private final BucketAuthorizer authorizer;
+    private final QueryRecon queryRecon;
     private final Presigner presigner;
     private final S3Address address;
     private final ReconReports recon;
@@ -53,6 +54,7 @@ public final class ConsoleActions {
             List<String> listeners,
             Clock clock) {
         this.authorizer = authorizer;
+        this.queryRecon = new QueryRecon(settings, channels, this::requireClusterState);
         this.region = settings.get(S3Settings.REGION);
         this.presigner = new Presigner(tokens, region, clock);
         this.address = new S3Address(settings, listeners);
@@ -65,6 +67,7 @@ public final class ConsoleActions {
         List<Operation> all = new ArrayList<>(new BucketActions(authorizer).all());
         all.addAll(new UsableBuckets(authorizer, clock).all());
         all.add(new ShareLinks(authorizer, presigner, address).action());
+        all.add(queryRecon);
         all.add(new ConsoleAction(
                 ConsoleAction.match("GET", Level.SERVICE, "GetConsoleUser"), ConsoleAction.SIGNED_IN, this::user));
         all.add(new ConsoleAction(
@@ -90,7 +93,7 @@ public final class ConsoleActions {
                 "expires", caller.sessionEnd().map(Instant::toEpochMilli).orElse(0L),
                 "endpoint", address.of(exchange),
                 "region", region,
-                "recon", cluster ? recon.url() : "",
+                "recon", cluster ? reconLink(caller) : "",
                 "may",
                         Map.of(
                                 "cluster", cluster,
@@ -102,6 +105,11 @@ public final class ConsoleActions {
                                                 exchange,
                                                 caller,
                                                 AccessRequest.aside("s3:CreateBucket", "*", "", ""))));
+    }
+
+    /** Users who are no administrators need the password of Recon's own port. */
+    private String reconLink(Identity caller) {
+        return queryRecon.isOfferedTo(caller) ? ReconPages.LINK : recon.url();
     }
 
     private void requireClusterState(Exchange exchange, Identity caller) {

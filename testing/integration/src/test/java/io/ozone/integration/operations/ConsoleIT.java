@@ -546,7 +546,10 @@ final class ConsoleIT {
         user.photograph("cluster");
         user.click("Open Recon");
         user.sees("Overview", "has used 95 %");
+        user.awaitTrue("location.pathname === '/console/recon/'");
         user.photograph("recon");
+        user.click("Usage");
+        user.awaitTrue("document.querySelector('.treemap a') !== null");
         user.click("Console");
         user.sees("A bucket holds objects");
 
