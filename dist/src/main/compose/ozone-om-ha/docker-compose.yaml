@@ -85,7 +85,8 @@ services:
       <<: *settings
       OZONE-SITE.XML_ozone.s3g.http-address: s3g
     volumes: ["s3g:/data"]
-    ports: ["127.0.0.1:9878:9878"]
+    # S3, and the console.
+    ports: ["127.0.0.1:9878:9878", "127.0.0.1:19878:19878"]
   recon:
     <<: *daemon
     command: [recon]
