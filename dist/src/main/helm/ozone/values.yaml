@@ -3,7 +3,8 @@
 image:
   # Build the image from the distribution's Containerfile, and push it to a registry of yours.
   repository: ozone
-  tag: latest
+  # If empty, the chart's version. The image must not be older than the chart.
+  tag: ""
   pullPolicy: IfNotPresent
   pullSecrets: []
 
@@ -12,7 +13,7 @@ image:
 mode: nodes
 # Ozone Managers, and as many Storage Container Managers.
 peers: 3
-# Nodes or datanodes. Decommission a datanode before you lower this.
+# Nodes or datanodes. Run 'ozone admin node remove' for the last pods before you lower this.
 replicas: 3
 # Only in the mode "roles"; each node has its own gateway.
 gateways: 2
@@ -34,6 +35,23 @@ metadata:
 existingSecret: ""
 # The first administrator.
 accessKey: admin
+
+tls:
+  # Closes the plain ports of S3 and of all consoles.
+  only: false
+  # More names for the cluster's own certificates, beside those of the Services.
+  names: []
+  # A Secret of the type kubernetes.io/tls. HTTPS then shows its certificate instead of the cluster's own.
+  secret: ""
+
+# Only in the mode "nodes". Give either url or claim.
+backup:
+  # https://HOST/BUCKET/PREFIX at another S3.
+  url: ""
+  # A volume claim that all pods can write (ReadWriteMany).
+  claim: ""
+  # A Secret with the key OZONE_BACKUP_KEY. For a url, it also has AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+  secret: ""
 
 # Settings for all daemons. Quote the values, as in: ozone.s3g.region: "eu-central-1"
 settings: {}
@@ -59,10 +77,27 @@ podSecurityContext:
   fsGroupChangePolicy: OnRootMismatch
   seccompProfile:
     type: RuntimeDefault
+podAnnotations: {}
+podLabels: {}
+# These lists have the form of a pod's env, envFrom, volumes and volumeMounts.
+extraEnv: []
+extraEnvFrom: []
+extraVolumes: []
+extraVolumeMounts: []
 
+# For S3. The console's Service is always of the type ClusterIP, since its port also serves the metrics.
 service:
   type: ClusterIP
+  annotations: {}
+# ingress-nginx refuses uploads above 1 MB, unless an Ingress has the annotation
+#   nginx.ingress.kubernetes.io/proxy-body-size: "0"
 ingress:
+  enabled: false
+  className: ""
+  host: ""
+  tlsSecret: ""
+  annotations: {}
+consoleIngress:
   enabled: false
   className: ""
   host: ""
@@ -71,3 +106,5 @@ ingress:
 serviceMonitor:
   enabled: false
   labels: {}
+  # With tls.only, how Prometheus verifies the pods: ca and serverName.
+  tlsConfig: {}

@@ -1,3 +1,5 @@
+{{/* With --reuse-values, the values that an earlier chart lacked are missing. Hence the form (.Values.tls).only. */}}
+
 {{- define "ozone.name" -}}
 {{- .Release.Name | trunc 40 | trimSuffix "-" -}}
 {{- end -}}
@@ -14,6 +16,39 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{/* The role whose pods serve S3. */}}
 {{- define "ozone.s3Role" -}}
 {{- ternary "node" "s3g" (eq .Values.mode "nodes") -}}
+{{- end -}}
+
+{{- define "ozone.scheme" -}}
+{{- if (.Values.tls).only }}https{{ else }}http{{ end -}}
+{{- end -}}
+
+{{/* The port that serves ozone.scheme. Takes the root and the port for HTTP. */}}
+{{- define "ozone.port" -}}
+{{- if ((index . 0).Values.tls).only }}{{ add1 (index . 1) }}{{ else }}{{ index . 1 }}{{ end -}}
+{{- end -}}
+
+{{/* Takes the root, the path and the port for HTTP. Port 9854 never has TLS. */}}
+{{- define "ozone.probe" -}}
+{{- $root := index . 0 -}}
+{{- if and ($root.Values.tls).only (ne (int (index . 2)) 9854) -}}
+httpGet: {path: {{ index . 1 }}, port: {{ add1 (index . 2) }}, scheme: HTTPS}
+{{- else -}}
+httpGet: {path: {{ index . 1 }}, port: {{ index . 2 }}, scheme: HTTP}
+{{- end -}}
+{{- end -}}
+
+{{/* Each name by which clients reach the Services. A namespace may be a number, which can't end a host name. */}}
+{{- define "ozone.sharedNames" -}}
+{{- $names := list -}}
+{{- range $service := list "s3" "console" -}}
+{{- $name := printf "%s-%s" (include "ozone.name" $) $service -}}
+{{- $names = append $names $name -}}
+{{- range $part := list $.Release.Namespace "svc" $.Values.clusterDomain -}}
+{{- $name = printf "%s.%s" $name $part -}}
+{{- if not (regexMatch "^[0-9]+$" $part) }}{{ $names = append $names $name }}{{ end -}}
+{{- end -}}
+{{- end -}}
+{{- concat $names ((.Values.tls).names | default list) | uniq | join "," -}}
 {{- end -}}
 
 {{/* The name of a pod in the cluster's DNS. Takes the root, the role and the pod's name. */}}
@@ -63,6 +98,16 @@ recon: {replicas: 1, probe: 9888, consoles: {}}
 - --metadata-dir=/data/metadata/ozone
 - --data-dir={{ include "ozone.disks" $root }}
 - {{ ternary "--recon" "--no-recon" $root.Values.recon }}
+- {{ printf "--shared-name=%s" (include "ozone.sharedNames" $root) | quote }}
+{{- if ($root.Values.tls).only }}
+- --tls-only
+{{- end }}
+{{- with ($root.Values.backup).url }}
+- {{ printf "--backup-to=%s" . | quote }}
+{{- end }}
+{{- if ($root.Values.backup).claim }}
+- --backup-to=/backup/ozone
+{{- end }}
 {{- else if eq $role "scm" }}
 - --found-or-join
 {{- end }}
@@ -76,7 +121,7 @@ recon: {replicas: 1, probe: 9888, consoles: {}}
 {{- $self := include "ozone.host" (list $root $role "$(POD)") -}}
 {{- $few := lt (int $root.Values.replicas) 3 -}}
 ozone.security.enabled: "true"
-ozone.http.policy: HTTP_AND_HTTPS
+ozone.http.policy: {{ if ($root.Values.tls).only }}HTTPS_ONLY{{ else }}HTTP_AND_HTTPS{{ end }}
 ozone.administrators: {{ $root.Values.accessKey | quote }}
 ozone.bind.host: 0.0.0.0
 ozone.metadata.dirs: /data/metadata/ozone
@@ -99,6 +144,18 @@ hdds.datanode.hostname: {{ $self }}
 hdds.datanode.dir: {{ include "ozone.disks" $root }}
 {{- else if eq $role "s3g" }}
 ozone.s3g.http-address: {{ $self }}
+ozone.s3g.shared.names: {{ include "ozone.sharedNames" $root | quote }}
+{{- end }}
+{{- end -}}
+
+{{/* The settings of both modes that follow from other values. */}}
+{{- define "ozone.commonSettings" -}}
+{{- if (.Values.tls).secret }}
+ssl.server.keystore.location: /run/secrets/ozone-tls
+{{- end }}
+{{- $s3 := .Values.ingress }}
+{{- if and (.Values.consoleIngress).enabled $s3.enabled (not (hasPrefix "*" $s3.host)) }}
+ozone.s3g.console.s3.url: {{ if $s3.tlsSecret }}https{{ else }}http{{ end }}://{{ $s3.host }}
 {{- end }}
 {{- end -}}
 
@@ -107,11 +164,11 @@ ozone.s3g.http-address: {{ $self }}
 {{- $root := index . 0 -}}
 {{- $role := index . 1 -}}
 {{- $values := $root.Values -}}
-{{- $settings := deepCopy $values.settings -}}
+{{- $settings := merge (deepCopy $values.settings) (include "ozone.commonSettings" $root | fromYaml) -}}
 {{- if ne $role "node" }}
 {{- $settings = merge $settings (include "ozone.roleSettings" (list $root $role) | fromYaml) -}}
 {{- end -}}
-image: {{ printf "%s:%s" $values.image.repository $values.image.tag | quote }}
+image: {{ printf "%s:%s" $values.image.repository ($values.image.tag | default $root.Chart.AppVersion) | quote }}
 imagePullPolicy: {{ $values.image.pullPolicy }}
 env:
   - name: POD
@@ -127,6 +184,19 @@ env:
   {{- range $name, $value := $settings }}
   - {name: OZONE-SITE.XML_{{ $name }}, value: {{ $value | quote }}}
   {{- end }}
+  {{- with $values.backup }}
+  {{- $keys := list }}
+  {{- if .url }}{{ $keys = list "AWS_ACCESS_KEY_ID" "AWS_SECRET_ACCESS_KEY" }}{{ end }}
+  {{- if or .url .claim }}{{ $keys = prepend $keys "OZONE_BACKUP_KEY" }}{{ end }}
+  {{- range $key := $keys }}
+  - name: {{ $key }}
+    valueFrom: {secretKeyRef: {name: {{ quote $values.backup.secret }}, key: {{ $key }}}}
+  {{- end }}
+  {{- end }}
+  {{- with $values.extraEnv }}{{ toYaml . | nindent 2 }}{{ end }}
+{{- with $values.extraEnvFrom }}
+envFrom: {{- toYaml . | nindent 2 }}
+{{- end }}
 resources: {{- toYaml $values.resources | nindent 2 }}
 securityContext:
   allowPrivilegeEscalation: false
@@ -141,6 +211,13 @@ volumeMounts:
   - {name: disk{{ $i }}, mountPath: /data/disk{{ $i }}}
   {{- end }}
   {{- end }}
+  {{- if ($values.tls).secret }}
+  - {name: ozone-tls, mountPath: /run/secrets/ozone-tls, readOnly: true}
+  {{- end }}
+  {{- if ($values.backup).claim }}
+  - {name: ozone-backup, mountPath: /backup}
+  {{- end }}
+  {{- with $values.extraVolumeMounts }}{{ toYaml . | nindent 2 }}{{ end }}
 {{- end -}}
 
 {{/* Takes the claim's name and its values. */}}

@@ -14,9 +14,9 @@ spec:
   selector: {{- $labels | nindent 4 }}
   ports:
     {{- range $daemon, $port := $kind.consoles }}
-    - {name: {{ $daemon }}, port: {{ $port }}}
+    - {name: {{ $daemon }}, port: {{ include "ozone.port" (list $ $port) }}}
     {{- else }}
-    - {name: http, port: {{ $kind.probe }}}
+    - {name: {{ include "ozone.scheme" $ }}, port: {{ include "ozone.port" (list $ $kind.probe) }}}
     {{- end }}
 ---
 apiVersion: policy/v1
@@ -45,12 +45,16 @@ spec:
     matchLabels: {{- $labels | nindent 6 }}
   template:
     metadata:
-      labels: {{- $labels | nindent 8 }}
+      labels: {{- merge (fromYaml $labels) ($.Values.podLabels | default dict) | toYaml | nindent 8 }}
+      {{- with $.Values.podAnnotations }}
+      annotations: {{- toYaml . | nindent 8 }}
+      {{- end }}
     spec:
       automountServiceAccountToken: false
       # Their variables would begin with OZONE_ for a release of that name.
       enableServiceLinks: false
-      terminationGracePeriodSeconds: 60
+      # A node's time includes its preStop hook.
+      terminationGracePeriodSeconds: {{ ternary 210 60 (eq $role "node") }}
       securityContext: {{- toYaml $.Values.podSecurityContext | nindent 8 }}
       imagePullSecrets: {{- toYaml $.Values.image.pullSecrets | nindent 8 }}
       nodeSelector: {{- toYaml $.Values.nodeSelector | nindent 8 }}
@@ -80,23 +84,37 @@ spec:
         - name: ozone
           args: {{- include "ozone.arguments" (list $ $role) | nindent 12 }}
           {{- include "ozone.container" (list $ $role $kind) | nindent 10 }}
+          {{- if eq $role "node" }}
+          lifecycle:
+            preStop:
+              exec: {command: [ozone, admin, node, may-stop, --timeout, 2m, --accept-outage]}
+          {{- end }}
           startupProbe:
-            httpGet: {path: /health, port: {{ $kind.probe }}}
+            {{- include "ozone.probe" (list $ "/health" $kind.probe) | nindent 12 }}
             periodSeconds: 2
             timeoutSeconds: 5
             failureThreshold: 900
           livenessProbe:
-            httpGet: {path: /health, port: {{ $kind.probe }}}
+            {{- include "ozone.probe" (list $ "/health" $kind.probe) | nindent 12 }}
             timeoutSeconds: 10
             failureThreshold: 12
           readinessProbe:
-            httpGet: {path: /ready, port: {{ $kind.probe }}}
+            {{- include "ozone.probe" (list $ "/ready" $kind.probe) | nindent 12 }}
             periodSeconds: 5
             timeoutSeconds: 5
       volumes:
         - {name: tmp, emptyDir: {}}
         - name: secret
           secret: {secretName: {{ include "ozone.secret" $ }}, defaultMode: 0440}
+        {{- with ($.Values.tls).secret }}
+        - name: ozone-tls
+          secret: {secretName: {{ quote . }}, defaultMode: 0440}
+        {{- end }}
+        {{- with ($.Values.backup).claim }}
+        - name: ozone-backup
+          persistentVolumeClaim: {claimName: {{ quote . }}}
+        {{- end }}
+        {{- with $.Values.extraVolumes }}{{ toYaml . | nindent 8 }}{{ end }}
   volumeClaimTemplates:
     {{- include "ozone.claim" (list "metadata" $.Values.metadata) | nindent 4 }}
     {{- if $kind.hasDisks }}

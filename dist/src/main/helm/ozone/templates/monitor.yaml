@@ -11,6 +11,10 @@ spec:
     {{- range $daemon := list "scm" "om" "datanode" "s3g" }}
     - port: {{ $daemon }}
       path: /prom
+      {{- if ($.Values.tls).only }}
+      scheme: https
+      tlsConfig: {{- toYaml $.Values.serviceMonitor.tlsConfig | nindent 8 }}
+      {{- end }}
       {{- if and (eq $.Values.mode "nodes") (has $daemon (list "scm" "om")) }}
       # Only the peers run this daemon.
       relabelings:

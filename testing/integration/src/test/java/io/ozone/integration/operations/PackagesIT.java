@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -43,9 +44,25 @@ final class PackagesIT {
     private static final Path SOURCES = Repository.resolve("dist/src/main");
     private static final String SECRET = "0e7a93c5d18b64f2a7c03e59b1d846f7";
     private static final YAMLMapper YAML = new YAMLMapper();
+    private static final String NAMESPACE = "a-namespace-with-a-long-name";
+    private static final String S3_SERVICE = "storage-s3." + NAMESPACE;
+    private static final String CURL = "curl -sS --noproxy '*' --max-time 10 ";
+    private static final int CONSOLE_PORT = 19878;
 
-    /** @param probe the port of /ready; 0 = the image's health check */
-    private record Container(NamedHost host, String command, Map<String, String> environment, int probe) {}
+    /**
+     * @param probe a command that succeeds when the container is ready
+     * @param preStop empty = none
+     */
+    private record Container(
+            NamedHost host, String command, Map<String, String> environment, String probe, String preStop) {
+        String run(String script) throws IOException {
+            return host.run(List.of("bash", "-c", script), environment);
+        }
+
+        boolean isReady() throws IOException {
+            return run("if " + probe + "; then echo PASSED; else sleep 1; fi").contains("PASSED");
+        }
+    }
 
     @TempDir
     Path directory;
@@ -80,19 +97,65 @@ final class PackagesIT {
         Path file = SOURCES.resolve("compose/" + example + "/docker-compose.yaml");
         JsonNode services = YAML.readTree(render("docker-compose", "-f", file.toString(), "config"))
                 .get("services");
+        String healthCheck = "bash " + HOME.resolve("libexec/health-check.sh");
         services.forEachEntry((name, service) -> {
             Map<String, String> environment = new LinkedHashMap<>();
             service.get("environment").forEachEntry((variable, value) -> environment.put(variable, value.asString()));
             String entry = service.has("entrypoint") ? words(service.get("entrypoint")) : "ozone";
-            add(name, "exec " + entry + " " + words(service.path("command")), environment, 0);
+            add(name, "exec " + entry + " " + words(service.path("command")), environment, healthCheck, "");
         });
 
+        assertThat(services.at("/" + gateway + "/ports").findValuesAsString("target"))
+                .contains("9878", String.valueOf(CONSOLE_PORT));
         servesAlsoAfterAllAddressesChanged(gateway, om);
     }
 
     @ParameterizedTest
     @CsvSource({"nodes, storage-node-1., ''", "roles, storage-s3g-1., storage-om-0."})
     void theChartGivesACluster(String mode, String gateway, String om) throws IOException {
+        install("disks.count=2,mode=" + mode);
+
+        servesAlsoAfterAllAddressesChanged(gateway, om);
+
+        Container last = containers.get(containers.size() - 1);
+        assertThat(last.preStop.isEmpty()).isEqualTo(mode.equals("roles"));
+        last.run(last.preStop);
+    }
+
+    @Test
+    void nodesServeOnlyTlsUnderTheNameOfTheirServiceAndKeepABackup() throws IOException {
+        install("peers=1,replicas=1,tls.only=true,backup.claim=nfs,backup.secret=backup");
+        startAll();
+
+        Container node = container("storage-node-0.");
+        servesOnlyTls(node, node.host.home().resolve("metadata/ozone/conf/root.crt"));
+        node.run("until ozone backup verify %s; do sleep 1; done".formatted(directory.resolve("claim/ozone")));
+    }
+
+    @Test
+    void separateDaemonsServeOnlyTlsWithTheCertificateOfASecret() throws IOException {
+        Path secret = Files.createDirectories(directory.resolve("secrets-tls"));
+        Shell.run(
+                "sh",
+                "-c",
+                "cd %s && openssl req -x509 -newkey rsa:2048 -nodes -keyout tls.key -out tls.crt -subj /CN=%s"
+                        .formatted(secret, S3_SERVICE));
+        install("mode=roles,peers=1,replicas=1,gateways=1,tls.only=true,tls.secret=own");
+        startAll();
+
+        servesOnlyTls(container("storage-s3g-0."), secret.resolve("tls.crt"));
+    }
+
+    private static void servesOnlyTls(Container gateway, Path trusted) throws IOException {
+        String get = CURL + "--cacert %s --connect-to ::127.0.0.1: https://%s".formatted(trusted, S3_SERVICE);
+        assertThat(gateway.run(get + ":9879/")).contains("AccessDenied");
+        assertThat(gateway.run(get + ":19879/console/recon/")).contains("Ozone Recon");
+        assertThat(gateway.host.status(9878, "/")).isZero();
+        assertThat(gateway.host.status(CONSOLE_PORT, "/console/")).isZero();
+    }
+
+    private void install(String values) throws IOException {
+        Files.createDirectories(directory.resolve("claim"));
         Files.createDirectories(directory.resolve("secrets"));
         Files.writeString(directory.resolve("secrets/cluster-secret"), SECRET);
         Files.writeString(directory.resolve("secrets/s3-secret-key"), S3Load.SECRET_KEY);
@@ -101,13 +164,11 @@ final class PackagesIT {
                 "template",
                 "storage",
                 SOURCES.resolve("helm/ozone").toString(),
-                "--namespace=a-namespace-with-a-long-name",
-                "--set=disks.count=2,mode=" + mode);
+                "--namespace=" + NAMESPACE,
+                "--set=" + values);
         YAML.readerFor(JsonNode.class).<JsonNode>readValues(manifests).readAll().stream()
                 .filter(object -> object.path("kind").asString("").equals("StatefulSet"))
                 .forEach(this::addPods);
-
-        servesAlsoAfterAllAddressesChanged(gateway, om);
     }
 
     private void addPods(JsonNode set) {
@@ -117,20 +178,33 @@ final class PackagesIT {
             String name = set.at("/metadata/name").asString() + "-" + i;
             Map<String, String> environment = new LinkedHashMap<>();
             for (JsonNode variable : main.get("env")) {
+                String referenced = variable.path("valueFrom").has("secretKeyRef") ? SECRET : name;
                 environment.put(
                         variable.get("name").asString(),
-                        variable.path("value").asString(name).replace("$(POD)", name));
+                        variable.path("value").asString(referenced).replace("$(POD)", name));
             }
             StringBuilder command = new StringBuilder();
             pod.path("initContainers").forEach(init -> command.append("ozone " + words(init.get("args")) + " && "));
             command.append("exec ozone ").append(words(main.get("args")));
             add(
-                    "%s.%s.a-namespace-with-a-long-name.svc.cluster.local"
-                            .formatted(name, set.at("/spec/serviceName").asString()),
+                    "%s.%s.%s.svc.cluster.local"
+                            .formatted(name, set.at("/spec/serviceName").asString(), NAMESPACE),
                     command.toString().replace("$(POD)", name),
                     environment,
-                    main.at("/readinessProbe/httpGet/port").asInt());
+                    probe(main.get("livenessProbe")) + " && " + probe(main.get("readinessProbe")),
+                    words(main.at("/lifecycle/preStop/exec/command")));
         }
+    }
+
+    /** The kubelet verifies no certificate either. */
+    private static String probe(JsonNode probe) {
+        JsonNode get = probe.get("httpGet");
+        return CURL
+                + "--fail --insecure %s://127.0.0.1:%d%s"
+                        .formatted(
+                                get.get("scheme").asString(),
+                                get.get("port").asInt(),
+                                get.get("path").asString());
     }
 
     private static String words(JsonNode list) {
@@ -138,7 +212,7 @@ final class PackagesIT {
                 " ", list.valueStream().map(word -> "'" + word.asString() + "'").toList());
     }
 
-    private void add(String name, String command, Map<String, String> given, int probe) {
+    private void add(String name, String command, Map<String, String> given, String probe, String preStop) {
         NamedHost host = hosts.add(name);
         Map<String, String> environment = new LinkedHashMap<>(Map.of(
                 "PATH",
@@ -150,11 +224,12 @@ final class PackagesIT {
                 "OZONE_OPTS",
                 "-XX:TieredStopAtLevel=1"));
         given.forEach((variable, value) -> environment.put(variable, mounted(host, value)));
-        containers.add(new Container(host, mounted(host, command), environment, probe));
+        containers.add(new Container(host, mounted(host, command), environment, probe, preStop));
     }
 
     private String mounted(NamedHost host, String text) {
         return text.replace("/data", host.home().toString())
+                .replace("=/backup/", "=" + directory.resolve("claim") + "/")
                 .replace("/run/secrets/ozone", directory.resolve("secrets").toString());
     }
 
@@ -172,8 +247,9 @@ final class PackagesIT {
         if (!om.isEmpty()) {
             String commands = "ozone admin safemode wait && ozone s3 setsecret --user %s --secret %s"
                     .formatted(S3Load.ACCESS_KEY, S3Load.SECRET_KEY);
-            container(om).host.run(List.of("bash", "-c", commands), container(om).environment);
+            container(om).run(commands);
         }
+        assertThat(gateway.status(CONSOLE_PORT, "/console/")).isEqualTo(200);
         try (S3Load load = new S3Load(hosts, List.of(gateway))) {
             load.awaitProgress();
             load.endWithoutErrors();
@@ -196,13 +272,7 @@ final class PackagesIT {
         containers.forEach(
                 container -> container.host.start(List.of("bash", "-c", container.command), container.environment));
         for (Container container : containers) {
-            if (container.probe != 0) {
-                container.host.awaitOk(container.probe, "/health");
-                container.host.awaitOk(container.probe, "/ready");
-            } else {
-                String check = "until bash " + HOME.resolve("libexec/health-check.sh") + "; do sleep 1; done";
-                container.host.run(List.of("bash", "-c", check), container.environment);
-            }
+            hosts.await(container.host.name() + " is ready", container::isReady);
         }
     }
 }
