@@ -554,6 +554,11 @@ final class ConsoleIT {
         user.sees("A bucket holds objects");
 
         ozone.cluster.stopRecon();
+        user.click("Recon");
+        user.sees("can't be reached");
+        user.awaitTrue("document.querySelector('[role=alert]').textContent.startsWith('Recon ')");
+        user.click("Console");
+        user.sees("A bucket holds objects");
         user.click("Cluster");
         user.sees("Recon does not answer", "Traffic of this gateway");
         user.click("Sign out");

@@ -228,7 +228,7 @@ final class ConsoleUser implements AutoCloseable {
     List<String> errors() {
         return browser.errors().stream()
                 .filter(message ->
-                        !message.matches("(?s).*/console/(s3\\?|api\\?|session).* Failed to load resource.*"))
+                        !message.matches("(?s).*/console/(s3\\?|api\\?|session|recon/api/).* Failed to load resource.*"))
                 .toList();
     }
 

@@ -128,7 +128,9 @@ final class PackagesIT {
         startAll();
 
         Container node = container("storage-node-0.");
-        servesOnlyTls(node, node.host.home().resolve("metadata/ozone/conf/root.crt"));
+        Path root = node.host.home().resolve("metadata/ozone/conf/root.crt");
+        servesOnlyTls(node, root);
+        showsReconToTheAdministrator(node, root);
         node.run("until ozone backup verify %s; do sleep 1; done".formatted(directory.resolve("claim/ozone")));
     }
 
@@ -147,11 +149,26 @@ final class PackagesIT {
     }
 
     private static void servesOnlyTls(Container gateway, Path trusted) throws IOException {
-        String get = CURL + "--cacert %s --connect-to ::127.0.0.1: https://%s".formatted(trusted, S3_SERVICE);
+        String get = curlService(trusted);
         assertThat(gateway.run(get + ":9879/")).contains("AccessDenied");
         assertThat(gateway.run(get + ":19879/console/recon/")).contains("Ozone Recon");
         assertThat(gateway.host.status(9878, "/")).isZero();
         assertThat(gateway.host.status(CONSOLE_PORT, "/console/")).isZero();
+    }
+
+    private void showsReconToTheAdministrator(Container node, Path trusted) throws IOException {
+        String console = curlService(trusted) + ":19879/console/";
+        String cookies = " --fail -b %s -c %<s".formatted(directory.resolve("cookies"));
+        String keyPair = "{\"accessKey\": \"%s\", \"secretKey\": \"%s\"}".formatted(S3Load.ACCESS_KEY, S3Load.SECRET_KEY);
+        String signIn = "session -H 'Sec-Fetch-Site: same-origin' -H 'X-Ozone-Console: none' -d '" + keyPair + "'";
+        node.run(console + signIn + cookies);
+        assertThat(node.run("until " + console + "recon/api/v1/problems" + cookies + "; do sleep 1; done"))
+                .contains("totalCount");
+    }
+
+    /** A command that ends with the Service's name, to which the caller adds a port and a path. */
+    private static String curlService(Path trusted) {
+        return CURL + "--cacert %s --connect-to ::127.0.0.1: https://%s".formatted(trusted, S3_SERVICE);
     }
 
     private void install(String values) throws IOException {
