@@ -18,6 +18,7 @@
       <!-- Its bundle contains them. -->
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <dependency><groupId>io.ozone</groupId><artifactId>ozone-common</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-om</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-simulation</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -67,11 +67,15 @@ public final class LocalNode {
     }
 
     /** For a local cluster that has taken the standard ports, so that commands reach it and not a former node. */
-    public static void forget() throws IOException {
-        Optional<Path> logs = logs();
-        if (logs.isPresent()) {
-            Files.deleteIfExists(logs.get().resolve(LINK));
-        }
+    public static void forget() {
+        logs().map(directory -> directory.resolve(LINK)).filter(Files::exists).ifPresent(link -> {
+            try {
+                Files.delete(link);
+            } catch (IOException e) {
+                throw ErrorCode.IO_ERROR.failure(
+                        "%s sends commands to a former node, and can't be deleted: %s", link, IoReason.of(e));
+            }
+        });
     }
 
     private static Optional<Path> logs() {

@@ -1,5 +1,6 @@
 package io.ozone.cluster;
 
+import io.ozone.cli.LocalNode;
 import io.ozone.cli.ErrorReport;
 import io.ozone.client.OzoneClient;
 import io.ozone.common.error.ErrorCode;
@@ -422,6 +423,9 @@ final class LocalCommand implements Callable<Integer> {
                 && host().equals("127.0.0.1")
                 && settings.isEmpty()
                 && Settings.load(Settings.defaultDirectory(), Map.of()).given().isEmpty();
+        if (standard) {
+            LocalNode.forget();
+        }
         return standard
                 ? launcher.command()
                 : launcher.command() + " --config "

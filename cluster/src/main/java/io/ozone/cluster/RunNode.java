@@ -1,5 +1,6 @@
 package io.ozone.cluster;
 
+import io.ozone.backup.Archive;
 import io.ozone.backup.BackupSettings;
 import picocli.CommandLine.Mixin;
 import io.ozone.cluster.node.Addresses;
@@ -142,6 +143,8 @@ final class RunNode extends DaemonCommand {
         Settings settings = withOptions(given);
         Node.Options options = options(settings);
         List<String> shared = SharedNames.of(settings);
+        // A missing key must not go unnoticed until the backup is needed.
+        backupTo.ifPresent(any -> Archive.open(settings, Environment.ofProcess()));
         DaemonLog.requestsToFile(logDirectory());
         Node node = closeAtExit(
                 new Node(options, awaited -> report("node waits for " + PrintableText.of(awaited)), this::fail));

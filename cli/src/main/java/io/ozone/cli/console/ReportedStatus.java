@@ -1,9 +1,11 @@
 package io.ozone.cli.console;
 
+import tools.jackson.databind.node.ObjectNode;
+import java.util.Set;
+import io.ozone.cli.status.StatusCommand;
 import io.ozone.cli.Action;
 import io.ozone.cli.ErrorReport;
 import io.ozone.cli.Terminal;
-import io.ozone.common.error.ErrorCode;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -21,12 +23,14 @@ import tools.jackson.databind.node.ArrayNode;
 /** The output of {@code ozone status --json} for a bug report. */
 @NullMarked
 final class ReportedStatus {
+    private static final Set<String> WITH_NAMES = Set.of("QUOTA", "BACKUP_OVERDUE");
+
     private ReportedStatus() {}
 
     /** @param options those that choose the settings */
     static String collect(List<String> options) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Action status = command();
+        Action status = new StatusCommand();
         Terminal terminal = new Terminal(
                 InputStream.nullInputStream(), printing(out), printing(OutputStream.nullOutputStream()), false);
         status.attach(terminal);
@@ -48,29 +52,21 @@ final class ReportedStatus {
         return withoutNames(out.toString(StandardCharsets.UTF_8));
     }
 
-    private static Action command() {
-        try {
-            return Class.forName("io.ozone.cli.status.StatusCommand")
-                    .asSubclass(Action.class)
-                    .getConstructor()
-                    .newInstance();
-        } catch (ReflectiveOperationException e) {
-            throw ErrorCode.NOT_IMPLEMENTED.failure("'ozone status' is not in this release");
-        }
-    }
-
-    /** Problems with quotas name buckets and their owners. */
+    /** Problems with quotas name buckets and their owners, and so can the destination of a backup. */
     static String withoutNames(String json) {
         JsonNode status = JsonMapper.shared().readTree(json);
-        dropQuotas(status);
+        dropNames(status);
         return status.toPrettyString();
     }
 
-    private static void dropQuotas(JsonNode node) {
+    private static void dropNames(JsonNode node) {
         if (node instanceof ArrayNode items) {
-            items.removeIf(item -> item.path("kind").asString("").equals("QUOTA"));
+            items.removeIf(item -> WITH_NAMES.contains(item.path("kind").asString("")));
         }
-        node.forEach(ReportedStatus::dropQuotas);
+        if (node instanceof ObjectNode fields) {
+            fields.remove("destination");
+        }
+        node.forEach(ReportedStatus::dropNames);
     }
 
     private static PrintStream printing(OutputStream out) {

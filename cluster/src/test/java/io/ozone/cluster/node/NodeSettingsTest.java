@@ -76,7 +76,6 @@ class NodeSettingsTest {
                 List.of("http://b:80", "https://b:81"),
                 Optional.of("on"),
                 settings,
-                Path.of("/m/conf"),
                 Optional.empty());
 
         assertThat(settings.text("ozone.s3g.http-address")).contains("[fd00::3]:80");

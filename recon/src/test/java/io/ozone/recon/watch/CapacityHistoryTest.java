@@ -3,7 +3,7 @@ package io.ozone.recon.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.common.storage.Space;
-import io.ozone.recon.VirtualClock;
+import io.ozone.common.time.VirtualClock;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;

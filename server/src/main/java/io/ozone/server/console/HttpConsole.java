@@ -1,5 +1,6 @@
 package io.ozone.server.console;
 
+import io.ozone.server.Release;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ozone.common.error.ErrorCode;
@@ -14,10 +15,7 @@ import io.ozone.server.ServerSettings;
 import io.ozone.server.audit.AuditLog;
 import io.ozone.server.security.ConsoleLogins;
 import io.ozone.server.security.ServerSecurity;
-import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -26,7 +24,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -105,7 +102,6 @@ public final class HttpConsole implements AutoCloseable {
     private static final String PAGE_POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:;"
             + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-    private static final String VERSION = version();
 
     private final String title;
     private final int maxThreads;
@@ -167,7 +163,7 @@ public final class HttpConsole implements AutoCloseable {
         routeForAdministrators(
                 "/report",
                 query -> "GET_REPORT",
-                query -> new ReportPages(title, VERSION, settings, declared, metrics).answer(query));
+                query -> new ReportPages(title, Release.NAME, settings, declared, metrics).answer(query));
         routeForAdministrators(
                 "/reload",
                 query -> ReloadPage.isDryRun(query) ? "CHECK_SETTINGS" : "RELOAD_SETTINGS",
@@ -349,22 +345,12 @@ public final class HttpConsole implements AutoCloseable {
                 || path.equals("/dbCheckpoint");
     }
 
-    private static String version() {
-        Properties properties = new Properties();
-        try (InputStream in = HttpConsole.class.getResourceAsStream("version.properties")) {
-            properties.load(in);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return properties.getProperty("version");
-    }
-
     private Map<String, String> shownFacts() {
         Map<String, String> shown = new LinkedHashMap<>();
         synchronized (facts) {
             facts.forEach((name, value) -> shown.put(name, value.get()));
         }
-        shown.put("Version", VERSION);
+        shown.put("Version", Release.NAME);
         shown.put("Up for", Ages.of(Duration.ofNanos(System.nanoTime() - startNanos)));
         return shown;
     }

@@ -1,5 +1,8 @@
 package io.ozone.server.status;
 
+import io.ozone.wire.Datanode;
+import java.util.HashMap;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.wire.recon.Amount;
@@ -17,6 +20,8 @@ import org.junit.jupiter.api.Test;
 class BlockProblemsTest {
     private final ScmOverview.Builder scm = ScmOverview.newBuilder()
             .setRepair(ReplicationManagerReply.newBuilder().setRunning(true));
+
+    private final Map<String, String> silent = new HashMap<>();
 
     @BeforeEach
     void loseAContainer() {
@@ -65,12 +70,39 @@ class BlockProblemsTest {
         assertThat(kinds(Optional.empty())).containsExactly(Problem.Kind.DATANODE_DUPLICATE);
     }
 
+    @Test
+    void aDatanodeThatDoesNotAnswerIsAProblemBeforeScmNoticesIt() {
+        scm.clearContainers().addDatanodesBuilder().setHealth(NodeHealth.HEALTHY).getDatanodeBuilder().setUuid("one");
+        assertThat(kinds(Optional.empty())).isEmpty();
+
+        silent.put("one", "refused");
+        assertThat(kinds(Optional.empty())).containsExactly(Problem.Kind.DATANODE_STALE);
+    }
+
+    @Test
+    void aDeadDatanodeWhoseMachineHasReturnedEmptyIsNoProblem() {
+        scm.clearContainers().addDatanodesBuilder().setHealth(NodeHealth.DEAD).getDatanodeBuilder().setHost("a");
+        Datanode.Builder other = scm.addDatanodesBuilder().setHealth(NodeHealth.HEALTHY).getDatanodeBuilder().setHost("b");
+        assertThat(kinds(Optional.empty())).containsExactly(Problem.Kind.DATANODE_DEAD);
+
+        other.setHost("a");
+        assertThat(kinds(Optional.empty())).isEmpty();
+    }
+
     private List<Problem.Kind> kinds(Optional<Long> keys) {
-        return BlockProblems.of(
-                        scm.build(),
+        ClusterView view = new ClusterView(
+                List.of(),
+                Optional.of(scm.build()),
+                scm.getDatanodesList(),
+                new DatanodeWatch.Seen(Map.of(), silent, Deployment.DAEMONS),
+                Optional.empty(),
+                Optional.empty(),
+                0);
+        return ClusterProblems.of(
+                        view,
                         id -> keys.map(
                                 count -> Amount.newBuilder().setCount(count).build()),
-                        0)
+                        Optional.empty())
                 .stream()
                 .map(Problem::kind)
                 .toList();

@@ -1,9 +1,10 @@
 package io.ozone.server.status;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.ozone.recon.VirtualClock;
+import io.ozone.common.time.VirtualClock;
 import io.ozone.wire.raft.GroupPeer;
 import io.ozone.wire.raft.GroupStatus;
 import java.time.Duration;
@@ -12,8 +13,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class GroupProblemsTest {
+    private static final Map<String, String> LISTED = Map.of("om1", "host1:9862", "om2", "host2:9862");
+
     private final VirtualClock clock = new VirtualClock();
-    private final GroupWatch group = new GroupWatch("OM", Map.of("om1", "host1:9862", "om2", "host2:9862"), clock);
+    private final GroupWatch group = new GroupWatch("OM", () -> LISTED, clock);
 
     @Test
     void aFollowerThatKeepsUpUnderLoadDoesNotLag() {
@@ -33,9 +36,9 @@ class GroupProblemsTest {
 
     @Test
     void aLeaderThatOnlyItsFollowerRemembersIsNone() {
-        group.update(Map.of("om2", status("om2", 5)), Map.of("om1", "refused"));
+        group.update(LISTED, Map.of("om2", status("om2", 5)), Map.of("om1", "refused"));
 
-        assertThat(GroupProblems.of(group))
+        assertThat(problems())
                 .extracting(Problem::kind, Problem::detail)
                 .containsExactly(tuple(Problem.Kind.NO_LEADER, "om1: refused"));
     }
@@ -43,10 +46,10 @@ class GroupProblemsTest {
     @Test
     void aMemberThatTheSettingsLackIsReportedWithTheCommandThatRemovesIt() {
         GroupStatus leader = with(status("om1", 5), "om3", "host3:9872");
-        group.update(Map.of("om1", leader, "om2", status("om2", 5)), Map.of());
+        group.update(LISTED, Map.of("om1", leader, "om2", status("om2", 5)), Map.of());
 
         assertThat(group.members()).hasSize(3);
-        assertThat(GroupProblems.of(group)).singleElement().satisfies(problem -> {
+        assertThat(problems()).singleElement().satisfies(problem -> {
             assertThat(problem.kind().severity()).isEqualTo(Problem.Severity.AT_RISK);
             assertThat(problem.detail()).contains("host3:9872", "2 of 3 members");
             assertThat(problem.nextStep()).contains("'ozone admin om decommission --nodeid om3'");
@@ -55,9 +58,9 @@ class GroupProblemsTest {
 
     @Test
     void aMemberThatTheSettingsLackExplainsWhyThereIsNoLeader() {
-        group.update(Map.of("om2", with(status("om2", 5), "om3", "host3:9872")), Map.of("om1", "refused"));
+        group.update(LISTED, Map.of("om2", with(status("om2", 5), "om3", "host3:9872")), Map.of("om1", "refused"));
 
-        assertThat(GroupProblems.of(group).get(0).detail()).contains("host3:9872");
+        assertThat(problems().get(0).detail()).contains("host3:9872");
     }
 
     @Test
@@ -65,9 +68,9 @@ class GroupProblemsTest {
         GroupStatus follower = with(status("om2", 5), "om3", "host3:9872").toBuilder()
                 .setLeaderId("om3")
                 .build();
-        group.update(Map.of("om2", follower), Map.of("om1", "refused"));
+        group.update(LISTED, Map.of("om2", follower), Map.of("om1", "refused"));
 
-        assertThat(GroupProblems.of(group)).singleElement().satisfies(problem -> {
+        assertThat(problems()).singleElement().satisfies(problem -> {
             assertThat(problem.detail()).contains("host3:9872 leads");
             assertThat(problem.nextStep()).startsWith("List it");
         });
@@ -75,22 +78,36 @@ class GroupProblemsTest {
 
     @Test
     void aPeerThatOnlyTheSettingsHaveIsNotCounted() {
-        group.update(Map.of("om1", status("om1", 5).toBuilder().removePeers(1).build()), Map.of("om2", "refused"));
+        group.update(LISTED, Map.of("om1", status("om1", 5).toBuilder().removePeers(1).build()), Map.of("om2", "refused"));
 
-        assertThat(GroupProblems.of(group).get(0).detail()).contains("1 of 1 members");
+        assertThat(problems().get(0).detail()).contains("1 of 1 members");
     }
 
     /** The ids of SCMs in their group are not those of the settings. */
     @Test
     void aSilentMemberIsRecognisedByItsHost() {
         GroupStatus alone = status("om1", 5).toBuilder().removePeers(1).build();
-        group.update(Map.of("om1", with(alone, "uuid", "host2:9894")), Map.of("om2", "refused"));
+        group.update(LISTED, Map.of("om1", with(alone, "uuid", "host2:9894")), Map.of("om2", "refused"));
 
-        assertThat(GroupProblems.of(group))
+        assertThat(problems())
                 .singleElement()
                 .extracting(Problem::detail)
                 .asString()
                 .contains("1 of 2 members");
+    }
+
+    @Test
+    void aNodesOperatorIsNotToldToStartASingleDaemon() {
+        group.update(LISTED, Map.of("om1", status("om1", 5)), Map.of("om2", "refused"));
+
+        assertThat(GroupProblems.of(group, Deployment.NODES, Set.of()).get(0).nextStep())
+                .contains("On host2", "start the node")
+                .doesNotContain("--daemon");
+        assertThat(GroupProblems.of(group, Deployment.NODES, Set.of("host2"))).isEmpty();
+    }
+
+    private List<Problem> problems() {
+        return GroupProblems.of(group, Deployment.DAEMONS, Set.of());
     }
 
     private static GroupStatus with(GroupStatus status, String id, String raftAddress) {
@@ -101,8 +118,8 @@ class GroupProblemsTest {
 
     private List<String> after(long leader, long follower) {
         clock.advance(Duration.ofSeconds(5));
-        group.update(Map.of("om1", status("om1", leader), "om2", status("om2", follower)), Map.of());
-        return GroupProblems.of(group).stream().map(Problem::title).toList();
+        group.update(LISTED, Map.of("om1", status("om1", leader), "om2", status("om2", follower)), Map.of());
+        return problems().stream().map(Problem::title).toList();
     }
 
     private static GroupStatus status(String id, long applied) {

@@ -1,5 +1,6 @@
 package io.ozone.integration.ha;
 
+import io.ozone.client.OzoneClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.common.settings.Settings;
@@ -57,12 +58,17 @@ final class GroupSizeIT {
         }
         Invocation.output(three, "sh volume create second");
 
-        removeFirstMember("om", oms.get(2).node());
-        removeFirstMember("scm", scms.get(2).node());
-        oms.remove(1).close();
-        scms.remove(1).close();
+        try (OzoneClient ofFirstHost = OzoneClient.connect(alone)) {
+            assertThat(ofFirstHost.volume("second")).isNotNull();
 
-        awaitMembers(2);
+            removeFirstMember("om", oms.get(2).node());
+            removeFirstMember("scm", scms.get(2).node());
+            oms.remove(1).close();
+            scms.remove(1).close();
+
+            awaitMembers(2);
+            assertThat(ofFirstHost.volume("first")).isNotNull();
+        }
         Invocation.output(three, "sh volume create third");
         assertThat(Invocation.output(three, "sh volume list --all")).contains("first", "second", "third");
     }

@@ -546,11 +546,19 @@ final class ConsoleIT {
         user.photograph("cluster");
         user.click("Open Recon");
         user.sees("Overview", "has used 95 %");
+        user.awaitTrue("location.pathname === '/console/recon/'");
         user.photograph("recon");
+        user.click("Usage");
+        user.awaitTrue("document.querySelector('.treemap a') !== null");
         user.click("Console");
         user.sees("A bucket holds objects");
 
         ozone.cluster.stopRecon();
+        user.click("Recon");
+        user.sees("can't be reached");
+        user.awaitTrue("document.querySelector('[role=alert]').textContent.startsWith('Recon ')");
+        user.click("Console");
+        user.sees("A bucket holds objects");
         user.click("Cluster");
         user.sees("Recon does not answer", "Survives", "1 up", "Traffic of this gateway");
         user.click("Sign out");

@@ -1,6 +1,5 @@
-package io.ozone.recon;
+package io.ozone.common.time;
 
-import io.ozone.common.time.Clock;
 import java.time.Duration;
 
 /** Stands still until it is advanced. */

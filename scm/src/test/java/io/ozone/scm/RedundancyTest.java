@@ -1,0 +1,114 @@
+package io.ozone.scm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ozone.common.erasure.Schemes;
+import io.ozone.common.settings.Settings;
+import io.ozone.wire.BlockLocation;
+import io.ozone.wire.scm.Harm;
+import io.ozone.wire.scm.Redundancy;
+import io.ozone.wire.scm.RedundancyRequest;
+import io.ozone.wire.scm.StopPermit;
+import io.ozone.wire.scm.StopRequest;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What SCM says about datanodes that are to stop, in virtual time. */
+class RedundancyTest {
+    private static final Duration SHORT = Duration.ofSeconds(10);
+
+    @TempDir
+    Path directory;
+
+    private SimulatedScm scm;
+    /** The UUIDs of the datanodes with the cluster's only block. */
+    private List<String> holders;
+
+    private void start(int datanodes, String scheme) {
+        Settings settings = Settings.defaults()
+                .with(ScmSettings.CONTAINER_SIZE, 1000)
+                .with(ScmSettings.CREATE_FACTOR_ONE, false);
+        scm = new SimulatedScm(directory.resolve("scm.db"), settings, datanodes, new Random(1));
+        scm.live(SHORT);
+        BlockLocation block = scm.awaitBlock(Schemes.parse(scheme));
+        long container = block.getBlock().getId().getContainerId();
+        assertThat(scm.cluster.write(block.getPipeline(), container, 1, 1000)).isTrue();
+        scm.live(SHORT);
+        holders = block.getPipeline().getMembersList().stream()
+                .map(member -> member.getUuid())
+                .toList();
+    }
+
+    @AfterEach
+    void close() {
+        scm.close();
+    }
+
+    private Redundancy ask(List<String> away, List<String> leaving) {
+        RedundancyRequest request = RedundancyRequest.newBuilder()
+                .addAllAway(away)
+                .addAllLeaving(leaving)
+                .build();
+        return SimulatedScm.call(observer -> scm.components().adminService.getRedundancy(request, observer));
+    }
+
+    private List<String> harms(List<String> away, List<String> leaving) {
+        return ask(away, leaving).getHarmsList().stream().map(Harm::getSubject).toList();
+    }
+
+    @Test
+    void threeDatanodesCanSpareOneAndNoSecond() {
+        start(3, "THREE");
+
+        assertThat(ask(List.of(), List.of()).getSpare()).isEqualTo(1);
+        assertThat(ask(List.of(), holders.subList(0, 1)).getSpare()).isZero();
+        assertThat(harms(List.of(), holders.subList(0, 1))).isEmpty();
+        assertThat(harms(holders.subList(0, 1), holders.subList(1, 2))).containsExactly("pipelines");
+        assertThat(harms(holders.subList(0, 2), holders.subList(2, 3))).containsExactly("reads");
+    }
+
+    @Test
+    void noWaitHelpsASingleReplica() {
+        start(3, "ONE");
+
+        assertThat(ask(List.of(), List.of()).getSpare()).isZero();
+        assertThat(ask(List.of(), holders).getHarmsList()).singleElement().matches(Harm::getLasting);
+    }
+
+    @Test
+    void anErasureCodeNeedsAllItsDatanodesForWritesAndOnlyItsDataShardsForReads() {
+        start(5, "rs-3-2");
+
+        assertThat(harms(List.of(), holders.subList(0, 1))).containsExactly("stripes, lasting");
+        assertThat(harms(holders.subList(0, 1), holders.subList(1, 2))).doesNotContain("reads");
+        assertThat(harms(holders.subList(0, 2), holders.subList(2, 3))).contains("reads");
+    }
+
+    @Test
+    void aSecondHostWaitsUntilThePermitOfTheFirstExpires() {
+        start(3, "THREE");
+
+        assertThat(refusal("a", true)).isEmpty();
+        assertThat(refusal("b", false)).isEmpty();
+        assertThat(refusal("a", false)).startsWith("b was allowed");
+        assertThat(refusal("b", false)).isEmpty();
+        scm.live(Duration.ofMinutes(2).plus(SHORT));
+        assertThat(refusal("a", false)).isEmpty();
+    }
+
+    private String refusal(String host, boolean dryRun) {
+        StopRequest request = StopRequest.newBuilder()
+                .setHost(host)
+                .addDatanodes(holders.get(0))
+                .setDryRun(dryRun)
+                .build();
+        return SimulatedScm.<StopPermit>call(
+                        observer -> scm.components().adminService.permitStop(request, observer))
+                .getRefusal();
+    }
+}
