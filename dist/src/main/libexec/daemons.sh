@@ -180,12 +180,18 @@ start_daemon() {
   await_up "$name" "$pid" "$timeout" "$file" "$out" "$log"
 }
 
+# A daemon also starts without one of its disks, and nobody reads its output in the background.
+show_disk_warnings() {
+  grep -E '^Warning: This (node|datanode) .* disk ' "$1" >&2 || true
+}
+
 # Waits until the daemon reports that it is up or waits for others, until it exits, or until the timeout.
 await_up() {
   local name=$1 pid=$2 timeout=$3 file=$4 out=$5 log=$6 line reason code=0
   local end=$((SECONDS + timeout))
   while kill -0 "$pid" 2>/dev/null; do
     if line=$(grep -m 1 '^[a-z0-9]* is up at ' "$out"); then
+      show_disk_warnings "$out"
       printf '%s, as process %s; log: %s\n' "$line" "$pid" "$log"
       return
     fi
@@ -196,6 +202,7 @@ await_up() {
       return
     fi
     if line=$(grep -m 1 -e '^[a-z0-9]* waits for ' "$out"); then
+      show_disk_warnings "$out"
       printf '%s; it runs as process %s; log: %s\n' "$line" "$pid" "$log"
       return
     fi

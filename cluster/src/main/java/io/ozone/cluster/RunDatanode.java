@@ -28,6 +28,7 @@ final class RunDatanode extends DaemonCommand {
     @Override
     Running start(Settings settings) {
         DatanodeServer datanode = DatanodeServer.start(settings);
+        datanode.diskWarnings().forEach(this::warn);
         return new Running(datanode, datanode.address());
     }
 }

@@ -94,20 +94,22 @@ final class RunNode extends DaemonCommand {
                 ClusterSecret.require(settings),
                 FirstAdministrator.of(Environment.ofProcess()),
                 recon);
+        options.directories().warnings().forEach(this::warn);
         DaemonLog.requestsToFile(logDirectory());
         Node node = closeAtExit(
                 new Node(options, awaited -> report("node waits for " + PrintableText.of(awaited)), this::fail));
         Addresses addresses = node.start(settings);
+        node.diskWarnings().forEach(this::warn);
         return new Running(node, addresses.s3().get(0), () -> {
             greet(addresses, options, node.groups());
-            node.diskWarnings().forEach(this::warn);
             node.startRecon(addresses);
         });
     }
 
     @Override
     List<Path> directories(Settings settings) {
-        return Stream.concat(metadata.stream(), data.stream()).toList();
+        return Stream.concat(metadata.stream(), NodeDirectories.inUse(data, metadata).stream())
+                .toList();
     }
 
     /** With its metadata, a node serves from the disks that it has, and reports the others as failed. */

@@ -50,7 +50,11 @@ final class DataDirectories {
 
     /** What the datanode remembers of its disks and logs. A new identity begins with an empty one. */
     static Path inventory(Settings settings, String uuid) {
-        return identity(settings).resolve("datanode-" + uuid);
+        return inventory(identity(settings), uuid);
+    }
+
+    static Path inventory(Path identity, String uuid) {
+        return identity.resolve("datanode-" + uuid);
     }
 
     static List<Path> raft(Settings settings) {

@@ -16,8 +16,8 @@ import io.ozone.datanode.pipeline.Pipelines;
 import io.ozone.datanode.service.BlockTokenCheck;
 import io.ozone.datanode.service.DataService;
 import io.ozone.datanode.volume.ClientDelay;
+import io.ozone.datanode.volume.DiskList;
 import io.ozone.datanode.volume.DiskPaces;
-import io.ozone.datanode.volume.Inventory;
 import io.ozone.datanode.volume.KnownDisks;
 import io.ozone.datanode.volume.MountPoints;
 import io.ozone.datanode.volume.SpaceGuard;
@@ -64,6 +64,7 @@ public final class DatanodeServer implements AutoCloseable {
     private final Channels channels;
     private final Lanes lanes;
     private final List<String> scmAddresses;
+    private final DiskList diskList;
     private final List<Path> roots;
     private final Datanode self;
     private final DataService dataService;
@@ -85,9 +86,10 @@ public final class DatanodeServer implements AutoCloseable {
         audit = new AuditedCalls(
                 new AuditLog(AuditLog.DATANODE, settings.get(DatanodeSettings.QUIET_AUDITS), metrics),
                 Set.of("FIND_LANE"));
-        roots = DataDirectories.volumes(settings);
         dataService = new DataService(pendingBytes(settings), clientDelay);
         identity = DatanodeIdentity.readOrCreate(DataDirectories.identity(settings));
+        diskList = new DiskList(DataDirectories.volumes(settings), DataDirectories.inventory(settings, identity.uuid()));
+        roots = diskList.roots();
         String host = OwnHost.of(settings);
         security = ServerSecurity.open(
                 settings, OwnCertificate.of(DataDirectories.identity(settings), Role.DATANODE, host), clock);
@@ -105,6 +107,7 @@ public final class DatanodeServer implements AutoCloseable {
                                 ? List.of(new BlockTokenCheck(security.keys(), clock), metrics.calls(), audit, tracing)
                                 : List.of(metrics.calls(), audit, tracing)),
                 new Listeners.Served(exports, List.of(metrics.calls(), audit)),
+                new DiskService(identity.uuid(), () -> storage().disks),
                 security,
                 metrics);
         try {
@@ -163,17 +166,16 @@ public final class DatanodeServer implements AutoCloseable {
         }
         Path directory = DataDirectories.identity(settings);
         identity = identity.withCluster(clusterId, directory);
-        Path disks = DataDirectories.inventory(settings, self.getUuid()).resolve("disks");
         Volumes volumes = Volumes.open(
                 roots,
-                new KnownDisks(Inventory.read(disks), MountPoints.read(directory.resolve(MOUNTS))),
+                new KnownDisks(diskList.readDisks(), MountPoints.read(directory.resolve(MOUNTS))),
                 clusterId,
                 self.getUuid(),
                 SpaceGuard.of(settings),
                 StoreOptions.defaults()
                         .withBlockCacheBytes(settings.get(DatanodeSettings.STORE_CACHE))
                         .withMaxOpenFiles(settings.get(DatanodeSettings.STORE_OPEN_FILES))
-                        .withDisks(roots.size()),
+                        .withDisks(Math.max(1, roots.size())),
                 clock,
                 RandomGenerator.getDefault());
         try {
@@ -182,10 +184,12 @@ public final class DatanodeServer implements AutoCloseable {
             volumes.abandon();
             throw e;
         }
+        diskList.forgetOutdated();
         storage = new Storage(
                 settings,
                 clusterId,
                 volumes,
+                diskList,
                 new Storage.Front(
                         self, security, channels, lanes, listeners, dataService, exports, clientDelay, metrics));
         LOG.info("Datanode {} serves {} for cluster {}", self.getUuid(), address(), clusterId);
@@ -203,7 +207,7 @@ public final class DatanodeServer implements AutoCloseable {
         return new HttpConsole("Datanode", values, DatanodeSettings.ALL, metrics)
                 .fact("Datanode", self::getUuid)
                 .fact("Data endpoint", this::address)
-                .fact("Volumes", roots::toString)
+                .fact("Volumes", () -> diskList.roots().toString())
                 .fact("Containers", () -> Integer.toString(containerCount()))
                 .securedBy(security)
                 .auditTo(audit.log())
@@ -225,6 +229,16 @@ public final class DatanodeServer implements AutoCloseable {
     /** Includes missing disks. Empty until the volumes are open. */
     public synchronized List<VolumeReport> failedDisks() {
         return Optional.ofNullable(storage).map(Storage::failedDisks).orElse(List.of());
+    }
+
+    /** Names each disk that the datanode lacks, also while it has no disk that tells its cluster. */
+    public synchronized List<String> diskWarnings() {
+        return storage == null
+                ? new ExpectedDisks(diskList).warnings("datanode")
+                : failedDisks().stream()
+                        .map(disk -> "This datanode runs without the disk %s: %s"
+                                .formatted(disk.getPath(), disk.getReason()))
+                        .toList();
     }
 
     /** The console listens on this datanode's host unless {@code hdds.datanode.http-address} is set. */
@@ -296,7 +310,8 @@ public final class DatanodeServer implements AutoCloseable {
 
     private synchronized Storage storage() {
         return Optional.ofNullable(storage)
-                .orElseThrow(() -> ErrorCode.NOT_READY.failure("the datanode does not know its cluster yet"));
+                .orElseThrow(() -> ErrorCode.NOT_READY.failure(
+                        "The datanode has not opened its disks: it does not know its cluster yet, or no disk is mounted"));
     }
 
     @Override

@@ -43,6 +43,7 @@ final class Listeners {
             int dataPort,
             Served forClients,
             Served forCopies,
+            BindableService forAdministrators,
             ServerSecurity security,
             Metrics metrics) {
         this.settings = settings;
@@ -78,7 +79,8 @@ final class Listeners {
                             host,
                             port,
                             copyThreads,
-                            withLane(forCopies),
+                            Stream.concat(withLane(forCopies).stream(), Stream.of(forAdministrators))
+                                    .toList(),
                             forCopies.interceptors(),
                             security,
                             settings));

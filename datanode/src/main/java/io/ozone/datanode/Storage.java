@@ -25,6 +25,8 @@ import io.ozone.datanode.scan.DiskWatch;
 import io.ozone.datanode.scan.Scrubber;
 import io.ozone.datanode.service.DataService;
 import io.ozone.datanode.volume.ClientDelay;
+import io.ozone.datanode.volume.DiskChanges;
+import io.ozone.datanode.volume.DiskList;
 import io.ozone.datanode.volume.DiskPace;
 import io.ozone.datanode.volume.DiskPaces;
 import io.ozone.datanode.volume.Inventory;
@@ -37,14 +39,18 @@ import io.ozone.server.PeriodicTasks;
 import io.ozone.server.security.ServerSecurity;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.scm.VolumeReport;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** The parts of a datanode that need its cluster id: disks, replicas, pipelines and the work on them. */
 @NullMarked
 final class Storage {
     private static final Duration SNAPSHOT_CHECK = Duration.ofSeconds(2);
+    private static final Duration DRAIN_CHECK = Duration.ofSeconds(2);
     /** One for each task, beside those of the disks: a task that waits for a broken disk holds up no other. */
     private static final int TASK_THREADS = 5;
 
@@ -66,6 +72,7 @@ final class Storage {
     final Containers containers;
     final Pipelines pipelines;
     final PeriodicTasks tasks;
+    final DiskAdmin disks;
 
     private final Clock clock = Clock.SYSTEM;
     private final OpenParts parts = new OpenParts();
@@ -76,15 +83,17 @@ final class Storage {
     private final ClientDelay clientDelay;
     private final Metrics metrics;
     private final int diskCount;
+    private final AtomicInteger reclaimers = new AtomicInteger();
     private boolean killed;
 
     /** @param volumes are closed with this object, also when the start fails */
-    Storage(Settings settings, String clusterId, Volumes volumes, Front front) {
+    Storage(Settings settings, String clusterId, Volumes volumes, DiskList diskList, Front front) {
         this.settings = settings;
         this.volumes = volumes;
         clientDelay = front.clientDelay;
         metrics = front.metrics;
-        diskCount = DataDirectories.volumes(settings).size();
+        diskCount = Math.max(
+                DataDirectories.volumes(settings).size(), volumes.working().size());
         parts.add(() -> {
             if (killed) {
                 volumes.abandon();
@@ -140,7 +149,7 @@ final class Storage {
             front.exports.serve(containers);
             tasks = parts.add(new PeriodicTasks("datanode", TASK_THREADS + diskCount, clock, metrics));
             front.security.schedule(tasks, metrics);
-            schedule();
+            disks = new DiskAdmin(diskChanges(diskList, logs), containers, schedule(scrubber, reports));
             long full = (long)
                     (settings.get(DatanodeSettings.CONTAINER_SIZE) * settings.get(DatanodeSettings.CLOSE_THRESHOLD));
             NodeState state = new NodeState(front.self, clusterId, volumes, containers, pipelines, copies, full);
@@ -149,6 +158,14 @@ final class Storage {
             close(true);
             throw e;
         }
+    }
+
+    private DiskChanges diskChanges(DiskList diskList, PipelineLogs logs) {
+        Path identity = DataDirectories.identity(settings);
+        List<Path> metadata = Stream.concat(
+                        Stream.of(identity), logs.directories().stream().filter(log -> !log.startsWith(identity)))
+                .toList();
+        return new DiskChanges(volumes, diskList, identity.resolve(DatanodeIdentity.FILE), metadata);
     }
 
     private Scrubber scrubber() {
@@ -174,7 +191,7 @@ final class Storage {
         return started;
     }
 
-    private void schedule() {
+    private DiskWork schedule(Scrubber scrubber, PendingReports reports) {
         Snapshots snapshots = new Snapshots(
                 pipelines,
                 settings.get(DatanodeSettings.SNAPSHOT_BYTES),
@@ -183,15 +200,7 @@ final class Storage {
         Duration check = settings.get(DatanodeSettings.SNAPSHOT_INTERVAL);
         tasks.add("snapshots", check.compareTo(SNAPSHOT_CHECK) < 0 ? check : SNAPSHOT_CHECK, snapshots::run);
         tasks.add("progress", settings.get(DatanodeSettings.DELETING_INTERVAL), pipelines::saveProgress);
-        Reclaimer reclaimer = new Reclaimer(containers, pipelines, settings.get(DatanodeSettings.DELETING_LIMIT));
-        List<Volume> working = volumes.working();
-        for (Volume volume : working) {
-            int number = working.indexOf(volume) + 1;
-            tasks.add(
-                    number == 1 ? "reclaim" : "reclaim-" + number,
-                    settings.get(DatanodeSettings.DELETING_INTERVAL),
-                    () -> reclaimer.run(volume));
-        }
+        volumes.working().forEach(this::scheduleReclaim);
         tasks.add(
                 "duplicates",
                 settings.get(DatanodeSettings.DELETING_INTERVAL),
@@ -200,13 +209,13 @@ final class Storage {
                         pipelines.ties()::cut,
                         new DiskPace(settings.get(DatanodeSettings.REPLICATION_BANDWIDTH), clientDelay, clock)));
 
+        DiskBalancer balancer = new DiskBalancer(
+                volumes,
+                containers,
+                pipelines.ties()::cut,
+                new DiskPace(settings.get(DatanodeSettings.DISK_BALANCER_MEGABYTES) * MEGABYTE, clientDelay, clock),
+                settings.get(DatanodeSettings.DISK_BALANCER_THRESHOLD) / 100);
         if (settings.get(DatanodeSettings.DISK_BALANCER)) {
-            DiskBalancer balancer = new DiskBalancer(
-                    volumes,
-                    containers,
-                    pipelines.ties()::cut,
-                    new DiskPace(settings.get(DatanodeSettings.DISK_BALANCER_MEGABYTES) * MEGABYTE, clientDelay, clock),
-                    settings.get(DatanodeSettings.DISK_BALANCER_THRESHOLD) / 100);
             tasks.add("balance", settings.get(DatanodeSettings.DISK_BALANCER_INTERVAL), balancer);
             metrics.gauge(
                     "ozone_datanode_balanced_bytes",
@@ -214,18 +223,77 @@ final class Storage {
                             + " started.",
                     balancer::movedBytes);
         }
-        DiskWatch disks = new DiskWatch(
+        DiskWatch watch = new DiskWatch(
                 volumes.working(),
                 new DiskCheck(),
-                DaemonThreads.pool("disk-check", diskCount),
+                // A disk has one check at a time, and those of replaced disks may never end.
+                DaemonThreads.pool("disk-check", Integer.MAX_VALUE),
                 settings.get(DatanodeSettings.DISK_CHECK_TIMEOUT),
                 clock,
                 containers::changed);
-        tasks.add("disks", settings.get(DatanodeSettings.DISK_CHECK_INTERVAL), disks::run);
+        tasks.add("disks", settings.get(DatanodeSettings.DISK_CHECK_INTERVAL), watch::run);
         metrics.gauge(
                 "ozone_datanode_failed_volumes",
                 "Shows the number of disks that the datanode does not use because they have failed.",
                 () -> failedDisks().size());
+        return new DiskWork(scrubber, watch, balancer, reports);
+    }
+
+    private void scheduleReclaim(Volume volume) {
+        Reclaimer reclaimer = new Reclaimer(containers, pipelines, settings.get(DatanodeSettings.DELETING_LIMIT));
+        int number = reclaimers.incrementAndGet();
+        tasks.add(
+                number == 1 ? "reclaim" : "reclaim-" + number,
+                settings.get(DatanodeSettings.DELETING_INTERVAL),
+                () -> reclaimer.run(volume));
+    }
+
+    /** Extends the background work to the disks that an administrator changes. */
+    private final class DiskWork implements DiskAdmin.Work {
+        private final Scrubber scrubber;
+        private final DiskWatch watch;
+        private final DiskBalancer balancer;
+        private final PendingReports reports;
+        private boolean drains;
+
+        DiskWork(Scrubber scrubber, DiskWatch watch, DiskBalancer balancer, PendingReports reports) {
+            this.scrubber = scrubber;
+            this.watch = watch;
+            this.balancer = balancer;
+            this.reports = reports;
+        }
+
+        @Override
+        public void added(Volume volume) {
+            watch.add(volume);
+            scheduleReclaim(volume);
+            if (settings.get(DatanodeSettings.SCRUB_ENABLED)) {
+                scrubber.add(volume);
+            }
+        }
+
+        @Override
+        public void drain() {
+            if (!drains) {
+                drains = true;
+                tasks.add("drain", DRAIN_CHECK, () -> {
+                    if (volumes.working().stream().anyMatch(Volume::isDraining)) {
+                        pipelines.observeMembers();
+                        balancer.drain();
+                    }
+                });
+            }
+        }
+
+        @Override
+        public String drainObstacle() {
+            return balancer.drainObstacle();
+        }
+
+        @Override
+        public void report() {
+            reports.disksChanged();
+        }
     }
 
     /** Includes missing disks. */

@@ -23,6 +23,7 @@ public final class AdminCommands {
                         "datanode",
                         "List datanodes, and take them out of service or back into service",
                         AdminCommands::datanode))
+                .add(word("disk", "Add, replace and retire the disks of a node", AdminCommands::disk))
                 .add(word("container", "Inspect, close and repair containers", AdminCommands::container))
                 .add(word("scm", "Manage the group of Storage Container Managers", AdminCommands::scm))
                 .add(word("om", "Manage the group of Ozone Managers", AdminCommands::om))
@@ -92,6 +93,14 @@ public final class AdminCommands {
                 .add(word("status", "Show the progress of decommissioning and maintenance", AdminCommands::departures))
                 .add(word("usageinfo", "Show how full the datanodes' disks are", DatanodeUsage::new))
                 .add(absent("diskbalancer"));
+    }
+
+    private static Group disk() {
+        return new Group("Add, replace and retire the disks of a node, without a restart.")
+                .add(word("add", "Take a new disk into use", DiskAdd::new))
+                .add(word("replace", "Replace a failed or missing disk by a new one", DiskReplace::new))
+                .add(word("retire", "Take a disk out of use for good", DiskRetire::new))
+                .example("ozone admin disk replace /disk2/ozone");
     }
 
     private static Group departures() {

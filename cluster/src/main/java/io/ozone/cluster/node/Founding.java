@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -60,7 +61,7 @@ final class Founding {
             }
         }
         if (!obstacles.isEmpty()) {
-            return new Decision(Step.WAIT, String.join("; ", obstacles));
+            return new Decision(Step.WAIT, blameOwnList(peers, answers).orElse(String.join("; ", obstacles)));
         }
         if (!isEmpty) {
             return new Decision(
@@ -71,6 +72,27 @@ final class Founding {
         return self.equals(peers.first())
                 ? new Decision(Step.FOUND, "")
                 : new Decision(Step.WAIT, peers.first() + " to found the cluster");
+    }
+
+    /** One node is more likely wrong than several that agree, or than a cluster that is in use. */
+    private static Optional<String> blameOwnList(Peers peers, Map<String, Answer> answers) {
+        Map<String, Report> reports = new TreeMap<>();
+        answers.forEach((host, answer) -> {
+            if (answer instanceof Report report) {
+                reports.put(host, report);
+            }
+        });
+        List<Peers> lists =
+                reports.values().stream().map(Report::peers).distinct().toList();
+        // A single peer that grows to three is the one that needs the new list.
+        boolean inUse = reports.values().stream()
+                .anyMatch(report -> !report.isEmpty() && report.peers().hosts().size() > 1);
+        if (lists.size() != 1 || lists.get(0).equals(peers) || (reports.size() < 2 && !inUse)) {
+            return Optional.empty();
+        }
+        return Optional.of(("a restart with --peers %s, because its own list %s seems wrong: the list of %s differs."
+                        + " Only if you are changing the peers, restart the others with this node's list")
+                .formatted(lists.get(0), peers, String.join(" and ", reports.keySet())));
     }
 
     /**

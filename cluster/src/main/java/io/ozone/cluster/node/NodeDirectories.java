@@ -2,6 +2,8 @@ package io.ozone.cluster.node;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
+import io.ozone.datanode.ExpectedDisks;
+import io.ozone.datanode.volume.MountPoints;
 import io.ozone.server.DurableFiles;
 import io.ozone.server.VersionFile;
 import java.io.IOException;
@@ -15,6 +17,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -69,6 +72,39 @@ public record NodeDirectories(Path metadata, List<Path> data) {
                         ownMetadata.stream().filter(directory -> hasFiles(directory, OF_NO_CLUSTER)),
                         data.stream().filter(directory -> hasFiles(directory.resolve(METADATA), OF_NO_CLUSTER)))
                 .toList();
+    }
+
+    /** The data directories after {@code ozone admin disk}. Accepts that some disks are not mounted yet. */
+    public static List<Path> inUse(List<Path> given, Optional<Path> ownMetadata) {
+        List<Path> data = given.stream().map(NodeDirectories::absolute).toList();
+        return Stream.concat(ownMetadata.stream(), data.stream().map(directory -> directory.resolve(METADATA)))
+                .filter(directory -> hasFiles(directory, OF_NO_CLUSTER))
+                .findFirst()
+                .map(directory -> ExpectedDisks.read(directory, data).directories())
+                .orElse(given);
+    }
+
+    /** Names the disks that are not mounted. The node may wait for its peers long before its datanode could tell. */
+    public List<String> warnings() {
+        return warnings(MountPoints::of);
+    }
+
+    List<String> warnings(Function<Path, Optional<String>> mountOf) {
+        ExpectedDisks expected = ExpectedDisks.read(metadata, data);
+        List<Path> disks = expected.directories();
+        List<Path> onRoot = disks.stream()
+                .filter(disk -> mountOf.apply(disk).equals(Optional.of("/")))
+                .toList();
+        // Nothing is recorded of a disk that was never mounted.
+        Stream<String> suspects = onRoot.stream()
+                .filter(disk -> onRoot.size() < disks.size()
+                        && Files.notExists(disk.resolve(VOLUME))
+                        && !expected.absent().contains(disk))
+                .map(disk -> ("This node has no disk mounted for %1$s, which is on the root file system. If that is a"
+                                + " mistake, run 'ozone admin disk retire %1$s', mount the disk, and run 'ozone admin"
+                                + " disk add %1$s'")
+                        .formatted(disk));
+        return Stream.concat(expected.warnings("node").stream(), suspects).toList();
     }
 
     /** The data directories that don't exist. */

@@ -24,6 +24,7 @@ class FoundingTest {
             "used", new Report(PEERS, false),
             "silent", new Silence("does not answer"),
             "empty elsewhere", new Report(peers("a,b,d"), true),
+            "used elsewhere", new Report(peers("b,c,d"), false),
             "used alone", new Report(peers("b"), false));
 
     private static Peers peers(String list) {
@@ -40,6 +41,9 @@ class FoundingTest {
         "a, false, empty, used, JOIN, ''",
         "a, false, empty, empty, WAIT, the cluster of its own directories",
         "a, true, empty elsewhere, empty, WAIT, 'b to be restarted with --peers a,b,c'",
+        "a, true, empty elsewhere, empty elsewhere, WAIT, 'a restart with --peers a,b,d, because its own list'",
+        "a, true, used elsewhere, silent, WAIT, 'a restart with --peers b,c,d, because its own list'",
+        "a, true, used alone, silent, WAIT, 'b to be restarted with --peers a,b,c'",
         "a, true, used alone, empty, WAIT, 'b to be restarted with --peers a,b,c'"
     })
     void onlyTheFirstFoundsAndOnlyIfAllAreEmpty(

@@ -22,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,8 +40,10 @@ public final class Containers {
     private final RowCounts rowCounts;
     private final Map<Long, Container> containers = new ConcurrentHashMap<>();
     private final Duplicates duplicates = new Duplicates();
-    /** Containers that are being copied to this datanode. */
-    private final Set<Long> incoming = ConcurrentHashMap.newKeySet();
+    /** Containers that are being copied to this datanode, with the volumes that receive them. */
+    private final Map<Long, Volume> incoming = new ConcurrentHashMap<>();
+    /** Replicas on failed disks that are no longer reported. Their files may still be open. */
+    private final Set<Container> unlisted = ConcurrentHashMap.newKeySet();
 
     private volatile LongConsumer listener = id -> {};
     private volatile boolean loaded;
@@ -201,7 +204,7 @@ public final class Containers {
     /** Whether this datanode has, or is receiving, a replica that the pipeline does not write. */
     public boolean isCopy(long id, String pipelineId) {
         Container known = containers.get(id);
-        return known == null ? incoming.contains(id) : !known.isWrittenBy(pipelineId);
+        return known == null ? incoming.containsKey(id) : !known.isWrittenBy(pipelineId);
     }
 
     /**
@@ -216,7 +219,7 @@ public final class Containers {
                 one -> !duplicates.isOn(one, id),
                 volumes.working().stream().filter(Volume::receivesCopy).collect(Collectors.toSet()));
         synchronized (this) {
-            if (containers.containsKey(id) || !incoming.add(id)) {
+            if (containers.containsKey(id) || incoming.putIfAbsent(id, volume) != null) {
                 throw ErrorCode.INVALID_STATE.failure("Container %d is on this datanode already", id);
             }
         }
@@ -225,7 +228,7 @@ public final class Containers {
 
     /** As {@link #receive}, for a copy of one of this datanode's replicas on another volume. */
     IncomingReplica receiveOwn(Container replica, Volume volume) {
-        if (volume == replica.volume() || !incoming.add(replica.id())) {
+        if (volume == replica.volume() || incoming.putIfAbsent(replica.id(), volume) != null) {
             throw ErrorCode.INVALID_STATE.failure("Container %d can't be moved to %s now", replica.id(), volume);
         }
         return prepare(volume, replica.id(), replica.stats().getUsedBytes());
@@ -233,6 +236,10 @@ public final class Containers {
 
     private IncomingReplica prepare(Volume volume, long id, long bytes) {
         try {
+            // The volume may have been chosen before its draining began, and is retired once it looks empty.
+            if (volume.isDraining()) {
+                throw ErrorCode.INVALID_STATE.failure("%s is being retired, and takes no container", volume);
+            }
             requireNoDuplicate(volume, id);
             removal.requireErased(volume, id);
             return new IncomingReplica(files, volume, id, bytes, received -> received(id, received));
@@ -240,6 +247,11 @@ public final class Containers {
             incoming.remove(id);
             throw e;
         }
+    }
+
+    /** The lock also waits for a replica that is being created. */
+    public synchronized boolean isReceiving(Volume volume) {
+        return incoming.containsValue(volume);
     }
 
     /** A volume has one set of rows for each container, and a new replica would replace those of the duplicate. */
@@ -269,7 +281,7 @@ public final class Containers {
         if (known != null) {
             return known;
         }
-        if (incoming.contains(id)) {
+        if (incoming.containsKey(id)) {
             throw ErrorCode.CONTAINER_NOT_OPEN.failure("Container %d is closed and being copied to this datanode", id);
         }
         Volume volume = volumes.choose(
@@ -376,6 +388,8 @@ public final class Containers {
             if (container.state() == ReplicaState.AWAITING_LOG) {
                 // It stays on its disk, where no copy may take its place.
                 duplicates.add(container);
+            } else if (container.state().isOffline()) {
+                unlisted.add(container);
             }
             containers.remove(id, container);
         }
@@ -413,12 +427,23 @@ public final class Containers {
 
     /** Closes all data files; later uses fail. */
     public void close() {
-        for (Container container : containers.values()) {
-            try {
-                container.data().close();
-            } catch (IOException e) {
-                LOG.warn("Closing {} failed", container.data(), e);
-            }
+        containers.values().forEach(Containers::closeFile);
+    }
+
+    /** Closes the data files on a volume that is out of use, so that its disk can be unmounted. */
+    public void closeFiles(Volume volume) {
+        Stream.of(containers.values(), duplicates.all(), unlisted)
+                .flatMap(Collection::stream)
+                .filter(replica -> replica.volume() == volume)
+                .forEach(Containers::closeFile);
+        unlisted.removeIf(replica -> replica.volume() == volume);
+    }
+
+    private static void closeFile(Container container) {
+        try {
+            container.data().close();
+        } catch (IOException e) {
+            LOG.warn("Closing {} failed", container.data(), e);
         }
     }
 }

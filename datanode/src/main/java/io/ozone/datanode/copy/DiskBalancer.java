@@ -25,6 +25,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Moves closed replicas from the fuller disks of this datanode to the emptiest, while a disk is further from their
  * common usage than a threshold. So a new disk fills by itself. Directories of one file system are always equal.
+ *
+ * <p>It also empties the disks that are being retired.
  */
 public final class DiskBalancer implements PeriodicTasks.Task {
     private static final Logger LOG = LoggerFactory.getLogger(DiskBalancer.class);
@@ -35,6 +37,7 @@ public final class DiskBalancer implements PeriodicTasks.Task {
     private final DiskPace pace;
     private final double threshold;
     private final AtomicLong movedBytes = new AtomicLong();
+    private volatile String drainObstacle = "";
 
     /**
      * @param detach separates a replica from its pipeline's log, and says whether it could
@@ -62,10 +65,50 @@ public final class DiskBalancer implements PeriodicTasks.Task {
         }
     }
 
+    /** Moves the closed replicas off the draining volumes. Those that can't move now wait for the next call. */
+    public void drain() {
+        String obstacle = "";
+        for (Container container : containers.all()) {
+            if (Thread.currentThread().isInterrupted()) {
+                return;
+            }
+            if (container.volume().isDraining() && !container.volume().isFailed()) {
+                obstacle = moveOff(container).orElse(obstacle);
+            }
+        }
+        drainObstacle = obstacle;
+    }
+
+    /** Why a replica has stayed on its draining volume in the last call of {@link #drain}; empty = none has. */
+    public String drainObstacle() {
+        return drainObstacle;
+    }
+
+    private Optional<String> moveOff(Container container) {
+        if (container.state() != ReplicaState.CLOSED) {
+            return container.isOpen()
+                    ? Optional.of("SCM has not closed container " + container.id() + " yet")
+                    : Optional.empty();
+        }
+        try {
+            if (container.isExported()) {
+                return Optional.of("container " + container.id() + " is being copied");
+            }
+            if (!detach.test(container)) {
+                return Optional.of("another member of its pipeline may still need container " + container.id());
+            }
+            move(container, volumes.choose(container.stats().getUsedBytes(), any -> true, Set.of()));
+            return Optional.empty();
+        } catch (OzoneException e) {
+            LOG.warn("Container {} was not moved off {}: {}", container.id(), container.volume(), e.getMessage());
+            return Optional.of(e.getMessage());
+        }
+    }
+
     /** Returns false when there is nothing to move. */
     private boolean moveOne(Set<Long> tried) {
         Map<Volume, Double> shares = volumes.working().stream()
-                .filter(volume -> !volume.isSlow())
+                .filter(volume -> !volume.isSlow() && !volume.isDraining())
                 .collect(Collectors.toMap(volume -> volume, Volume::usedShare));
         double mean = shares.keySet().stream()
                         .mapToDouble(volume -> shares.get(volume) * volume.capacity())

@@ -35,6 +35,11 @@ public final class PendingReports implements PipelineEvents {
         queues.forEach(queue -> queue.containerChanged(id));
     }
 
+    /** A disk was added or taken out of use. */
+    public void disksChanged() {
+        queues.forEach(ReportQueue::disksChanged);
+    }
+
     @Override
     public void pipelineChanged(String pipelineId) {
         queues.forEach(ReportQueue::wake);

@@ -28,6 +28,7 @@ final class ReportQueue {
     private final Set<Long> transactions = new LinkedHashSet<>();
     private final List<CopyFailure> failedCopies = new ArrayList<>();
     private boolean urgent;
+    private boolean disksChanged;
 
     synchronized void containerChanged(long id) {
         containers.add(id);
@@ -42,6 +43,18 @@ final class ReportQueue {
     synchronized void copyFailed(CopyFailure failure) {
         failedCopies.add(failure);
         wake();
+    }
+
+    synchronized void disksChanged() {
+        disksChanged = true;
+        wake();
+    }
+
+    /** If the heartbeat fails, the next regular report of the disks has the change. */
+    synchronized boolean takeDiskChange() {
+        boolean changed = disksChanged;
+        disksChanged = false;
+        return changed;
     }
 
     /** Sends a heartbeat now instead of at the end of the interval. */

@@ -229,7 +229,9 @@ final class ScmConnection implements Runnable {
         ReportQueue.Batch batch = mayReport ? queue.take() : ReportQueue.Batch.EMPTY;
         boolean reports = withAll || !batch.containers().isEmpty();
         // The balancer goes by the space that these replicas have taken or freed.
-        boolean withNode = reports || now - nodeReportedNanos >= timing.nodeReport.toNanos();
+        boolean withNode = (mayReport && queue.takeDiskChange())
+                || reports
+                || now - nodeReportedNanos >= timing.nodeReport.toNanos();
         synchronized (queue) {
             inFlight++;
             reporting |= reports;

@@ -63,7 +63,7 @@ public final class PipelineLogs {
         this.firstStart = !inventory.wasUsed();
     }
 
-    List<Path> directories() {
+    public List<Path> directories() {
         return directories;
     }
 

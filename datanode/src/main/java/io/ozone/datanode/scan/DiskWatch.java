@@ -2,11 +2,13 @@ package io.ozone.datanode.scan;
 
 import io.ozone.common.error.IoReason;
 import io.ozone.common.time.Clock;
+import io.ozone.datanode.volume.KnownDisks;
 import io.ozone.datanode.volume.Volume;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -67,12 +69,16 @@ public final class DiskWatch {
             Duration timeout,
             Clock clock,
             Consumer<Volume> onChange) {
-        this.disks = volumes.stream().map(Disk::new).toList();
+        this.disks = new CopyOnWriteArrayList<>(volumes.stream().map(Disk::new).toList());
         this.check = check;
         this.threads = threads;
         this.timeout = timeout;
         this.clock = clock;
         this.onChange = onChange;
+    }
+
+    public void add(Volume volume) {
+        disks.add(new Disk(volume));
     }
 
     /** Judges each disk by its last checks, and starts the next one. Called again and again. */
@@ -152,9 +158,10 @@ public final class DiskWatch {
 
     private void fail(Disk disk, String reason) {
         LOG.error(
-                "The volume {} has failed and is not used until the next start; its containers are replaced: {}",
+                "The volume {} has failed and is not used until the next start; its containers are replaced: {}. {}",
                 disk.volume,
-                reason);
+                reason,
+                KnownDisks.nextStep(disk.volume.root().toString()));
         disk.volume.fail(reason);
         reportFailure(disk);
     }

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -79,26 +80,29 @@ public final class Scrubber implements AutoCloseable {
     private final Set<Long> suspects = ConcurrentHashMap.newKeySet();
     private final AtomicLong scannedBytes = new AtomicLong();
     private final AtomicLong damaged = new AtomicLong();
-    private final List<Thread> threads;
+    private final ThreadFactory factory = DaemonThreads.factory("scrub");
+    private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private volatile boolean closed;
 
-    private Scrubber(
-            Containers containers, Collection<Volume> volumes, Schedule schedule, ClientDelay delay, Clock clock) {
+    private Scrubber(Containers containers, Schedule schedule, ClientDelay delay, Clock clock) {
         this.containers = containers;
         this.schedule = schedule;
         this.delay = delay;
         this.clock = clock;
-        ThreadFactory factory = DaemonThreads.factory("scrub");
-        this.threads = volumes.stream()
-                .map(volume -> factory.newThread(new VolumeScrub(volume)))
-                .toList();
     }
 
     public static Scrubber start(
             Containers containers, Collection<Volume> volumes, Schedule schedule, ClientDelay delay, Clock clock) {
-        Scrubber scrubber = new Scrubber(containers, volumes, schedule, delay, clock);
-        scrubber.threads.forEach(Thread::start);
+        Scrubber scrubber = new Scrubber(containers, schedule, delay, clock);
+        volumes.forEach(scrubber::add);
         return scrubber;
+    }
+
+    /** Scans a volume until it fails or is retired. */
+    public void add(Volume volume) {
+        Thread thread = factory.newThread(new VolumeScrub(volume));
+        threads.add(thread);
+        thread.start();
     }
 
     /** Scans a replica soon: a client has received data of it that do not match their checksum. */
@@ -147,7 +151,7 @@ public final class Scrubber implements AutoCloseable {
 
         @Override
         public void run() {
-            while (!closed) {
+            while (!closed && !volume.isFailed()) {
                 if (isDue(filesMillis, schedule.fileInterval)) {
                     filesMillis = clock.millis();
                     own().forEach(this::inspect);

@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
  * Remembers, beside the datanode's identity, which disks or which logs the datanode has. A directory that is empty
  * can't tell that it ever had content.
  *
- * <p>Each item has a file with the item's name, which holds the item's last path. An operator gives up an item by
- * deleting its file. Rejected: one file for all items, which can't be changed when the disk is full.
+ * <p>Each item has a file with the item's name, which holds the item's last path. Deleting the file gives the item up.
+ * Rejected: one file for all items, which can't be changed when the disk is full.
  */
 public final class Inventory {
     /** Remembers nothing. */
@@ -71,14 +71,17 @@ public final class Inventory {
 
     /** A failure is only logged, so that a datanode with a full disk starts. The next start tries again. */
     public synchronized void remember(String name, Path path) {
-        if (directory == null || path.toString().equals(items.get(name))) {
-            return;
-        }
         try {
-            DurableFiles.replace(file(name), (path + "\n").getBytes(StandardCharsets.UTF_8));
-            items.put(name, path.toString());
+            put(name, path);
         } catch (IOException e) {
             LOG.warn("{} can't be written, so a loss of {} would not be noticed", file(name), path, e);
+        }
+    }
+
+    synchronized void put(String name, Path path) throws IOException {
+        if (directory != null && !path.toString().equals(items.get(name))) {
+            DurableFiles.replace(file(name), (path + "\n").getBytes(StandardCharsets.UTF_8));
+            items.put(name, path.toString());
         }
     }
 

@@ -1,8 +1,8 @@
 package io.ozone.datanode.volume;
 
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -14,27 +14,23 @@ public record KnownDisks(Inventory inventory, MountPoints mounts) {
     /** Remembers nothing. */
     public static final KnownDisks NONE = new KnownDisks(Inventory.NONE, MountPoints.UNKNOWN);
 
-    /** @param record the file that an operator deletes to give up the disk */
-    record Missing(String path, Path record) {
-        String nextStep() {
-            return ("Mount the disk, name it in hdds.datanode.dir, and restart the datanode. If it is lost or replaced,"
-                            + " delete %s and restart; keep the old disk until all containers are healthy in"
-                            + " 'ozone admin container report'")
-                    .formatted(record);
-        }
+    /** What an operator can do about a disk that has failed or is missing. */
+    public static String nextStep(String path) {
+        return ("Bring the disk back and restart. If it is lost, mount a new disk there and run 'ozone admin disk replace"
+                        + " %1$s', or run 'ozone admin disk retire %1$s'")
+                .formatted(path);
     }
 
-    List<Missing> missing(Collection<Volume> opened) {
+    /** The last paths of the known disks that have not opened. */
+    List<String> missing(Collection<Volume> opened) {
         if (opened.isEmpty() && !inventory.wasUsed()) {
             // Releases before 0.3 remembered only the paths. A wrong setting may come with the upgrade.
-            return mounts.roots().stream()
-                    .map(root -> new Missing(root, mounts.file()))
-                    .toList();
+            return mounts.roots();
         }
         Set<String> found = opened.stream().map(Volume::storageId).collect(Collectors.toSet());
         return inventory.items().entrySet().stream()
                 .filter(disk -> !found.contains(disk.getKey()))
-                .map(disk -> new Missing(disk.getValue(), inventory.file(disk.getKey())))
+                .map(Map.Entry::getValue)
                 .toList();
     }
 

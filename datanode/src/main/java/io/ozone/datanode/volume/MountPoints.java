@@ -50,10 +50,6 @@ public final class MountPoints {
         return new MountPoints(file, mounts, table);
     }
 
-    Path file() {
-        return file;
-    }
-
     /** The volumes that were ever opened. */
     List<String> roots() {
         return mounts.stringPropertyNames().stream().sorted().toList();
@@ -64,11 +60,14 @@ public final class MountPoints {
         String before = mounts.getProperty(root.toString());
         Optional<String> now = of(root);
         if (before == null || now.isEmpty() || !isAway(before, now.get())) {
-            return table.findUnmounted(List.of(root)).map(disk -> "Restart after you have mounted " + disk);
+            return table.findUnmounted(List.of(root)).map(disk -> "Nothing is mounted for " + disk);
         }
-        return Optional.of("The disk of the volume %s is not mounted at %s: mount it and restart, or delete %s to begin"
-                        .formatted(root, before, file)
-                + " with an empty volume");
+        return Optional.of("The disk of the volume %s is not mounted at %s".formatted(root, before));
+    }
+
+    /** Whether the directory is on the root file system, where no volume has ever been. */
+    boolean isFirstOnRootFileSystem(Path root) {
+        return !mounts.isEmpty() && !mounts.containsValue("/") && of(root).equals(Optional.of("/"));
     }
 
     /** Whether the path is now on the disk below the one it was on. Anything else mounted there is a new disk. */

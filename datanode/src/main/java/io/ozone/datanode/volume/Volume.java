@@ -78,6 +78,7 @@ public final class Volume implements AutoCloseable {
     private volatile List<Long> unusedReplicas = List.of();
 
     private volatile boolean slow;
+    private volatile boolean draining;
     private final AtomicBoolean loggedAsFull = new AtomicBoolean();
     private final ThreadPoolExecutor threads = DaemonThreads.pool("chunk-writer", THREADS);
 
@@ -117,13 +118,17 @@ public final class Volume implements AutoCloseable {
             return files.filter(file -> file.toString().endsWith(".data"))
                     .findAny()
                     .map(any ->
-                            ("The volume %s has containers, but has lost %s; nothing on it is changed. Put that back"
-                                            + " and restart the datanode, or replace the disk. Keep its content until"
-                                            + " all containers are healthy in 'ozone admin container report'")
+                            "The volume %s has containers, but has lost %s; nothing on it is changed"
                                     .formatted(root, store.orElse(versionFile(root))));
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
+    }
+
+    /** Empty when the directory is not formatted. */
+    static Optional<String> findStorageId(Path root) {
+        return VersionFile.find(versionFile(root), VersionFile.NodeType.DATANODE)
+                .map(version -> version.more().get(STORAGE_ID));
     }
 
     /** RocksDB creates an empty store where the file CURRENT is absent. */
@@ -207,8 +212,12 @@ public final class Volume implements AutoCloseable {
     }
 
     /** The directory as the settings name it. */
-    Path root() {
+    public Path root() {
         return root;
+    }
+
+    String fileSystemId() {
+        return fileSystemId;
     }
 
     /**
@@ -290,6 +299,15 @@ public final class Volume implements AutoCloseable {
 
     public boolean isSlow() {
         return slow;
+    }
+
+    /** A draining volume gets no new replicas, and its own move to other volumes. A restart ends that. */
+    public void setDraining(boolean isDraining) {
+        draining = isDraining;
+    }
+
+    public boolean isDraining() {
+        return draining;
     }
 
     public Path versionFile() {
@@ -403,6 +421,12 @@ public final class Volume implements AutoCloseable {
         String failed = failure;
         if (failed != null) {
             return report.setFailed(true).setReason(failed).setRemaining(0).build();
+        }
+        if (draining) {
+            return report.addAllUnusedReplicas(unusedReplicas)
+                    .setRemaining(0)
+                    .setReason("It is being emptied; 'ozone admin disk retire " + root + "' finishes that")
+                    .build();
         }
         boolean full = free() < guard.hardLimit(now.capacity);
         return report.setSlow(slow)

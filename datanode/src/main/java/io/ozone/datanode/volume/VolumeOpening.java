@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,7 +79,7 @@ final class VolumeOpening {
     /** @throws OzoneException when one has been set up wrongly, or errors keep all from opening */
     Result run(List<Path> roots) {
         openAll(roots, this::openUsed);
-        List<KnownDisks.Missing> missing = known.missing(opened);
+        List<String> missing = known.missing(opened);
         List<Path> fresh = roots.stream().filter(empty::contains).toList();
         try {
             requireSetUpRightly();
@@ -89,7 +90,7 @@ final class VolumeOpening {
                 fresh.forEach(root -> unused.put(
                         root,
                         "The directory %s is empty, and is not used while the disk of %s is missing"
-                                .formatted(root, missing.get(0).path())));
+                                .formatted(root, missing.get(0))));
             }
             if (opened.isEmpty() && !failures.isEmpty()) {
                 throw failures.values().iterator().next();
@@ -224,13 +225,13 @@ final class VolumeOpening {
     }
 
     /** One report for each path, so that a missing disk and the directory in its place count once. */
-    private List<VolumeReport> report(List<KnownDisks.Missing> missing) {
+    private List<VolumeReport> report(List<String> missing) {
         Map<String, String> reasons = new LinkedHashMap<>();
         failures.forEach((root, failure) -> reasons.put(root.toString(), failure.getMessage()));
         unused.forEach((root, reason) -> reasons.putIfAbsent(root.toString(), reason));
-        for (KnownDisks.Missing disk : missing) {
-            String reason = reasons.getOrDefault(disk.path(), "The disk that was at " + disk.path() + " is missing");
-            reasons.put(disk.path(), reason + ". " + disk.nextStep());
+        for (String path : new LinkedHashSet<>(missing)) {
+            String reason = reasons.getOrDefault(path, "The disk that was at " + path + " is missing");
+            reasons.put(path, reason + ". " + KnownDisks.nextStep(path));
         }
         List<VolumeReport> reports = new ArrayList<>();
         reasons.forEach((path, reason) -> {

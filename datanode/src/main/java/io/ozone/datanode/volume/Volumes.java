@@ -13,8 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,14 +25,20 @@ public final class Volumes implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Volumes.class);
 
     private final List<Volume> opened;
-    private final List<VolumeReport> unusable;
+    private volatile List<VolumeReport> unusable;
     private final List<VolumeReport> otherLosses = new CopyOnWriteArrayList<>();
     private final RandomGenerator random;
+    private final Source source;
     private volatile int version = ClusterVersion.FIRST;
+    private volatile boolean closed;
 
-    private Volumes(List<Volume> opened, List<VolumeReport> unusable, RandomGenerator random) {
-        this.opened = opened;
-        this.unusable = unusable;
+    /** What it takes to open a volume of this datanode. */
+    record Source(KnownDisks known, String clusterId, String nodeUuid, Function<Path, Volume> open) {}
+
+    private Volumes(VolumeOpening.Result opening, Source source, RandomGenerator random) {
+        this.opened = new CopyOnWriteArrayList<>(opening.opened());
+        this.unusable = opening.failed();
+        this.source = source;
         this.random = random;
     }
 
@@ -77,13 +85,47 @@ public final class Volumes implements AutoCloseable {
             StoreOptions options,
             Clock clock,
             RandomGenerator random) {
-        VolumeOpening.Result opening = new VolumeOpening(
-                        known,
-                        clusterId,
-                        nodeUuid,
-                        root -> Volume.open(root, clusterId, nodeUuid, guard, options, clock))
-                .run(roots);
-        return new Volumes(opening.opened(), opening.failed(), random);
+        Function<Path, Volume> open = root -> Volume.open(root, clusterId, nodeUuid, guard, options, clock);
+        return new Volumes(
+                new VolumeOpening(known, clusterId, nodeUuid, open).run(roots),
+                new Source(known, clusterId, nodeUuid, open),
+                random);
+    }
+
+    Source source() {
+        return source;
+    }
+
+    /** Includes those that have failed since. */
+    List<Volume> opened() {
+        return List.copyOf(opened);
+    }
+
+    /** Takes a volume without replicas into use. */
+    synchronized void add(Volume volume) {
+        recordVersion(volume, version);
+        opened.add(volume);
+        if (closed) {
+            volume.abandon();
+            throw ErrorCode.NOT_READY.failure("The datanode is stopping");
+        }
+    }
+
+    void remove(Volume failed) {
+        opened.remove(failed);
+    }
+
+    List<VolumeReport> unusableAt(Path root) {
+        return unusable.stream().filter(report -> isAt(report, root)).toList();
+    }
+
+    void setUnusable(Path root, List<VolumeReport> reports) {
+        unusable = Stream.concat(unusable.stream().filter(report -> !isAt(report, root)), reports.stream())
+                .toList();
+    }
+
+    private static boolean isAt(VolumeReport report, Path root) {
+        return DiskList.areSame(Path.of(report.getPath()), root);
     }
 
     static VolumeReport failed(String path, String reason) {
@@ -120,19 +162,21 @@ public final class Volumes implements AutoCloseable {
             return;
         }
         ClusterVersion.requireSupported("SCM", next);
-        for (Volume volume : working()) {
-            try {
-                volume.raiseVersion(next);
-            } catch (OzoneException e) {
-                // A full disk must not hold the cluster back. SCM refuses a datanode that is too old in any case.
-                LOG.warn(
-                        "Cluster version {} is not recorded in {} until the next start: {}",
-                        next,
-                        volume.root(),
-                        e.getMessage());
-            }
-        }
+        working().forEach(volume -> recordVersion(volume, next));
         version = next;
+    }
+
+    private static void recordVersion(Volume volume, int next) {
+        try {
+            volume.raiseVersion(next);
+        } catch (OzoneException e) {
+            // A full disk must not hold the cluster back. SCM refuses a datanode that is too old in any case.
+            LOG.warn(
+                    "Cluster version {} is not recorded in {} until the next start: {}",
+                    next,
+                    volume.root(),
+                    e.getMessage());
+        }
     }
 
     /** The volumes that have not failed. */
@@ -173,7 +217,10 @@ public final class Volumes implements AutoCloseable {
      */
     public Volume choose(long bytes, Predicate<Volume> suitable, Set<Volume> written) {
         List<Volume> roomy = preferring(
-                working().stream().filter(volume -> volume.hasRoom(bytes)).toList(), suitable);
+                working().stream()
+                        .filter(volume -> !volume.isDraining() && volume.hasRoom(bytes))
+                        .toList(),
+                suitable);
         List<Volume> open =
                 preferring(preferring(roomy, volume -> !volume.isSlow()), volume -> !written.contains(volume));
         if (open.isEmpty()) {
@@ -191,9 +238,10 @@ public final class Volumes implements AutoCloseable {
         return some.isEmpty() ? all : some;
     }
 
-    /** Whether the open containers of a volume are to be closed: it is nearly full, or slow where another is not. */
+    /** Whether a volume's open containers are to be closed: it drains, is nearly full, or is slow unlike another. */
     public boolean takesNoMore(Volume volume) {
-        return volume.nearlyFull()
+        return volume.isDraining()
+                || volume.nearlyFull()
                 || volume.isSlow() && working().stream().anyMatch(other -> !other.isSlow() && !other.nearlyFull());
     }
 
@@ -205,10 +253,12 @@ public final class Volumes implements AutoCloseable {
 
     @Override
     public void close() {
+        closed = true;
         opened.forEach(Volume::close);
     }
 
     public void abandon() {
+        closed = true;
         opened.forEach(Volume::abandon);
     }
 }

@@ -74,7 +74,10 @@ class KnownDisksTest {
         move("b", "away");
 
         try (Volumes volumes = open("a", "b")) {
-            assertThat(failures(volumes)).singleElement().asString().contains("is empty", "delete " + record);
+            assertThat(failures(volumes))
+                    .singleElement()
+                    .asString()
+                    .contains("is empty", "ozone admin disk replace " + directory.resolve("b"));
             assertThat(directory.resolve("b")).doesNotExist();
         }
 

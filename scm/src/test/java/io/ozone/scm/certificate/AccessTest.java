@@ -28,6 +28,7 @@ import io.ozone.wire.BatchedCall;
 import io.ozone.wire.ReplyBatch;
 import io.ozone.wire.datanode.DatanodeCopiesGrpc;
 import io.ozone.wire.datanode.DatanodeDataGrpc;
+import io.ozone.wire.datanode.DatanodeDisksGrpc;
 import io.ozone.wire.datanode.DatanodePipelinesGrpc;
 import io.ozone.wire.datanode.LaneGrpc;
 import io.ozone.wire.om.OmBackupsGrpc;
@@ -109,6 +110,7 @@ class AccessTest {
             new ConsolesGrpc.ConsolesImplBase() {},
             new DatanodeDataGrpc.DatanodeDataImplBase() {},
             new DatanodeCopiesGrpc.DatanodeCopiesImplBase() {},
+            new DatanodeDisksGrpc.DatanodeDisksImplBase() {},
             new LaneGrpc.LaneImplBase() {},
             new DatanodePipelinesGrpc.DatanodePipelinesImplBase() {},
             new LogFeedGrpc.LogFeedImplBase() {},

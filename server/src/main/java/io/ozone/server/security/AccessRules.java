@@ -38,6 +38,7 @@ final class AccessRules {
             Map.entry("ozone.security.ScmSecurity/GetKeys", Set.of(Party.MEMBERS)),
             Map.entry("ozone.datanode.DatanodeData", Set.of(Party.BLOCK_TOKEN)),
             Map.entry("ozone.datanode.DatanodeData/Echo", Set.of(Party.MEMBERS)),
+            Map.entry("ozone.datanode.DatanodeDisks", Set.of(Party.ADMINISTRATORS)),
             Map.entry("ozone.datanode.Lane", Set.of(Party.ANYONE)),
             Map.entry("ozone.datanode.DatanodePipelines", Set.of(Party.DATANODES)),
             Map.entry("ozone.datanode.DatanodeCopies", Set.of(Party.DATANODES)),
