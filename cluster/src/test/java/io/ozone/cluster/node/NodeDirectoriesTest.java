@@ -42,6 +42,21 @@ class NodeDirectoriesTest {
     }
 
     @Test
+    void aDiskThatIsNotMountedIsNamedBeforeAnyDaemonStarts() throws IOException {
+        create("one/hdds");
+        String uuid = "6ba7b810-9dad-11d1-80b4-00c04fd430c9";
+        Path disks = Files.createDirectories(root.resolve("one/metadata/datanode-" + uuid + "/disks"));
+        Files.writeString(root.resolve("one/metadata/datanode.id"), "uuid: " + uuid + "\n");
+        Files.writeString(disks.resolve("DS-2"), root.resolve("used") + "\n");
+
+        assertThat(on("one", "used", "new").warnings(disk -> Optional.of(disk.endsWith("one") ? "/disk1" : "/")))
+                .satisfiesExactly(
+                        used -> assertThat(used).contains("starts without the disk " + root.resolve("used")),
+                        fresh -> assertThat(fresh).contains("no disk mounted for " + root.resolve("new")));
+        assertThat(on("one", "new").warnings(disk -> Optional.of("/"))).isEmpty();
+    }
+
+    @Test
     void aNodeIsNewUntilOneStartHasEnded() throws Exception {
         NodeDirectories directories = on("one");
         directories.lock().close();
