@@ -230,7 +230,10 @@ final class Storage {
                 DaemonThreads.pool("disk-check", Integer.MAX_VALUE),
                 settings.get(DatanodeSettings.DISK_CHECK_TIMEOUT),
                 clock,
-                containers::changed);
+                volume -> {
+                    containers.changed(volume);
+                    reports.disksChanged();
+                });
         tasks.add("disks", settings.get(DatanodeSettings.DISK_CHECK_INTERVAL), watch::run);
         metrics.gauge(
                 "ozone_datanode_failed_volumes",

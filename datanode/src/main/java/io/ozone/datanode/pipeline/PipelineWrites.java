@@ -72,9 +72,25 @@ public final class PipelineWrites {
                     .stateMachine(request.getPipelineId())
                     .proposer(division)
                     .write(Proposal.chunk(request, data, container, smallLimitBytes, clock.millis()));
+        } catch (OzoneException e) {
+            return CompletableFuture.failedFuture(explain(e, request.getPipelineId()));
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
+    }
+
+    /** Clients give a full pipeline up. One whose leader has no disk takes writes again after the hand-over. */
+    private OzoneException explain(OzoneException failure, String pipelineId) {
+        boolean handsOver = failure.code() == ErrorCode.DISK_OUT_OF_SPACE
+                && volumes.areAllAway()
+                && pipelines
+                        .division(pipelineId)
+                        .filter(division -> division.getGroup().getPeers().size() > 1)
+                        .isPresent();
+        return handsOver
+                ? ErrorCode.NOT_READY.failure(
+                        "Datanode %s has no working disk, and hands pipeline %s over", selfId, pipelineId)
+                : failure;
     }
 
     /**

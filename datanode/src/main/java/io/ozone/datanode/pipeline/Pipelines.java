@@ -60,6 +60,7 @@ public final class Pipelines implements AutoCloseable {
     private static final long HAND_OVER_MILLIS = 2_000;
 
     private final String selfId;
+    private final Volumes volumes;
     private final Containers containers;
     private final PipelineLogs logs;
     private final Clock clock;
@@ -85,6 +86,7 @@ public final class Pipelines implements AutoCloseable {
             Credentials credentials)
             throws IOException {
         this.selfId = self.getUuid();
+        this.volumes = volumes;
         this.containers = containers;
         this.logs = logs;
         this.clock = clock;
@@ -301,10 +303,10 @@ public final class Pipelines implements AutoCloseable {
         stateMachines.keySet().forEach(this::handOver);
     }
 
-    /** A member that applies no entries may follow, but as the leader it would fail every write of the pipeline. */
+    /** A member that applies no entries or has no disk may follow, but as the leader it would fail every write. */
     public void handOverHalted() {
         stateMachines.forEach((id, stateMachine) -> {
-            if (stateMachine.isHalted()) {
+            if (stateMachine.isHalted() || volumes.areAllAway()) {
                 handOver(id);
             }
         });

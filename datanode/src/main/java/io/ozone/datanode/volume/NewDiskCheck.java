@@ -38,10 +38,12 @@ final class NewDiskCheck {
                     root);
         }
         try {
-            if (Volume.findLoss(root, source.clusterId(), source.nodeUuid()).isPresent()) {
+            // Until the old disk's failure is noticed, writes create their directories on whatever is mounted there.
+            if (Volume.findLoss(root, source.clusterId(), source.nodeUuid()).isPresent()
+                    || (!formatted && hasReplicas(root))) {
                 throw ErrorCode.INVALID_STATE.failure(
-                        "%1$s is not empty: it has containers without their records. Mount an empty disk there, or"
-                                + " rename %1$s/hdds",
+                        "%1$s is not empty: it has files of containers without their records. Mount an empty disk there,"
+                                + " or rename %1$s/hdds, and repeat the command",
                         root);
             }
             Optional<String> id = Volume.findStorageId(root);

@@ -82,7 +82,7 @@ public final class Volume implements AutoCloseable {
     private final AtomicBoolean loggedAsFull = new AtomicBoolean();
     private final ThreadPoolExecutor threads = DaemonThreads.pool("chunk-writer", THREADS);
 
-    private record Space(long capacity, long usable, long takenNanos) {}
+    private record Space(long capacity, long usable, long takenNanos, boolean answered) {}
 
     private Volume(Path root, Path home, String storageId, SpaceGuard guard, Clock clock, FileStore disk, Store store) {
         this.root = root;
@@ -292,6 +292,11 @@ public final class Volume implements AutoCloseable {
         return failure != null;
     }
 
+    /** A disk that was pulled can't tell its space, some time before its checks have failed. */
+    boolean isAway() {
+        return isFailed() || !space().answered;
+    }
+
     /** Marks the volume as much slower than the datanode's others. */
     public void setSlow(boolean isSlow) {
         slow = isSlow;
@@ -445,12 +450,12 @@ public final class Volume implements AutoCloseable {
         long now = clock.nanos();
         if (known == null || now - known.takenNanos > SPACE_AGE_NANOS) {
             try {
-                known = new Space(disk.getTotalSpace(), disk.getUsableSpace(), now);
+                known = new Space(disk.getTotalSpace(), disk.getUsableSpace(), now, true);
                 logChange(known);
             } catch (IOException e) {
                 // A disk that went away has no space. The heartbeat, which reports the others too, must not fail.
                 LOG.debug("The free space of {} can't be read", home, e);
-                known = new Space(known == null ? 0 : known.capacity, 0, now);
+                known = new Space(known == null ? 0 : known.capacity, 0, now, false);
             }
             space = known;
         }

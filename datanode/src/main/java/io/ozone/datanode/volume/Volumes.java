@@ -208,6 +208,11 @@ public final class Volumes implements AutoCloseable {
         return !unusable.isEmpty() || opened.stream().anyMatch(Volume::isFailed);
     }
 
+    /** Whether no disk can store anything, and not for lack of space. */
+    public boolean areAllAway() {
+        return opened.stream().allMatch(Volume::isAway);
+    }
+
     /**
      * Chooses the volume for a new container: of two drawn at random, the one with more free space. That balances the
      * disks without sending all new containers to the emptiest one. Volumes that are not being written come first.

@@ -138,6 +138,8 @@ class DiskChangesTest {
         assertThatThrownBy(() -> add("b")).hasMessageContaining("still has the old disk");
         assertThatThrownBy(() -> add("link")).hasMessageContaining("uses each disk once");
         assertThatThrownBy(() -> add("a/inner")).hasMessageContaining("is inside the disk");
+        Files.createDirectories(directory.resolve("written/hdds/CID-" + NODE + "/current/containerDir0/1"));
+        assertThatThrownBy(() -> add("written")).hasMessageContaining("is not empty");
         Files.delete(identity);
         assertThatThrownBy(() -> add("c")).hasMessageContaining("metadata is lost");
     }

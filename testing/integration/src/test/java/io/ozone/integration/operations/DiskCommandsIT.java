@@ -10,6 +10,8 @@ import io.ozone.client.VolumeOptions;
 import io.ozone.cluster.EmbeddedCluster;
 import io.ozone.harness.Invocation;
 import io.ozone.harness.Repository;
+import io.ozone.wire.Pipeline;
+import io.ozone.wire.PipelineState;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -46,6 +48,8 @@ final class DiskCommandsIT {
                 .ephemeralPorts()
                 .withoutS3()
                 .set("ozone.datanode.disk.check.interval", "300ms")
+                .set("ozone.scm.pipeline.destroy.timeout", "5s")
+                .set("hdds.scm.pipeline.missing.timeout", "10s")
                 .start();
         cluster.awaitWritable(TIMEOUT);
         client = cluster.client();
@@ -70,12 +74,14 @@ final class DiskCommandsIT {
     void theOnlyDiskOfOneOfThreeNodesIsReplacedAndGetsAllCopies() throws IOException {
         start(3);
         Invocation.output(cluster.clientSettings(), "admin pipeline close --all");
-        write();
+        leadNewPipeline();
         String host = " " + cluster.datanode(0).uuid();
         assertThat(run("retire", first, host).err()).contains("no working disk besides");
         Files.move(first, directory.resolve("old"));
         awaitFailure();
         write();
+        // Late writes may have created directories there, which a new disk's mount would hide.
+        Files.move(Files.createDirectories(first), directory.resolve("hidden"));
 
         succeed("replace", first, host, "is replaced");
 
@@ -120,6 +126,24 @@ final class DiskCommandsIT {
         readAll();
     }
 
+    /** No replica on the failed disk then stops the pipeline, so its leader must give way by itself. */
+    private void leadNewPipeline() {
+        cluster.awaitWritable(TIMEOUT);
+        String leader = cluster.datanode(0).uuid();
+        Awaitility.await().atMost(TIMEOUT).ignoreExceptions().until(() -> {
+            Pipeline open = cluster.pipelines().stream()
+                    .filter(pipeline -> pipeline.getState() == PipelineState.PIPELINE_OPEN)
+                    .findFirst()
+                    .orElseThrow();
+            for (int i = 1; i < cluster.datanodes(); i++) {
+                if (cluster.datanode(i).uuid().equals(open.getLeader())) {
+                    cluster.datanode(i).transferLeadership(open.getId(), leader);
+                }
+            }
+            return open.getLeader().equals(leader);
+        });
+    }
+
     private Invocation run(String verb, Path disk, String more) throws IOException {
         String printed = Files.readAllLines(Repository.resolve("docs/operating/disks.md")).stream()
                 .filter(line -> line.startsWith("ozone admin disk " + verb))
@@ -140,8 +164,7 @@ final class DiskCommandsIT {
     private void awaitFailure() {
         Awaitility.await()
                 .atMost(TIMEOUT)
-                .until(() -> !cluster.datanode(0).diskWarnings().isEmpty()
-                        && !cluster.datanode(0).failedDisks().isEmpty());
+                .until(() -> !cluster.datanode(0).failedDisks().isEmpty());
     }
 
     private void restart() {

@@ -1,0 +1,92 @@
+package io.ozone.cli.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ozone.wire.Datanode;
+import io.ozone.wire.datanode.DiskState;
+import io.ozone.wire.scm.ContainerHealth;
+import io.ozone.wire.scm.InspectContainersReply;
+import io.ozone.wire.scm.NodeHealth;
+import io.ozone.wire.scm.ScmOverview;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DiskNeedTest {
+    private static final Datanode OWN = Datanode.newBuilder().setUuid("own").build();
+
+    private final DiskState.Builder disk = DiskState.newBuilder().addFailedPaths("/disk2");
+    private final ScmOverview.Builder cluster = ScmOverview.newBuilder();
+    private final InspectContainersReply.Builder offline = InspectContainersReply.newBuilder();
+
+    @BeforeEach
+    void reportTheDisk() {
+        cluster.getContainersBuilder().setCheckedMillis(1);
+        cluster.addDatanodesBuilder()
+                .setDatanode(OWN)
+                .setHealth(NodeHealth.HEALTHY)
+                .getReportBuilder()
+                .addVolumesBuilder()
+                .setPath("/disk2")
+                .setFailed(true);
+    }
+
+    private DiskNeed need() {
+        return new DiskNeed(OWN, disk.build(), cluster.build(), offline.build());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CONTAINER_MISSING, true, false",
+        "CONTAINER_UNHEALTHY_UNDER_REPLICATED, true, false",
+        "CONTAINER_QUASI_CLOSED_STUCK, true, false",
+        "CONTAINER_UNDER_REPLICATED, false, true",
+        "CONTAINER_OPEN_UNHEALTHY, false, true",
+        "CONTAINER_OVER_REPLICATED, false, false",
+        "CONTAINER_EMPTY, false, false"
+    })
+    void aContainerThatIsNotSafeNeedsTheDisk(ContainerHealth health, boolean lastCopy, boolean repair) {
+        cluster.getContainersBuilder()
+                .addClassesBuilder()
+                .setHealth(health)
+                .setCount(1)
+                .addSampleBuilder()
+                .setContainerId(7)
+                .setHealth(health);
+
+        assertThat(need().findLastCopy().isPresent()).isEqualTo(lastCopy);
+        assertThat(need().findRepair().isPresent()).isEqualTo(repair);
+    }
+
+    @Test
+    void anUnusedReplicaMayBeALastCopy() {
+        disk.addUnusedReplicas(7);
+
+        assertThat(need().findLastCopy()).isPresent();
+    }
+
+    @Test
+    void aReportWithoutFindingsProvesNothingUntilScmKnowsOfTheFailure() {
+        assertThat(need().findUnawareness()).isEmpty();
+
+        offline.addContainersBuilder().addReplicasBuilder().setDatanode(OWN);
+        assertThat(need().findUnawareness()).isPresent();
+
+        offline.clear();
+        cluster.getContainersBuilder().setCheckedMillis(0);
+        assertThat(need().findUnawareness()).isPresent();
+
+        cluster.getContainersBuilder().setCheckedMillis(1);
+        cluster.getDatanodesBuilder(0).clearReport();
+        assertThat(need().findUnawareness()).isPresent();
+    }
+
+    @Test
+    void theReplicasOfASilentDatanodeAreInDoubt() {
+        assertThat(need().findDoubt()).isEmpty();
+
+        cluster.addDatanodesBuilder().setHealth(NodeHealth.STALE);
+        assertThat(need().findDoubt()).isPresent();
+    }
+}
