@@ -145,13 +145,14 @@ final class RunNode extends DaemonCommand {
         List<String> shared = SharedNames.of(settings);
         // A missing key must not go unnoticed until the backup is needed.
         backupTo.ifPresent(any -> Archive.open(settings, Environment.ofProcess()));
+        options.directories().warnings().forEach(this::warn);
         DaemonLog.requestsToFile(logDirectory());
         Node node = closeAtExit(
                 new Node(options, awaited -> report("node waits for " + PrintableText.of(awaited)), this::fail));
         Addresses addresses = node.start(settings);
+        node.diskWarnings().forEach(this::warn);
         return new Running(node, addresses.s3().get(0), () -> {
             greet(addresses, shared, options, node.groups());
-            node.diskWarnings().forEach(this::warn);
             node.startRecon(addresses);
             backupTo.ifPresent(any -> node.startBackup(addresses, () -> RunBackup.open(settings, false)));
         });
@@ -171,7 +172,8 @@ final class RunNode extends DaemonCommand {
 
     @Override
     List<Path> directories(Settings settings) {
-        return Stream.concat(metadata.stream(), data.stream()).toList();
+        return Stream.concat(metadata.stream(), NodeDirectories.inUse(data, metadata).stream())
+                .toList();
     }
 
     /** With its metadata, a node serves from the disks that it has, and reports the others as failed. */

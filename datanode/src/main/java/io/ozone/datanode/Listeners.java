@@ -44,6 +44,7 @@ final class Listeners {
             Served forClients,
             Served forCopies,
             StateService state,
+            BindableService forAdministrators,
             ServerSecurity security,
             Metrics metrics) {
         this.settings = settings;
@@ -79,7 +80,8 @@ final class Listeners {
                             host,
                             port,
                             copyThreads,
-                            withLane(forCopies),
+                            Stream.concat(withLane(forCopies).stream(), Stream.of(forAdministrators))
+                                    .toList(),
                             forCopies.interceptors(),
                             security,
                             settings));

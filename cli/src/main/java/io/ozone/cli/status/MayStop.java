@@ -118,7 +118,7 @@ final class MayStop extends WatchAction {
     private Optional<String> check(ClusterWatch cluster, ClusterView view, Marks passed, String host) {
         StopCheck check = StopCheck.of(view, passed, host, request -> judge(cluster, request));
         if (!check.lasting().isEmpty() && !acceptsOutage) {
-            throw ErrorCode.INVALID_STATE.failure(
+            throw ErrorCode.UNSAFE.failure(
                     "While %s is down, %s. Waiting does not help; --accept-outage continues all the same",
                     host, String.join("; ", check.lasting()));
         }

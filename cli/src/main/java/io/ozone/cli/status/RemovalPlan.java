@@ -34,7 +34,7 @@ record RemovalPlan(List<String> datanodes, List<GroupWatch> groups, boolean memb
                 .filter(group -> !group.votersOn(host).isEmpty())
                 .toList();
         if (!groups.isEmpty() && view.deployment() != Deployment.NODES) {
-            throw ErrorCode.INVALID_STATE.failure(
+            throw ErrorCode.UNSAFE.failure(
                     "%s runs a separate OM or SCM, which the settings of other hosts list. Remove it as"
                             + " docs/operating/membership.md says, and then repeat this command",
                     host);
@@ -65,7 +65,7 @@ record RemovalPlan(List<String> datanodes, List<GroupWatch> groups, boolean memb
                 .toList();
         int remaining = group.size() - group.votersOn(host).size();
         if (remaining < FEWEST_PEERS) {
-            throw ErrorCode.INVALID_STATE.failure(
+            throw ErrorCode.UNSAFE.failure(
                     "Only %d of the %d %ss would remain, and a cluster needs %d to survive a failure. First start another"
                             + " peer with 'ozone node --peers %s,NEW_HOST ...', and wait until it is up",
                     remaining,

@@ -89,6 +89,8 @@ public enum ErrorCode {
     UNKNOWN_DATANODE(Status.Code.NOT_FOUND, "InternalError", 500, 1, NEVER),
     WRONG_CLUSTER(Status.Code.FAILED_PRECONDITION, "InternalError", 500, 1, NEVER),
     INVALID_STATE(Status.Code.FAILED_PRECONDITION, "InternalError", 500, 1, NEVER),
+    /** An operator's step would harm clients, or leave the cluster without redundancy. */
+    UNSAFE(Status.Code.FAILED_PRECONDITION, "InternalError", 500, 5, NEVER),
 
     // Service
     NOT_LEADER(Status.Code.UNAVAILABLE, "ServiceUnavailable", 503, 8, ELSEWHERE),

@@ -78,10 +78,11 @@ public final class Volume implements AutoCloseable {
     private volatile List<Long> unusedReplicas = List.of();
 
     private volatile boolean slow;
+    private volatile boolean draining;
     private final AtomicBoolean loggedAsFull = new AtomicBoolean();
     private final ThreadPoolExecutor threads = DaemonThreads.pool("chunk-writer", THREADS);
 
-    private record Space(long capacity, long usable, long takenNanos) {}
+    private record Space(long capacity, long usable, long takenNanos, boolean answered) {}
 
     private Volume(Path root, Path home, String storageId, SpaceGuard guard, Clock clock, FileStore disk, Store store) {
         this.root = root;
@@ -117,13 +118,17 @@ public final class Volume implements AutoCloseable {
             return files.filter(file -> file.toString().endsWith(".data"))
                     .findAny()
                     .map(any ->
-                            ("The volume %s has containers, but has lost %s; nothing on it is changed. Put that back"
-                                            + " and restart the datanode, or replace the disk. Keep its content until"
-                                            + " all containers are healthy in 'ozone admin container report'")
+                            "The volume %s has containers, but has lost %s; nothing on it is changed"
                                     .formatted(root, store.orElse(versionFile(root))));
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
+    }
+
+    /** Empty when the directory is not formatted. */
+    static Optional<String> findStorageId(Path root) {
+        return VersionFile.find(versionFile(root), VersionFile.NodeType.DATANODE)
+                .map(version -> version.more().get(STORAGE_ID));
     }
 
     /** RocksDB creates an empty store where the file CURRENT is absent. */
@@ -207,8 +212,12 @@ public final class Volume implements AutoCloseable {
     }
 
     /** The directory as the settings name it. */
-    Path root() {
+    public Path root() {
         return root;
+    }
+
+    String fileSystemId() {
+        return fileSystemId;
     }
 
     /**
@@ -283,6 +292,11 @@ public final class Volume implements AutoCloseable {
         return failure != null;
     }
 
+    /** A disk that was pulled can't tell its space, some time before its checks have failed. */
+    boolean isAway() {
+        return isFailed() || !space().answered;
+    }
+
     /** Marks the volume as much slower than the datanode's others. */
     public void setSlow(boolean isSlow) {
         slow = isSlow;
@@ -290,6 +304,15 @@ public final class Volume implements AutoCloseable {
 
     public boolean isSlow() {
         return slow;
+    }
+
+    /** A draining volume gets no new replicas, and its own move to other volumes. A restart ends that. */
+    public void setDraining(boolean isDraining) {
+        draining = isDraining;
+    }
+
+    public boolean isDraining() {
+        return draining;
     }
 
     public Path versionFile() {
@@ -404,6 +427,12 @@ public final class Volume implements AutoCloseable {
         if (failed != null) {
             return report.setFailed(true).setReason(failed).setRemaining(0).build();
         }
+        if (draining) {
+            return report.addAllUnusedReplicas(unusedReplicas)
+                    .setRemaining(0)
+                    .setReason("It is being emptied; 'ozone admin disk retire " + root + "' finishes that")
+                    .build();
+        }
         boolean full = free() < guard.hardLimit(now.capacity);
         return report.setSlow(slow)
                 .addAllUnusedReplicas(unusedReplicas)
@@ -421,12 +450,12 @@ public final class Volume implements AutoCloseable {
         long now = clock.nanos();
         if (known == null || now - known.takenNanos > SPACE_AGE_NANOS) {
             try {
-                known = new Space(disk.getTotalSpace(), disk.getUsableSpace(), now);
+                known = new Space(disk.getTotalSpace(), disk.getUsableSpace(), now, true);
                 logChange(known);
             } catch (IOException e) {
                 // A disk that went away has no space. The heartbeat, which reports the others too, must not fail.
                 LOG.debug("The free space of {} can't be read", home, e);
-                known = new Space(known == null ? 0 : known.capacity, 0, now);
+                known = new Space(known == null ? 0 : known.capacity, 0, now, false);
             }
             space = known;
         }

@@ -112,9 +112,7 @@ final class DatanodeProblems {
                     subject,
                     title + " has failed",
                     detail,
-                    "Mount the disk again, or replace it as the datanode's log says. Keep the old one while data loss"
-                            + " is shown: it may have the last copy. Then, on that host, "
-                            + view.deployment().restart("datanode"),
+                    adviceFor(disk, path, node.getDatanode().getHost()),
                     "datanodes"));
         } else if (disk.getReadOnly()) {
             found.add(new Problem(
@@ -123,5 +121,17 @@ final class DatanodeProblems {
             found.add(new Problem(
                     Kind.DISK_IMPAIRED, subject, title + " is slow", detail, "Replace it if that lasts", "datanodes"));
         }
+    }
+
+    private String adviceFor(VolumeReport disk, String path, String host) {
+        String restart = view.deployment().restart("datanode");
+        // A datanode also reports its missing pipeline logs as a failed disk.
+        if (disk.getReason().startsWith("The logs of the pipelines") || disk.getPath().contains("waiting-")) {
+            return "Follow the reason above. Then, on " + host + ", " + restart;
+        }
+        return ("If the disk can return, mount it, and on %2$s, %3$s. If it is lost, mount a new disk there and run"
+                        + " 'ozone admin disk replace %1$s %2$s', or run 'ozone admin disk retire %1$s %2$s'. Keep the"
+                        + " old disk until the command has finished")
+                .formatted(path, host, restart);
     }
 }
