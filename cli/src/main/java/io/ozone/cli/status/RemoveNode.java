@@ -47,6 +47,7 @@ final class RemoveNode extends WatchAction {
     private static final Duration CHANGE = Duration.ofSeconds(75);
 
     private static final long PAUSE_MILLIS = 1_000;
+    private static final int LOOKS = 20;
 
     @Parameters(paramLabel = "HOST", description = "The node, as 'ozone status' shows it.")
     private String host = "";
@@ -57,7 +58,7 @@ final class RemoveNode extends WatchAction {
     @Override
     void run(ClusterWatch cluster, Channels channels) throws InterruptedException {
         host = host.strip().toLowerCase(Locale.ROOT);
-        ClusterView view = cluster.look();
+        ClusterView view = look(cluster);
         requireKnown(view, host);
         RemovalPlan plan = RemovalPlan.of(view, host);
         if (!plan.groups().isEmpty() && settings().text("hdds.datanode.hostname").filter(host::equalsIgnoreCase).isPresent()) {
@@ -94,6 +95,16 @@ final class RemoveNode extends WatchAction {
                                                 ? ""
                                                 : " The other nodes follow by themselves; correct their --peers at leisure."),
                         fields);
+    }
+
+    /** A new leader of SCM needs a moment to check its containers. */
+    private static ClusterView look(ClusterWatch cluster) throws InterruptedException {
+        ClusterView view = cluster.look();
+        for (int i = 0; i < LOOKS && view.scm().isPresent() && view.redundancy().isEmpty(); i++) {
+            TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+            view = cluster.look();
+        }
+        return view;
     }
 
     private String describe(RemovalPlan plan) {
@@ -146,7 +157,7 @@ final class RemoveNode extends WatchAction {
 
     /** Checks again, because the copies may have taken hours. Both leaderships move before the node stops. */
     private void leaveGroups(ClusterWatch cluster, Channels channels) throws InterruptedException {
-        List<GroupWatch> groups = RemovalPlan.of(cluster.look(), host).groups();
+        List<GroupWatch> groups = RemovalPlan.of(look(cluster), host).groups();
         for (GroupWatch group : groups) {
             if (group.leader().map(group::hostOf).filter(host::equalsIgnoreCase).isPresent()) {
                 change(channels, group, stub -> stub.transferLeadership(TransferLeadershipRequest.getDefaultInstance()));

@@ -1,5 +1,6 @@
 package io.ozone.server.status;
 
+import java.util.concurrent.TimeUnit;
 import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
 import io.ozone.common.error.ErrorCode;
@@ -37,6 +38,8 @@ import java.util.function.Supplier;
  */
 public final class ClusterWatch {
     private static final Duration RECON_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration ELECTION = Duration.ofSeconds(8);
+    private static final long PAUSE_MILLIS = 250;
 
     private final Channels channels;
     private final GroupWatch oms;
@@ -61,8 +64,8 @@ public final class ClusterWatch {
     /** The view's groups change with the next look. */
     public ClusterView look() throws InterruptedException {
         gaps.clear();
-        oms.refresh(channels);
-        scms.refresh(channels);
+        refresh(oms);
+        refresh(scms);
         requireAdmitted();
         // Only Recon needs the scan for vacant containers.
         OverviewRequest request =
@@ -114,6 +117,18 @@ public final class ClusterWatch {
             return call.apply(scm(channels.to(member.address())));
         } catch (StatusRuntimeException e) {
             throw Rpc.fromStatus(e, "SCM " + member.address());
+        }
+    }
+
+    /** An election takes a few seconds, and is no outage to report. */
+    private void refresh(GroupWatch group) throws InterruptedException {
+        long start = clock.nanos();
+        group.refresh(channels);
+        while (group.leader().isEmpty()
+                && group.answering() > group.size() / 2
+                && clock.nanos() - start < ELECTION.toNanos()) {
+            TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+            group.refresh(channels);
         }
     }
 

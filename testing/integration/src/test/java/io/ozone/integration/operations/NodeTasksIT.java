@@ -248,6 +248,8 @@ final class NodeTasksIT {
         List<String> command = new ArrayList<>(List.of("sh", "-c", "\"$@\"; echo \"exit $?\"", "sh"));
         command.addAll(command(node, line));
         command.replaceAll(word -> word.equals("io.ozone.cluster.Main") ? "io.ozone.cli.main.OzoneCommand" : word);
+        command.replaceAll(word ->
+                word.startsWith("-Dslf4j.provider") ? "-Dslf4j.provider=org.slf4j.simple.SimpleServiceProvider" : word);
         String text = node.run(command, Map.of("OZONE_LOG_DIR", logs(node)));
         return new Result(Integer.parseInt(text.substring(text.lastIndexOf("exit ") + 5).strip()), text);
     }
