@@ -69,7 +69,7 @@ class RedundancyTest {
         assertThat(ask(List.of(), holders.subList(0, 1)).getSpare()).isZero();
         assertThat(harms(List.of(), holders.subList(0, 1))).isEmpty();
         assertThat(harms(holders.subList(0, 1), holders.subList(1, 2))).containsExactly("pipelines");
-        assertThat(harms(holders.subList(0, 2), holders.subList(2, 3))).containsExactly("reads");
+        assertThat(harms(holders.subList(0, 2), holders.subList(2, 3))).containsExactly("pipelines", "reads");
     }
 
     @Test
@@ -87,6 +87,7 @@ class RedundancyTest {
         assertThat(harms(List.of(), holders.subList(0, 1))).containsExactly("stripes, lasting");
         assertThat(harms(holders.subList(0, 1), holders.subList(1, 2))).doesNotContain("reads");
         assertThat(harms(holders.subList(0, 2), holders.subList(2, 3))).contains("reads");
+        assertThat(harms(holders.subList(0, 3), holders.subList(3, 4))).contains("reads");
     }
 
     @Test

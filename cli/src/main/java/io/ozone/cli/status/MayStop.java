@@ -41,8 +41,7 @@ import picocli.CommandLine.Parameters;
         })
 final class MayStop extends WatchAction {
     private static final long PAUSE_MILLIS = 1_000;
-    /** A member that needs longer to pass the marks is still far behind when it has. */
-    private static final long LONGEST_LAG_NANOS = Duration.ofSeconds(20).toNanos();
+    private static final String TAKEN = "two hosts could be down: ";
 
     @Parameters(arity = "0..1", paramLabel = "HOST", description = "The node (default: the node on this machine).")
     private @Nullable String given;
@@ -63,8 +62,9 @@ final class MayStop extends WatchAction {
     @Option(names = "--dry-run", description = "Answer at once, and let no other host wait.")
     private boolean dryRun;
 
-    private Marks marks = Marks.NONE;
-    private long markedNanos;
+    /** The view of the last attempt, if only the permit of another host was in its way. */
+    private Optional<ClusterView> queued = Optional.empty();
+
     private List<String> accepted = List.of();
 
     @Override
@@ -100,27 +100,46 @@ final class MayStop extends WatchAction {
 
     /** The deciding look follows the permit: the host before this one may have stopped since the first look. */
     private Optional<String> attempt(ClusterWatch cluster, String host) throws InterruptedException {
-        ClusterView first = cluster.look();
-        requireKnown(first, host);
-        if (marks.equals(Marks.NONE) || System.nanoTime() - markedNanos > LONGEST_LAG_NANOS) {
-            marks = Marks.of(first);
-            markedNanos = System.nanoTime();
+        // All hosts of a large cluster may wait at once, so they look at the others only when it is their turn.
+        Optional<String> taken = queued.flatMap(view -> askPermit(cluster, view, request(host).setDryRun(true)));
+        if (taken.filter(reason -> reason.startsWith(TAKEN)).isPresent()) {
+            return taken;
         }
-        Optional<String> reason = check(cluster, first, Marks.NONE, host).or(() -> askPermit(cluster, first, host));
+        queued = Optional.empty();
+        ClusterView first = cluster.lookAtProgress();
+        requireKnown(first, host);
+        Machine machine = new Machine(host, first);
+        Optional<String> reason = check(cluster, first, machine);
         if (reason.isPresent()) {
-            marks = Marks.NONE;
             return reason;
         }
-        TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-        return check(cluster, cluster.look(), marks, host);
+        StopRequest.Builder request = request(host).setDryRun(dryRun);
+        first.datanodes().stream()
+                .filter(info -> machine.is(info.getDatanode().getHost()) && !first.isSilent(info))
+                .forEach(info -> request.addDatanodes(info.getDatanode().getUuid()));
+        reason = askPermit(cluster, first, request);
+        if (reason.isPresent()) {
+            queued = Optional.of(first);
+        } else if (!dryRun) {
+            reason = check(cluster, cluster.lookAtProgress(), machine);
+        }
+        if (reason.isPresent() && !dryRun) {
+            // The host that this one waits for may need a restart itself.
+            Optional<String> unused = askPermit(cluster, first, request(host).setRelease(true));
+        }
+        return reason;
     }
 
-    private Optional<String> check(ClusterWatch cluster, ClusterView view, Marks passed, String host) {
-        StopCheck check = StopCheck.of(view, passed, host, request -> judge(cluster, request));
+    private static StopRequest.Builder request(String host) {
+        return StopRequest.newBuilder().setHost(host);
+    }
+
+    private Optional<String> check(ClusterWatch cluster, ClusterView view, Machine machine) {
+        StopCheck check = StopCheck.of(view, machine, request -> judge(cluster, request));
         if (!check.lasting().isEmpty() && !acceptsOutage) {
             throw ErrorCode.UNSAFE.failure(
                     "While %s is down, %s. Waiting does not help; --accept-outage continues all the same",
-                    host, String.join("; ", check.lasting()));
+                    machine.name(), String.join("; ", check.lasting()));
         }
         accepted = check.lasting();
         return check.passing().isEmpty() ? Optional.empty() : Optional.of(String.join("; ", check.passing()));
@@ -131,11 +150,7 @@ final class MayStop extends WatchAction {
     }
 
     /** The leader comes first, so that it alone decides between hosts that ask at the same time. */
-    private Optional<String> askPermit(ClusterWatch cluster, ClusterView view, String host) {
-        StopRequest.Builder request = StopRequest.newBuilder().setHost(host).setDryRun(dryRun);
-        datanodesOn(view, host).stream()
-                .filter(info -> !view.isSilent(info))
-                .forEach(info -> request.addDatanodes(info.getDatanode().getUuid()));
+    private static Optional<String> askPermit(ClusterWatch cluster, ClusterView view, StopRequest.Builder request) {
         List<GroupWatch.Member> scms = view.scms().members().stream()
                 .filter(GroupWatch.Member::answers)
                 .sorted(Comparator.comparing(GroupWatch.Member::state))
@@ -145,7 +160,7 @@ final class MayStop extends WatchAction {
                 String refusal = cluster.callScm(scm, stub -> stub.permitStop(request.build()))
                         .getRefusal();
                 if (!refusal.isEmpty()) {
-                    return Optional.of("two hosts could be down: " + refusal);
+                    return Optional.of(TAKEN + refusal);
                 }
             } catch (OzoneException e) {
                 if (e.code() == ErrorCode.PERMISSION_DENIED) {
@@ -153,7 +168,7 @@ final class MayStop extends WatchAction {
                 }
                 // A follower of a release before 0.4 keeps no permits.
                 if (e.code() != ErrorCode.NOT_IMPLEMENTED) {
-                    return Optional.of("two hosts could be down: " + e.getMessage());
+                    return Optional.of("another host may have the permit to stop: " + e.getMessage());
                 }
             }
         }

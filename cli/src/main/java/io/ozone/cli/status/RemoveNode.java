@@ -93,7 +93,7 @@ final class RemoveNode extends WatchAction {
                                         host,
                                         plan.groups().isEmpty()
                                                 ? ""
-                                                : " The other nodes follow by themselves; correct their --peers at leisure."),
+                                                : " Take it out of --peers on all nodes; they need no restart."),
                         fields);
     }
 

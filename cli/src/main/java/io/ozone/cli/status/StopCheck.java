@@ -1,19 +1,17 @@
 package io.ozone.cli.status;
 
+import io.ozone.wire.scm.ContainerHealth;
+import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.server.status.ClusterView;
 import io.ozone.server.status.GroupWatch;
 import io.ozone.wire.Datanode;
-import io.ozone.wire.datanode.DatanodeState;
 import io.ozone.wire.scm.DatanodeInfo;
 import io.ozone.wire.scm.Harm;
 import io.ozone.wire.scm.Redundancy;
 import io.ozone.wire.scm.RedundancyRequest;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -24,85 +22,79 @@ import java.util.function.Function;
  * @param lasting the reasons that the layout of the cluster causes
  */
 record StopCheck(List<String> passing, List<String> lasting) {
-    static StopCheck of(ClusterView view, Marks marks, String host, Function<RedundancyRequest, Redundancy> scm) {
+    static StopCheck of(ClusterView view, Machine machine, Function<RedundancyRequest, Redundancy> scm) {
         StopCheck check = new StopCheck(new ArrayList<>(), new ArrayList<>());
-        view.groups().forEach(group -> check.addGroup(group, marks, host));
+        view.groups().forEach(group -> check.addGroup(view, group, machine));
         if (view.scm().isEmpty()) {
             check.passing.add("SCM does not say where the data is");
         } else if (view.scm().get().getSafeMode().getOn()) {
             check.passing.add("SCM is in safe mode");
         } else {
-            check.addData(view, marks, host, scm);
+            check.addData(view, machine, scm);
         }
         return check;
     }
 
-    private void addGroup(GroupWatch group, Marks marks, String host) {
+    private void addGroup(ClusterView view, GroupWatch group, Machine machine) {
         if (group.leader().isEmpty()) {
             passing.add("no " + group.name() + " leads");
             return;
         }
-        int own = group.votersOn(host).size();
+        int own = group.votersOn(machine::is).size();
         int majority = group.size() / 2 + 1;
         if (own == 0) {
             return;
         }
         if (group.size() - own < majority) {
-            lasting.add("the %s group has no majority without %s".formatted(group.name(), host));
+            lasting.add("the %s group has no majority".formatted(group.name()));
             return;
         }
-        List<String> missing = new ArrayList<>();
-        int staying = 0;
-        for (GroupWatch.Member member : group.members()) {
-            if (group.hostOf(member).equalsIgnoreCase(host)) {
-                continue;
-            }
-            if (member.answers() && marks.arePassedBy(group, member)) {
-                staying++;
-            } else {
-                missing.add(group.hostOf(member) + (member.answers() ? " is catching up" : " does not take part"));
-            }
-        }
-        if (staying < majority) {
+        List<GroupWatch.Member> others = group.members().stream()
+                .filter(member -> !machine.is(group.hostOf(member)))
+                .toList();
+        List<String> missing = others.stream()
+                .filter(member -> !view.counts(group, member))
+                .map(member -> group.hostOf(member) + (member.answers() ? " is catching up" : " does not take part"))
+                .toList();
+        if (others.size() - missing.size() < majority) {
             passing.add("the %s group would lose its majority (%s)".formatted(group.name(), String.join(", ", missing)));
         }
     }
 
-    private void addData(ClusterView view, Marks marks, String host, Function<RedundancyRequest, Redundancy> scm) {
+    private void addData(ClusterView view, Machine machine, Function<RedundancyRequest, Redundancy> scm) {
         RedundancyRequest.Builder request = RedundancyRequest.newBuilder();
-        Map<String, String> away = new TreeMap<>();
+        List<String> away = new ArrayList<>();
         for (DatanodeInfo info : view.presentDatanodes()) {
             Datanode datanode = info.getDatanode();
-            if (datanode.getHost().equalsIgnoreCase(host)) {
+            if (machine.is(datanode.getHost())) {
                 request.addLeaving(datanode.getUuid());
             } else {
-                findAbsence(view, marks, info).ifPresent(reason -> {
+                view.findAbsence(info).ifPresent(reason -> {
                     request.addAway(datanode.getUuid());
-                    away.put(datanode.getHost(), datanode.getHost() + " " + reason);
+                    away.add(datanode.getHost() + " " + reason);
                 });
             }
         }
+        String causes = away.isEmpty() ? "" : " (" + String.join(", ", away) + ")";
         try {
             for (Harm harm : scm.apply(request.build()).getHarmsList()) {
-                if (harm.getLasting()) {
-                    lasting.add(harm.getText());
-                } else {
-                    passing.add(harm.getText() + (away.isEmpty() ? "" : " (" + String.join(", ", away.values()) + ")"));
-                }
+                (harm.getLasting() ? lasting : passing).add(harm.getText() + (harm.getLasting() ? "" : causes));
             }
         } catch (OzoneException e) {
-            passing.add("SCM can't judge the data: " + e.getMessage());
+            if (e.code() != ErrorCode.NOT_IMPLEMENTED) {
+                passing.add("SCM can't judge the data: " + e.getMessage());
+                return;
+            }
+            lasting.add("keys with a single replica or an erasure code may fail, which an SCM of release 0.3 can't tell");
+            if (!away.isEmpty() || lacksReplicas(view)) {
+                passing.add("some data may have too few replicas" + causes);
+            }
         }
     }
 
-    private static Optional<String> findAbsence(ClusterView view, Marks marks, DatanodeInfo info) {
-        DatanodeState state = view.seen().states().get(info.getDatanode().getUuid());
-        if (state == null || view.isSilent(info)) {
-            return Optional.of("does not answer");
-        }
-        if (!state.getObstacle().isEmpty()) {
-            return Optional.of("is not ready: " + state.getObstacle());
-        }
-        return marks.arePassedBy(state) ? Optional.empty() : Optional.of("is catching up");
+    private static boolean lacksReplicas(ClusterView view) {
+        return view.scm().stream()
+                .flatMap(scm -> scm.getContainers().getClassesList().stream())
+                .anyMatch(some -> some.getHealth() == ContainerHealth.CONTAINER_UNDER_REPLICATED && some.getCount() > 0);
     }
 }

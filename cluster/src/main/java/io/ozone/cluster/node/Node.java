@@ -141,11 +141,9 @@ public final class Node implements AutoCloseable {
         }
         PeerReports reports = begin(common);
 
-        String self = findSelf();
-        SettingUpdates updates = new SettingUpdates();
-        Settings settings = NodeSettings.of(
-                        common, peers, self, directories, options.administrator().map(FirstAdministrator::accessKey))
-                .following(updates);
+        String self = findSelf(reports);
+        Settings ofOptions = NodeSettings.of(
+                common, peers, self, directories, options.administrator().map(FirstAdministrator::accessKey));
         host = self;
         progress.waitsFor("its peers");
         if (isAbsent) {
@@ -159,11 +157,9 @@ public final class Node implements AutoCloseable {
         boolean isNew = directories.beginStart();
         boolean isPeer = peers.has(self);
         // A start that addGroup refuses must leave the settings for commands as they were.
-        if (!isPeer || peers.hosts().size() > 1) {
-            follow(common, settings, updates, self, reports);
-        } else {
-            recon.setFirst(true);
-        }
+        boolean isOnlyPeer = isPeer && peers.hosts().size() == 1;
+        recon.setFirst(isOnlyPeer);
+        Settings settings = isOnlyPeer ? ofOptions : follow(common, ofOptions, isNew, self, reports);
 
         if (isPeer) {
             startScm(settings, self, reports);
@@ -189,15 +185,23 @@ public final class Node implements AutoCloseable {
                 NodeFiles.writeRoot(directories, settings));
     }
 
-    private void follow(Settings given, Settings settings, SettingUpdates updates, String self, PeerReports reports) {
-        if (!directories.isEmpty()) {
+    /** A new node begins with its options alone, because the founders of a group must all have the same list. */
+    private Settings follow(Settings given, Settings ofOptions, boolean isNew, String self, PeerReports reports) {
+        if (!isNew) {
             current.recall(self);
         }
+        Settings recalled = ofOptions;
+        for (Map.Entry<String, String> value : NodeSettings.updates(given, current.get(), self, directories).entrySet()) {
+            recalled = recalled.with(value.getKey(), value.getValue());
+        }
+        SettingUpdates updates = new SettingUpdates();
+        Settings settings = recalled.following(updates);
         keep(settings.onUpdate(latest -> NodeFiles.writeSettings(directories, latest)));
         keep(new PeerFollower(current, self, this::memberHosts, reports, latest -> {
             updates.set(NodeSettings.updates(given, latest, self, directories));
             recon.setFirst(latest.first().equals(self));
         }));
+        return settings;
     }
 
     /** For a separate daemon: only founds or joins, with the SCMs of the settings as peers. */
@@ -313,10 +317,26 @@ public final class Node implements AutoCloseable {
         return obstacles.stream().flatMap(obstacle -> obstacle.get().stream()).findFirst();
     }
 
-    private String findSelf() {
-        boolean hasOnlyBlocks = !directories.hasScm() && !directories.isEmpty();
-        return directories.identify(
-                peers, options.host(), () -> progress.repeat("its own name", () -> OwnName.find(peers, hasOnlyBlocks)));
+    private String findSelf(PeerReports reports) {
+        boolean wasRemoved = directories.findUnlistedOm(peers).filter(id -> isNoMember(id, reports)).isPresent();
+        boolean hasOnlyBlocks = wasRemoved || (!directories.hasScm() && !directories.isEmpty());
+        String self = directories
+                .findName(peers, options.host())
+                .orElseGet(() -> progress.repeat("its own name", () -> OwnName.find(peers, hasOnlyBlocks)));
+        // The disks of a removed peer may be needed once more. It then runs without its OM and SCM.
+        if (!wasRemoved || peers.has(self)) {
+            directories.requireOwner(peers, self);
+        }
+        return self;
+    }
+
+    private boolean isNoMember(String id, PeerReports reports) {
+        List<String> members = peers.hosts().stream()
+                .map(reports::ask)
+                .flatMap(answer -> answer instanceof Report report ? report.members().stream() : Stream.empty())
+                .flatMap(List::stream)
+                .toList();
+        return !members.isEmpty() && members.stream().map(Peers::id).noneMatch(id::equals);
     }
 
     private ScmServer startScm(Settings settings, String self, PeerReports reports) {

@@ -1,6 +1,6 @@
 package io.ozone.cluster.node;
 
-import java.util.function.Supplier;
+import java.util.UUID;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
 import io.ozone.datanode.ExpectedDisks;
@@ -172,31 +172,36 @@ public record NodeDirectories(Path metadata, List<Path> data) {
                 .isPresent();
     }
 
-    boolean hasCompleteScm() {
+    /** The Raft group of this node's SCM; empty unless the SCM has its store and its log. */
+    Optional<UUID> findScmGroup() {
         return VersionFile.find(VersionFile.pathIn(metadata, "scm"), VersionFile.NodeType.SCM)
                 .filter(version -> !version.isRestoreUnfinished())
-                .isPresent();
+                .filter(version -> Stream.of("scm.db", "scm-ratis").allMatch(name -> hasFiles(metadata.resolve(name), Set.of())))
+                .map(VersionFile::raftGroup);
     }
 
-    /**
-     * The name of the node that has these directories.
-     *
-     * @param given by {@code --host}
-     * @param find is asked when nothing else tells
-     */
-    String identify(Peers peers, Optional<String> given, Supplier<String> find) {
+    /** The name from {@code --host}, or else the peer that has used these directories. */
+    Optional<String> findName(Peers peers, Optional<String> given) {
         Optional<String> known = omId();
-        String self = given.or(() -> peers.hosts().stream()
-                        .filter(peer -> known.equals(Optional.of(Peers.id(peer))))
-                        .findAny())
-                .orElseGet(find);
+        return given.or(() -> peers.hosts().stream()
+                .filter(peer -> known.equals(Optional.of(Peers.id(peer))))
+                .findAny());
+    }
+
+    /** The id of this node's OM, if the list lacks it. */
+    Optional<String> findUnlistedOm(Peers peers) {
+        return omId().filter(id -> findName(peers, Optional.empty()).isEmpty());
+    }
+
+    void requireOwner(Peers peers, String self) {
+        Optional<String> known = omId();
         if (hasScm() && !(peers.has(self) && known.orElse(Peers.id(self)).equals(Peers.id(self)))) {
             throw ErrorCode.CONFIGURATION.failure(
                     "%s belongs to the peer %s, but this node is %s and its peers are %s. A peer keeps its name:"
-                            + " correct --peers or --host",
+                            + " correct --peers or --host. A removed peer starts without its name in --peers while"
+                            + " the others run",
                     metadata, known.orElse("of another name"), self, peers);
         }
-        return self;
     }
 
     /** See {@link CurrentPeers}. */

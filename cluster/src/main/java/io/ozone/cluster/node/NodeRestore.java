@@ -1,5 +1,6 @@
 package io.ozone.cluster.node;
 
+import java.util.UUID;
 import java.util.function.Predicate;
 import io.ozone.backup.Archive;
 import io.ozone.backup.Group;
@@ -57,13 +58,14 @@ public final class NodeRestore {
         this.request = request;
         this.say = say;
         this.progress = new Progress(awaited -> say.accept("The restore waits for " + awaited));
-        self = directories.identify(peers, options.host(), () -> OwnName.find(peers, false));
+        self = directories.findName(peers, options.host()).orElseGet(() -> OwnName.find(peers, false));
+        directories.requireOwner(peers, self);
         requirePeer();
         Settings common = NodeSettings.withDefaults(given, peers);
         settings = NodeSettings.of(common, peers, self, directories, Optional.empty());
         reports = new PeerReports(options.secret(), common.get(NodeSettings.HTTP_ADDRESS).getPort());
         aside = new SetAside(directories.metadata());
-        stage = new RestoreStage(Step.READY, directories.hasCompleteScm(), backupMillis());
+        stage = new RestoreStage(Step.READY, directories.findScmGroup(), backupMillis());
     }
 
     private void requirePeer() {
@@ -104,7 +106,7 @@ public final class NodeRestore {
                                 : "",
                         self,
                         directories.metadata(),
-                        stage.hasScm() ? "its SCM" : "no SCM");
+                        stage.scmGroup().isPresent() ? "its SCM" : "no SCM");
     }
 
     private void checkBackup() {
@@ -128,51 +130,68 @@ public final class NodeRestore {
             Map<String, RestoreStage> all = awaitAll(step -> true);
             String restorer = RestoreStage.restorer(all)
                     .orElseThrow(() -> ErrorCode.CONFIGURATION.failure("No peer can read the backup; nothing was changed"));
-            String result = restorer.equals(self) ? restore(RestoreStage.needsScm(all)) : follow(restorer);
+            if (restorer.equals(self) && all.values().stream().anyMatch(other -> other.step() != Step.READY)) {
+                // Such a peer would not act on the result of this attempt.
+                throw ErrorCode.INVALID_STATE.failure(
+                        "Other peers still run an earlier attempt. Stop it, and repeat the command on all peers");
+            }
+            String result = restorer.equals(self) ? restore(RestoreStage.keptScmGroup(all)) : follow(restorer);
             return result + aside.describe() + " Start all peers as usual, check the keys, and run 'ozone admin restore"
                     + " confirm'.";
         }
     }
 
-    private String restore(boolean withScm) {
+    private String restore(Optional<UUID> keptScm) {
         checkBackup();
         Restore restore = new Restore(settings, request.backup.get(), request.force, request.steps);
         long millis;
         try {
-            if (withScm) {
-                aside.scm();
+            setScmAsideUnless(keptScm);
+            if (keptScm.isEmpty()) {
                 restore.scm();
             }
             aside.om();
             millis = restore.om(request.untilMillis);
         } catch (OzoneException e) {
-            say.accept("The other peers have changed nothing." + aside.describe());
+            say.accept("The other peers have changed nothing. Repeat the command on all peers." + aside.describe());
             throw e;
         }
-        stage = stage.at(withScm ? Step.RESTORED_BOTH : Step.RESTORED_OM);
+        stage = new RestoreStage(Step.RESTORED, keptScm, stage.backupMillis());
         awaitAll(step -> step == Step.DONE);
+        stage = stage.at(Step.DONE);
+        // The others exit when they have seen this stage.
+        while (peers.without(self).stream().anyMatch(peer -> stageOf(reports.ask(peer)).isPresent())) {
+            progress.await("the other peers to exit");
+        }
         return "%s restored, and OM has its state of %s."
-                .formatted(withScm ? "OM and SCM are" : "OM is", Instant.ofEpochMilli(millis));
+                .formatted(keptScm.isEmpty() ? "OM and SCM are" : "OM is", Instant.ofEpochMilli(millis));
+    }
+
+    private void setScmAsideUnless(Optional<UUID> kept) {
+        if (kept.isEmpty() || !kept.equals(stage.scmGroup())) {
+            aside.scm();
+        }
     }
 
     private String follow(String restorer) {
-        Step restored = Step.READY;
-        while (restored != Step.RESTORED_OM && restored != Step.RESTORED_BOTH) {
-            progress.await(restorer + " to restore the backup; see its output");
-            restored = stageOf(reports.ask(restorer)).map(RestoreStage::step).orElse(Step.READY);
-        }
-        if (restored == Step.RESTORED_BOTH) {
-            aside.scm();
-        }
+        setScmAsideUnless(await(restorer, Step.RESTORED).scmGroup());
         aside.om();
         stage = stage.at(Step.DONE);
-        // The restorer must see this stage, and exits when it has seen that of all peers.
-        while (stageOf(reports.ask(restorer)).isPresent()) {
-            progress.await("the other peers to finish");
-        }
+        await(restorer, Step.DONE);
         return restorer + " has restored the backup.";
     }
 
+    private RestoreStage await(String restorer, Step step) {
+        while (true) {
+            Optional<RestoreStage> reached = stageOf(reports.ask(restorer)).filter(other -> other.step().compareTo(step) >= 0);
+            if (reached.isPresent()) {
+                return reached.get();
+            }
+            progress.await(restorer + " to finish. If its command has failed, repeat the command on all peers");
+        }
+    }
+
+    /** All peers must answer in the same round, so that none of them has returned to an earlier stage. */
     private Map<String, RestoreStage> awaitAll(Predicate<Step> isFarEnough) {
         Map<String, RestoreStage> found = new TreeMap<>(Map.of(self, stage));
         while (true) {

@@ -1,5 +1,6 @@
 package io.ozone.cluster.node;
 
+import io.ozone.common.peers.KnownPeers;
 import io.ozone.client.ClientSettings;
 import io.ozone.client.OzoneClient;
 import io.ozone.common.error.ErrorCode;
@@ -35,7 +36,7 @@ record Opening(Settings settings, Progress progress) {
         }
         try (Channels channels = new Channels(ClientCredentials.of(settings))) {
             LeaderCalls scm =
-                    new LeaderCalls(channels, ScmEndpoints.CLIENT.of(settings), RetryPolicy.steady(CALL, CALL));
+                    new LeaderCalls("SCM", channels, KnownPeers.following(settings.follow(ScmEndpoints.CLIENT::of)), RetryPolicy.steady(CALL, CALL), (waited, reason) -> {});
             progress.repeat("datanodes", () -> requireBlocks(scm, isNew));
         }
     }

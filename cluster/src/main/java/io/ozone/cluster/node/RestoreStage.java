@@ -1,5 +1,8 @@
 package io.ozone.cluster.node;
 
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
@@ -7,23 +10,27 @@ import java.util.Optional;
 /**
  * What a peer tells the others during a restore.
  *
- * @param hasScm whether it had a complete SCM when its command began
+ * @param scmGroup that of its own SCM, if that is complete; with RESTORED, the group that the peers keep
  * @param backupMillis the end of the backup that it can read; 0 = it can read none
  */
-record RestoreStage(Step step, boolean hasScm, long backupMillis) {
+record RestoreStage(Step step, Optional<UUID> scmGroup, long backupMillis) {
+    private static final String NONE = "-";
+
     enum Step {
         /** Its node is stopped, and it has changed nothing. */
         READY,
-        /** It has restored OM, and the others must set theirs aside. */
-        RESTORED_OM,
-        RESTORED_BOTH,
-        /** It has set aside what the restore replaces. */
+        /** It has restored the backup, and the others must set aside what that replaces. */
+        RESTORED,
+        /** It has set that aside. From the restorer, it means that all peers have. */
         DONE
     }
 
     static RestoreStage parse(String text) {
         String[] words = text.split(" ", -1);
-        return new RestoreStage(Step.valueOf(words[0]), Boolean.parseBoolean(words[1]), Long.parseLong(words[2]));
+        return new RestoreStage(
+                Step.valueOf(words[0]),
+                Optional.of(words[1]).filter(word -> !word.equals(NONE)).map(UUID::fromString),
+                Long.parseLong(words[2]));
     }
 
     /** The peer with the newest backup; of several, the first. */
@@ -35,17 +42,23 @@ record RestoreStage(Step step, boolean hasScm, long backupMillis) {
                 .map(Map.Entry::getKey);
     }
 
-    /** A majority has every change of SCM, and is newer than any backup. A minority can't form a rival group. */
-    static boolean needsScm(Map<String, RestoreStage> peers) {
-        return peers.values().stream().filter(RestoreStage::hasScm).count() <= peers.size() / 2;
+    /**
+     * The group of SCM that a majority still has; empty = SCM must be restored. A majority has every change, and a
+     * minority can't form a rival group. An SCM that an interrupted restore has left is of another group.
+     */
+    static Optional<UUID> keptScmGroup(Map<String, RestoreStage> peers) {
+        List<UUID> groups = peers.values().stream().flatMap(peer -> peer.scmGroup.stream()).toList();
+        return groups.stream()
+                .filter(group -> Collections.frequency(groups, group) > peers.size() / 2)
+                .findAny();
     }
 
     RestoreStage at(Step next) {
-        return new RestoreStage(next, hasScm, backupMillis);
+        return new RestoreStage(next, scmGroup, backupMillis);
     }
 
     @Override
     public String toString() {
-        return step + " " + hasScm + " " + backupMillis;
+        return step + " " + scmGroup.map(UUID::toString).orElse(NONE) + " " + backupMillis;
     }
 }

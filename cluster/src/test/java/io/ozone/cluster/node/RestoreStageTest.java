@@ -1,27 +1,36 @@
 package io.ozone.cluster.node;
 
+import java.util.Optional;
+import java.util.UUID;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class RestoreStageTest {
-    private static RestoreStage ready(boolean hasScm, long backupMillis) {
-        return RestoreStage.parse(new RestoreStage(RestoreStage.Step.READY, hasScm, backupMillis).toString());
+    private static final UUID OLD = new UUID(0, 1);
+    private static final UUID RESTORED = new UUID(0, 2);
+
+    private static RestoreStage ready(UUID scmGroup, long backupMillis) {
+        return RestoreStage.parse(
+                new RestoreStage(RestoreStage.Step.READY, Optional.ofNullable(scmGroup), backupMillis).toString());
     }
 
     @Test
     void theFirstPeerWithTheNewestBackupRestores() {
-        assertThat(RestoreStage.restorer(Map.of("a", ready(true, 5), "b", ready(true, 9), "c", ready(true, 9))))
+        assertThat(RestoreStage.restorer(Map.of("a", ready(OLD, 5), "b", ready(OLD, 9), "c", ready(OLD, 9))))
                 .hasValue("b");
-        assertThat(RestoreStage.restorer(Map.of("a", ready(true, 0)))).isEmpty();
+        assertThat(RestoreStage.restorer(Map.of("a", ready(OLD, 0)))).isEmpty();
     }
 
     @Test
-    void scmIsRestoredOnlyWithoutAMajority() {
-        assertThat(RestoreStage.needsScm(Map.of("a", ready(true, 1), "b", ready(true, 1), "c", ready(false, 1))))
-                .isFalse();
-        assertThat(RestoreStage.needsScm(Map.of("a", ready(true, 1), "b", ready(false, 1), "c", ready(false, 1))))
-                .isTrue();
+    void scmIsKeptOnlyIfAMajorityHasTheSameGroup() {
+        assertThat(keptOf(OLD, OLD, null)).hasValue(OLD);
+        assertThat(keptOf(null, null, OLD)).isEmpty();
+        assertThat(keptOf(RESTORED, null, OLD)).isEmpty();
+    }
+
+    private static Optional<UUID> keptOf(UUID a, UUID b, UUID c) {
+        return RestoreStage.keptScmGroup(Map.of("a", ready(a, 1), "b", ready(b, 1), "c", ready(c, 1)));
     }
 }

@@ -1,5 +1,6 @@
 package io.ozone.recon.problem;
 
+import io.ozone.server.status.Marks;
 import io.ozone.server.status.Deployment;
 import io.ozone.server.status.DatanodeWatch;
 import io.ozone.server.status.ClusterWatch;
@@ -83,6 +84,7 @@ public final class Problems {
                 datanodes.seen(),
                 redundancy,
                 backups(),
+                Marks.NONE,
                 status.asOfMillis());
         List<Problem> found = new ArrayList<>(ClusterProblems.of(
                 view,

@@ -33,6 +33,10 @@ public final class StopPermits {
     }
 
     public synchronized StopPermit request(StopRequest request) {
+        if (request.getRelease()) {
+            holder = holder.equals(request.getHost()) ? "" : holder;
+            return StopPermit.getDefaultInstance();
+        }
         Duration age = Duration.ofNanos(clock.nanos() - grantedNanos);
         if (!holder.isEmpty() && !holder.equals(request.getHost()) && age.compareTo(LIFETIME) < 0 && !isBack()) {
             return StopPermit.newBuilder()

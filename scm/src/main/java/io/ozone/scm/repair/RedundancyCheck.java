@@ -38,6 +38,9 @@ public final class RedundancyCheck {
     /** The containers that are nearest to loss decide the count, and a dead rack leaves millions of findings. */
     private static final int FINDINGS_PER_LEVEL = 1_000;
 
+    /** The replicas of about twenty full nodes. A call for more would keep the leader busy for minutes. */
+    private static final long MOST_CONTAINERS = 2_000_000;
+
     private static final int PIPELINE_SIZE = 3;
 
     private final BlockSpace space;
@@ -53,7 +56,7 @@ public final class RedundancyCheck {
     }
 
     /** @throws io.ozone.common.error.OzoneException NOT_READY while a new leader checks the containers */
-    public Redundancy of(RedundancyRequest request) {
+    public synchronized Redundancy of(RedundancyRequest request) {
         if (!repair.hasCheckedAll()) {
             throw ErrorCode.NOT_READY.failure("SCM has not checked all containers since it began to lead");
         }
@@ -98,12 +101,17 @@ public final class RedundancyCheck {
                     .build();
         }
 
+        /** A datanode that is away may still serve, so what depends on it is not broken already. */
         private boolean runs(String uuid) {
-            return nodes.healthy(uuid) && !away.contains(uuid);
+            return nodes.healthy(uuid);
         }
 
         private boolean stays(String uuid) {
-            return runs(uuid) && !leaving.contains(uuid);
+            return runs(uuid) && !away.contains(uuid) && !leaving.contains(uuid);
+        }
+
+        private long leavingOf(Collection<String> uuids) {
+            return count(uuids, uuid -> runs(uuid) && leaving.contains(uuid));
         }
 
         private void lower(long failures, String what) {
@@ -146,7 +154,7 @@ public final class RedundancyCheck {
             if (hasStripes) {
                 long left = count(usable, this::stays);
                 lower(left - width, "the writes with an erasure code");
-                if (left < width && count(usable, this::runs) >= width) {
+                if (left < width && count(usable, this::runs) >= width && leavingOf(usable) > 0) {
                     long expected = count(nodes.expected(), uuid -> !leaving.contains(uuid));
                     harm(
                             "stripes",
@@ -168,14 +176,15 @@ public final class RedundancyCheck {
                     .filter(members -> count(members, this::runs) >= majority)
                     .toList();
             List<List<String>> halted = working.stream()
-                    .filter(members -> count(members, this::stays) < majority)
+                    .filter(members -> count(members, this::stays) < majority && leavingOf(members) > 0)
                     .toList();
             if (!halted.isEmpty()) {
                 harm(
                         "pipelines",
-                        halted.stream().allMatch(members -> count(members, leaving::contains) >= majority),
+                        halted.stream().allMatch(members -> leavingOf(members) >= majority),
                         "%d of %d pipelines lack a majority for writes".formatted(halted.size(), working.size()));
             } else if (working.isEmpty()
+                    && leavingOf(usable) > 0
                     && count(usable, this::runs) >= PIPELINE_SIZE
                     && count(usable, this::stays) < PIPELINE_SIZE) {
                 lower(0, "the pipelines that take writes");
@@ -192,6 +201,10 @@ public final class RedundancyCheck {
                 // The containers of a dead datanode are among the findings, unless it is expected back.
                 if (!stays(uuid) && (!nodes.isDead(uuid) || nodes.isInMaintenance(uuid))) {
                     nodes.containersOf(uuid).forEach(ids::addLong);
+                    if (ids.getLongCardinality() > MOST_CONTAINERS) {
+                        throw ErrorCode.NOT_READY.failure(
+                                "The missing datanodes have more than %,d containers, which SCM does not check", MOST_CONTAINERS);
+                    }
                 }
             }
             return ids;
@@ -207,14 +220,17 @@ public final class RedundancyCheck {
             int needed = Math.max(1, replication.getCode().getData());
             long before;
             long after;
+            long own;
             if (pipeline.isPresent()) {
                 // The reports of open replicas lag behind the writes.
                 before = count(members(pipeline.get()), this::runs);
                 after = count(members(pipeline.get()), this::stays);
+                own = leavingOf(members(pipeline.get()));
             } else {
                 List<Replica> intact = intact(row, replicas);
                 before = Replica.count(replication, intact.stream().filter(replica -> runs(replica.uuid())));
                 after = Replica.count(replication, intact.stream().filter(replica -> stays(replica.uuid())));
+                own = leavingOf(intact.stream().map(Replica::uuid).toList());
             }
             if (before < needed) {
                 return;
@@ -222,8 +238,8 @@ public final class RedundancyCheck {
             lower(
                     after - needed,
                     replication.getFactor() == 1 ? "the keys with a single replica" : "container " + row.getId());
-            if (after < needed) {
-                boolean lasting = replication.getFactor() - (before - after) < needed;
+            if (after < needed && own > 0) {
+                boolean lasting = replication.getFactor() - own < needed;
                 unreadable.computeIfAbsent(lasting, any -> new Roaring64Bitmap()).addLong(row.getId());
             }
         }

@@ -27,6 +27,7 @@ public final class ClusterProblems {
         List<Problem> found = new ArrayList<>(datanodes.all());
         view.groups()
                 .forEach(group -> found.addAll(GroupProblems.of(group, view.deployment(), datanodes.silentNodes())));
+        view.groups().forEach(group -> found.addAll(GroupProblems.ofCatchingUp(group, view)));
         GroupProblems.ofVersions(DaemonVersions.all(view.groups(), view.datanodes()))
                 .ifPresent(found::add);
         view.scm().ifPresent(scm -> {

@@ -40,7 +40,7 @@ public record ClusterStatus(ClusterView view, List<Problem> problems, boolean ha
     /** Empty when it is not known, unless the known parts already rule out any failure. */
     public Optional<Tolerance> tolerance() {
         Stream<Tolerance> groups = view.groups().stream()
-                .map(group -> new Tolerance(Math.max(0, group.spare()), "the " + group.name() + " group"));
+                .map(group -> new Tolerance(Math.max(0, group.spare(member -> view.counts(group, member))), "the " + group.name() + " group"));
         Stream<Tolerance> data = view.redundancy().stream()
                 .map(redundancy -> new Tolerance(Math.max(0, redundancy.getSpare()), redundancy.getLimit()));
         return Stream.concat(groups, data)
@@ -62,6 +62,9 @@ public record ClusterStatus(ClusterView view, List<Problem> problems, boolean ha
                 .anyMatch((DatanodeState state) -> state.getInNode() && state.getPlainHttp())) {
             remarks.add("Plain HTTP ports are open, so secrets and objects can travel unencrypted."
                     + " 'ozone node --tls-only' closes these ports");
+        }
+        if (view.backups().isEmpty() && view.oms().leader().isPresent()) {
+            remarks.add("Backups, restores and the read-only switch are not checked; only administrators see them");
         }
         if (!hasNamespace && view.scm().isPresent()) {
             remarks.add("Quotas and the keys of lost containers are not checked, because that needs Recon");

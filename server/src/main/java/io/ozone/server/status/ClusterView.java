@@ -15,7 +15,8 @@ import java.util.Optional;
  *
  * @param groups of OM and of SCM
  * @param datanodes from SCM's leader, or else those that another SCM has heard
- * @param redundancy without the silent datanodes
+ * @param redundancy its harms are those of the silent datanodes; its count also leaves out those that are not ready
+ * @param marks which a daemon must have passed to count
  */
 public record ClusterView(
         List<GroupWatch> groups,
@@ -24,6 +25,7 @@ public record ClusterView(
         DatanodeWatch.Seen seen,
         Optional<Redundancy> redundancy,
         Optional<BackupStatus> backups,
+        Marks marks,
         long nowMillis) {
 
     public GroupWatch oms() {
@@ -41,6 +43,30 @@ public record ClusterView(
     public boolean isSilent(DatanodeInfo datanode) {
         return datanode.getHealth() != NodeHealth.HEALTHY
                 || seen.silent().containsKey(datanode.getDatanode().getUuid());
+    }
+
+    /** Whether a member of a group would help it through another failure. */
+    public boolean counts(GroupWatch group, GroupWatch.Member member) {
+        return member.answers() && marks.arePassedBy(group, member);
+    }
+
+    /** Why a datanode would not help through another failure, as the rest of a sentence; empty = it would. */
+    public Optional<String> findAbsence(DatanodeInfo datanode) {
+        if (isSilent(datanode)) {
+            return Optional.of("does not answer");
+        }
+        return Optional.ofNullable(seen.states().get(datanode.getDatanode().getUuid()))
+                .flatMap(state -> !state.getObstacle().isEmpty()
+                        ? Optional.of("is not ready: " + state.getObstacle())
+                        : marks.arePassedBy(state) ? Optional.empty() : Optional.of("is catching up"));
+    }
+
+    /** Whether every daemon that answers has passed these marks. */
+    boolean hasPassed(Marks earlier) {
+        return seen.states().values().stream().allMatch(earlier::arePassedBy)
+                && groups.stream()
+                        .allMatch(group -> group.members().stream()
+                                .allMatch(member -> !member.answers() || earlier.arePassedBy(group, member)));
     }
 
     /** SCM keeps the row of each datanode for good. This leaves out those that were removed or replaced. */

@@ -40,6 +40,8 @@ public final class ClusterWatch {
     private static final Duration RECON_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration ELECTION = Duration.ofSeconds(8);
     private static final long PAUSE_MILLIS = 250;
+    private static final Duration LONGEST_LAG = Duration.ofSeconds(5);
+    private static final long LAG_PAUSE_MILLIS = 500;
 
     private final Channels channels;
     private final GroupWatch oms;
@@ -63,6 +65,22 @@ public final class ClusterWatch {
 
     /** The view's groups change with the next look. */
     public ClusterView look() throws InterruptedException {
+        return look(Marks.NONE);
+    }
+
+    /** As {@link #look}, and tells the daemons that keep up from those that are far behind. That can take seconds. */
+    public ClusterView lookAtProgress() throws InterruptedException {
+        ClusterView view = look();
+        Marks marks = Marks.of(view);
+        long start = clock.nanos();
+        while (!view.hasPassed(marks) && clock.nanos() - start < LONGEST_LAG.toNanos()) {
+            TimeUnit.MILLISECONDS.sleep(LAG_PAUSE_MILLIS);
+            view = look(marks);
+        }
+        return view;
+    }
+
+    private ClusterView look(Marks marks) throws InterruptedException {
         gaps.clear();
         refresh(oms);
         refresh(scms);
@@ -75,20 +93,39 @@ public final class ClusterWatch {
         List<DatanodeInfo> known = overview.isPresent() ? overview.get().getDatanodesList() : askFollowers();
         datanodes.refresh(channels, known);
         DatanodeWatch.Seen seen = datanodes.seen();
-        Optional<Redundancy> redundancy = overview.flatMap(any -> askLeader(
-                scms, "the redundancy of the data", channel -> scm(channel).getRedundancy(withoutSilent(seen))));
         Optional<BackupStatus> backups = askLeader(
                 oms,
                 "backups",
                 channel -> OmBackupsGrpc.newBlockingStub(channel)
                         .withDeadlineAfter(Answers.TIMEOUT)
                         .getBackupStatus(BackupStatusRequest.getDefaultInstance()));
-        return new ClusterView(List.of(oms, scms), overview, known, seen, redundancy, backups, clock.millis());
+        ClusterView view = new ClusterView(
+                List.of(oms, scms), overview, known, seen, Optional.empty(), backups, marks, clock.millis());
+        Optional<Redundancy> redundancy =
+                overview.flatMap(any -> askLeader(scms, "the redundancy of the data", channel -> judge(view, channel)));
+        return new ClusterView(view.groups(), overview, known, seen, redundancy, backups, marks, view.nowMillis());
+    }
+
+    /** A datanode that is not ready may still serve, so it lowers the count but causes no outage. */
+    private static Redundancy judge(ClusterView view, Channel leader) {
+        RedundancyRequest request = withoutSilent(view.seen());
+        Redundancy redundancy = scm(leader).getRedundancy(request);
+        List<String> unready = view.datanodes().stream()
+                .filter(info -> !view.isSilent(info) && view.findAbsence(info).isPresent())
+                .map(info -> info.getDatanode().getUuid())
+                .toList();
+        if (unready.isEmpty()) {
+            return redundancy;
+        }
+        return scm(leader).getRedundancy(request.toBuilder().addAllAway(unready).build()).toBuilder()
+                .clearHarms()
+                .addAllHarms(redundancy.getHarmsList())
+                .build();
     }
 
     /** Looks again, and adds the problems that only Recon sees if it answers. */
     public ClusterStatus status() throws InterruptedException {
-        ClusterView view = look();
+        ClusterView view = lookAtProgress();
         List<Problem> problems = new ArrayList<>(ClusterProblems.of(view));
         problems.addAll(gaps);
         Optional<List<Problem>> ofNamespace = askRecon(view);

@@ -33,6 +33,7 @@ final class DatanodeProblems {
                 silent(node);
             } else {
                 node.getReport().getVolumesList().forEach(disk -> disk(node, disk));
+                unready(node);
             }
         }
     }
@@ -88,6 +89,21 @@ final class DatanodeProblems {
                 silence(node),
                 nextStep,
                 "datanodes"));
+    }
+
+    /** A missing leader or a failed disk makes nodes unready too, and is a problem of its own. */
+    private void unready(DatanodeInfo node) {
+        boolean isExplained = view.groups().stream().anyMatch(group -> group.leader().isEmpty())
+                || node.getReport().getVolumesList().stream().allMatch(VolumeReport::getFailed);
+        view.findAbsence(node)
+                .filter(reason -> !isExplained)
+                .ifPresent(reason -> found.add(new Problem(
+                        Kind.DATANODE_STALE,
+                        node.getDatanode().getUuid(),
+                        title(node) + " " + reason,
+                        "",
+                        "Stop no other node now. If this lasts, read the log on " + node.getDatanode().getHost(),
+                        "datanodes")));
     }
 
     private String silence(DatanodeInfo node) {

@@ -54,6 +54,18 @@ final class GroupProblems {
                 "groups"));
     }
 
+    /** For a single look. Recon's watch knows by itself for how long a member has lagged. */
+    static List<Problem> ofCatchingUp(GroupWatch group, ClusterView view) {
+        return group.members().stream()
+                .filter(member -> member.answers() && !view.counts(group, member) && member.millisBehind() < LAG.toMillis())
+                .map(member -> behind(
+                        group.name() + " " + member.id(),
+                        "lags by %,d entries".formatted(member.entriesBehind().orElse(0L)),
+                        "It does not help the group through another failure yet",
+                        "Stop no other " + group.name() + " now. It catches up by itself"))
+                .toList();
+    }
+
     static Optional<Problem> ofVersions(List<DaemonVersions> daemons) {
         int newest = daemons.stream().mapToInt(DaemonVersions::highest).reduce(ClusterVersion.LATEST, Math::max);
         // The datanodes follow SCM by themselves, a heartbeat after their start.

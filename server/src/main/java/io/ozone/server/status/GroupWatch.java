@@ -1,5 +1,6 @@
 package io.ozone.server.status;
 
+import java.util.function.Predicate;
 import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.common.settings.OmEndpoints;
 import io.ozone.common.settings.ServiceNodes;
@@ -148,14 +149,34 @@ public final class GroupWatch {
         return members.stream().filter(Member::answers).count();
     }
 
-    /** How many more members may fail; negative when the group has no majority. */
-    int spare() {
-        return leader().isEmpty() ? -1 : (int) answering() - (size() / 2 + 1);
+    /** How many more machines may fail; negative when the group has no majority. */
+    int spare(Predicate<Member> counts) {
+        List<Long> onHosts = members.stream()
+                .filter(counts)
+                .collect(Collectors.groupingBy(this::hostOf, Collectors.counting()))
+                .values()
+                .stream()
+                .sorted()
+                .toList();
+        // The machines with the fewest members are those that are left.
+        long left = 0;
+        int needed = 0;
+        for (; left <= size() / 2; needed++) {
+            if (needed == onHosts.size() || leader().isEmpty()) {
+                return -1;
+            }
+            left += onHosts.get(needed);
+        }
+        return onHosts.size() - needed;
     }
 
     public List<GroupPeer> votersOn(String host) {
+        return votersOn(host::equalsIgnoreCase);
+    }
+
+    public List<GroupPeer> votersOn(Predicate<String> isHost) {
         return voters.stream()
-                .filter(peer -> hostOf(peer.getRaftAddress()).equalsIgnoreCase(host))
+                .filter(peer -> isHost.test(hostOf(peer.getRaftAddress())))
                 .toList();
     }
 

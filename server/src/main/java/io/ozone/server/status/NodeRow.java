@@ -102,7 +102,7 @@ public record NodeRow(
                 return (answering.contains(true) ? "partly up" : "down")
                         + wanted.map(text -> ", " + text).orElse("");
             }
-            return wanted.orElse(states().allMatch(state -> state.getObstacle().isEmpty()) ? "up" : "not ready");
+            return wanted.orElse(datanodes.stream().allMatch(datanode -> view.findAbsence(datanode).isEmpty()) ? "up" : "not ready");
         }
     }
 }

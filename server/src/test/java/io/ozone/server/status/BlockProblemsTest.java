@@ -97,6 +97,7 @@ class BlockProblemsTest {
                 new DatanodeWatch.Seen(Map.of(), silent, Deployment.DAEMONS),
                 Optional.empty(),
                 Optional.empty(),
+                Marks.NONE,
                 0);
         return ClusterProblems.of(
                         view,

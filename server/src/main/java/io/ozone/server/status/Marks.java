@@ -1,10 +1,7 @@
-package io.ozone.cli.status;
+package io.ozone.server.status;
 
 import io.ozone.common.erasure.Schemes;
-import io.ozone.server.status.ClusterView;
-import io.ozone.server.status.GroupWatch;
 import io.ozone.wire.datanode.DatanodeState;
-import io.ozone.wire.scm.ScmOverview;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -14,19 +11,23 @@ import java.util.Map;
  *
  * @param indexes by the name of a group, or the id of a pipeline
  */
-record Marks(Map<String, Long> indexes) {
-    static final Marks NONE = new Marks(Map.of());
+public record Marks(Map<String, Long> indexes) {
+    public static final Marks NONE = new Marks(Map.of());
 
     static Marks of(ClusterView view) {
         Map<String, Long> indexes = new HashMap<>();
-        view.groups().forEach(group -> group.leader()
-                .flatMap(GroupWatch.Member::appliedIndex)
-                .ifPresent(index -> indexes.put(group.name(), index)));
         // The members of an erasure-coded pipeline share no log.
-        view.scm().map(ScmOverview::getPipelinesList).ifPresent(pipelines -> pipelines.stream()
+        view.scm().stream()
+                .flatMap(scm -> scm.getPipelinesList().stream())
                 .filter(pipeline -> !Schemes.isStriped(pipeline.getReplication()))
-                .forEach(pipeline -> view.seen().states().values().forEach(state -> indexes.merge(
-                        pipeline.getId(), state.getAppliedIndexesOrDefault(pipeline.getId(), -1), Math::max))));
+                .forEach(pipeline -> indexes.put(pipeline.getId(), -1L));
+        for (DatanodeState state : view.seen().states().values()) {
+            state.getAppliedIndexesMap()
+                    .forEach((id, applied) -> indexes.computeIfPresent(id, (any, high) -> Math.max(high, applied)));
+        }
+        for (GroupWatch group : view.groups()) {
+            group.leader().flatMap(GroupWatch.Member::appliedIndex).ifPresent(index -> indexes.put(group.name(), index));
+        }
         return new Marks(indexes);
     }
 
