@@ -98,7 +98,6 @@ recon: {replicas: 1, probe: 9888, consoles: {}}
 - --metadata-dir=/data/metadata/ozone
 - --data-dir={{ include "ozone.disks" $root }}
 - {{ ternary "--recon" "--no-recon" $root.Values.recon }}
-- {{ printf "--shared-name=%s" (include "ozone.sharedNames" $root) | quote }}
 {{- if ($root.Values.tls).only }}
 - --tls-only
 {{- end }}
@@ -144,7 +143,6 @@ hdds.datanode.hostname: {{ $self }}
 hdds.datanode.dir: {{ include "ozone.disks" $root }}
 {{- else if eq $role "s3g" }}
 ozone.s3g.http-address: {{ $self }}
-ozone.s3g.shared.names: {{ include "ozone.sharedNames" $root | quote }}
 {{- end }}
 {{- end -}}
 
@@ -167,6 +165,10 @@ ozone.s3g.console.s3.url: {{ if $s3.tlsSecret }}https{{ else }}http{{ end }}://{
 {{- $settings := merge (deepCopy $values.settings) (include "ozone.commonSettings" $root | fromYaml) -}}
 {{- if ne $role "node" }}
 {{- $settings = merge $settings (include "ozone.roleSettings" (list $root $role) | fromYaml) -}}
+{{- end -}}
+{{- /* A cached image of an earlier release starts with an unknown setting, but not with an unknown option. */ -}}
+{{- if eq $role (include "ozone.s3Role" $root) }}
+{{- $settings = merge $settings (dict "ozone.s3g.shared.names" (include "ozone.sharedNames" $root)) -}}
 {{- end -}}
 image: {{ printf "%s:%s" $values.image.repository ($values.image.tag | default $root.Chart.AppVersion) | quote }}
 imagePullPolicy: {{ $values.image.pullPolicy }}

@@ -25,6 +25,7 @@ public final class Fetch {
     private final String user;
     private final Target target;
     private final boolean asFiles;
+    private final Directories directories;
 
     /** Checks the source and the target, and creates a missing bucket. */
     public Fetch(OzoneClient backup, OzoneClient live, Selection selection, Options options, Report report) {
@@ -38,6 +39,10 @@ public final class Fetch {
         BucketSetup setup = new BucketSetup(backup, live, selection, report);
         target = setup.prepare(options.dryRun());
         asFiles = setup.sourceHasDirectories() && target.hasDirectories();
+        directories = new Directories(source.files(), target.bucket().files(), selection, user);
+        if (asFiles) {
+            directories.requireProtection(target.exists());
+        }
     }
 
     private static void requireKeys(OzoneBucket source, Selection selection) {
@@ -78,9 +83,7 @@ public final class Fetch {
 
     /** Returns when all keys are done. The failure of a key goes to the transfers, and does not stop the others. */
     public void run(Transfers transfers, Progress progress) throws InterruptedException {
-        KeyFetch keys = new KeyFetch(source, target, asFiles, options, report, progress);
-        Directories directories =
-                new Directories(source.files(), target.bucket().files(), selection, user);
+        KeyFetch keys = new KeyFetch(source, target, asFiles, user, options, report, progress);
         VersionListing listing = new VersionListing(source, selection.source().key());
         while (hasNext(listing, selection) && !transfers.isStopped()) {
             String name = listing.nextName();

@@ -33,7 +33,20 @@ record FileProperties(String owner, FileAttributes attributes, List<ExtendedAttr
                 change.accept(AttributeChange.newBuilder().setSetExtended(one).build()));
         change.accept(AttributeChange.newBuilder()
                 .setOwner(owner)
-                .setGroup(attributes.getGroup().isEmpty() ? owner : attributes.getGroup())
+                .setGroup(groupOf(owner, attributes))
                 .build());
+    }
+
+    /** Whether {@link #apply} would add nothing to the other entry. */
+    boolean areIn(FileProperties other) {
+        return owner.equals(other.owner)
+                && groupOf(owner, attributes).equals(groupOf(other.owner, other.attributes))
+                && extended.stream()
+                        .allMatch(one -> other.extended.stream()
+                                .anyMatch(theirs -> theirs.getName().equals(one.getName())));
+    }
+
+    static String groupOf(String owner, FileAttributes attributes) {
+        return attributes.getGroup().isEmpty() ? owner : attributes.getGroup();
     }
 }

@@ -5,6 +5,7 @@ import io.ozone.cli.Size;
 import io.ozone.cli.sh.Show;
 import io.ozone.cli.sh.transfer.Progress;
 import io.ozone.cli.sh.transfer.Transfers;
+import io.ozone.client.BucketFiles;
 import io.ozone.client.DeleteOptions;
 import io.ozone.client.KeyInfo;
 import io.ozone.client.OzoneBucket;
@@ -28,9 +29,16 @@ import java.util.TreeMap;
  * Carries out the {@link KeyPlan} of a key. Thread-safe.
  *
  * @param asFiles whether both buckets have directories
+ * @param user who owns what this process creates
  */
 record KeyFetch(
-        OzoneBucket source, Target target, boolean asFiles, Fetch.Options options, Report report, Progress progress) {
+        OzoneBucket source,
+        Target target,
+        boolean asFiles,
+        String user,
+        Fetch.Options options,
+        Report report,
+        Progress progress) {
     /** OM refuses a retention that has expired by its own clock. */
     private static final long LEAST_RETENTION_MILLIS = Duration.ofMinutes(1).toMillis();
 
@@ -40,7 +48,11 @@ record KeyFetch(
         KeyPlan plan = KeyPlan.of(versions, live, target.versioning());
         boolean isExistingDirectory = target.hasDirectories() && liveName.endsWith("/") && !live.isEmpty();
         if (plan.writes().isEmpty() || isExistingDirectory) {
-            report.add(Count.UNCHANGED, 1);
+            boolean finishes = asFiles
+                    && !liveName.endsWith("/")
+                    && KeyPlan.endsWithCopy(versions, live)
+                    && finish(name, liveName);
+            report.add(finishes ? Count.FETCHED : Count.UNCHANGED, 1);
             report.add(Count.VERSIONS_LEFT_OUT, plan.leftOut());
             return Transfers.unchanged(bytes(versions));
         }
@@ -66,6 +78,27 @@ record KeyFetch(
         report.add(Count.VERSIONS_LEFT_OUT, plan.leftOut());
         progress.add(bytes(versions) - bytes);
         return bytes;
+    }
+
+    /**
+     * A file that is written in parts gets its properties after the commit, and belongs to this user until then.
+     *
+     * @return whether an interrupted fetch had left them out
+     */
+    private boolean finish(String name, String liveName) {
+        BucketFiles files = target.bucket().files();
+        if (!files.get(liveName).owner().equals(user) || source.lookup(name).parts().isEmpty()) {
+            return false;
+        }
+        Optional<FileProperties> live = FileProperties.find(files, liveName);
+        Optional<FileProperties> lacking = FileProperties.find(source.files(), name)
+                .filter(wanted -> live.filter(wanted::areIn).isEmpty());
+        if (lacking.isPresent() && options.dryRun()) {
+            report.remark("Would give %s its owner, group and extended attributes", liveName);
+        } else {
+            lacking.ifPresent(properties -> properties.apply(files.attributes(liveName)::change));
+        }
+        return lacking.isPresent();
     }
 
     private static long bytes(List<Version> versions) {

@@ -73,6 +73,15 @@ record KeyPlan(List<Version> writes, boolean replacesNewer, Condition condition,
         return new KeyPlan(writes, isNewer && !writes.isEmpty(), condition, leftOut);
     }
 
+    /** Whether the live key is a copy of the backup's current version, and not that version itself. */
+    static boolean endsWithCopy(List<Version> backup, List<Version> live) {
+        Version wanted = Iterables.getLast(backup);
+        return !live.isEmpty()
+                && !wanted.isMarker()
+                && wanted.isIdenticalTo(Iterables.getLast(live))
+                && !wanted.isSameVersion(Iterables.getLast(live));
+    }
+
     static Condition atGeneration(long generation) {
         return Condition.newBuilder().setUpdateId(generation).build();
     }

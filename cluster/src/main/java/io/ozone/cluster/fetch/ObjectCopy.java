@@ -95,6 +95,7 @@ record ObjectCopy(
                             .withCondition(options.condition())
                             .withExpectedLength(from.length())
                             .withPartChecksums(true));
+            // An upload takes only a mode. After an interruption here, a repeated fetch adds the rest.
             file.ifPresent(properties -> properties.apply(target.files().attributes(name)::change));
             return Optional.of(copy);
         } catch (IOException | RuntimeException e) {

@@ -72,6 +72,12 @@ class KeyPlanTest {
                 .isEqualTo(KeyPlan.ABSENT);
     }
 
+    @ParameterizedTest
+    @CsvSource({"a1, a5, true", "a1, a1, false", "a1, b5, false", "a1, A5, false", "a1, , false", "a1 -2, -5, false"})
+    void onlyACopyOfTheCurrentVersionMayBeUnfinished(String backup, String live, boolean isCopy) {
+        assertThat(KeyPlan.endsWithCopy(history(backup), history(live))).isEqualTo(isCopy);
+    }
+
     private static List<Version> history(String text) {
         return text == null
                 ? List.of()

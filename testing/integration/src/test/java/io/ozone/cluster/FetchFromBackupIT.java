@@ -8,16 +8,20 @@ import com.google.protobuf.ByteString;
 import io.ozone.backup.Archive;
 import io.ozone.backup.Backup;
 import io.ozone.backup.Steps;
+import io.ozone.cli.Connection;
 import io.ozone.cli.ErrorReport;
 import io.ozone.cli.Terminal;
 import io.ozone.client.BucketFiles;
 import io.ozone.client.BucketOptions;
+import io.ozone.client.CompleteOptions;
 import io.ozone.client.FileEntry;
 import io.ozone.client.KeyOutputStream;
 import io.ozone.client.KeyVersion;
 import io.ozone.client.OzoneBucket;
 import io.ozone.client.OzoneClient;
 import io.ozone.client.PutOptions;
+import io.ozone.client.UploadOptions;
+import io.ozone.client.UploadedPart;
 import io.ozone.client.VolumeOptions;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.settings.Environment;
@@ -119,6 +123,7 @@ final class FetchFromBackupIT {
         writePhotos();
         writeOthers();
         writeFiles();
+        writeHomes();
         try (Backup backup = new Backup(ofPeer, Archive.open(ofPeer, Environment.ofProcess()), Steps.QUIET)) {
             backup.update(false);
         }
@@ -207,6 +212,77 @@ final class FetchFromBackupIT {
                         .setSetExtended(COLOUR)
                         .build());
         files.withModes(0700, 0700).createDirectory("home/a/empty");
+    }
+
+    private static void writeHomes() throws IOException {
+        client.createVolume("vol2", VolumeOptions.DEFAULT.withOwner("anna"));
+        client.createBucket(
+                "vol2",
+                "homes",
+                BucketOptions.DEFAULT.withOwner("anna").withLayout(BucketLayout.FILE_SYSTEM_OPTIMIZED));
+        OzoneBucket homes = client.as("anna").bucket("vol2", "homes");
+        BucketFiles files = homes.files();
+        files.attributes("")
+                .change(AttributeChange.newBuilder().setEnforced(true).build());
+        files.withModes(0700, 0755).createDirectory("home/anna");
+        files.withModes(0644, 0755)
+                .create("home/anna/docs/diary", PutOptions.DEFAULT, true, false)
+                .close();
+        uploadFile(homes, "film");
+        files.attributes("film")
+                .change(AttributeChange.newBuilder()
+                        .setGroup("staff")
+                        .setSetExtended(COLOUR)
+                        .build());
+    }
+
+    private static void uploadFile(OzoneBucket bucket, String path) throws IOException {
+        String id = bucket.files()
+                .withModes(0640, 0755)
+                .createUpload(path, UploadOptions.DEFAULT)
+                .id();
+        String md5OfPart = "9dd4e461268c8034f5c8564e155c67a6";
+        try (KeyOutputStream out = bucket.putPart(path, id, 1, 1)) {
+            out.write('x');
+            out.setEtag(md5OfPart);
+        }
+        bucket.completeUpload(path, id, List.of(new UploadedPart(1, md5OfPart)), CompleteOptions.DEFAULT);
+    }
+
+    @Test
+    void filesDoNotLeaveTheDirectoryThatProtectsThemForAnOpenOne() {
+        BucketFiles files = client.bucket("vol2", "homes").files();
+        for (String words : List.of(
+                "docs/ --to vol2/homes/recovered/", "docs/diary --to vol2/homes/recovered/", " --to vol2/homes/")) {
+            assertThat(fetch("vol2/homes/home/anna/" + words).err())
+                    .contains("vol2/homes/home/anna protects these files with the mode 700");
+        }
+        assertThat(files.list("", "", 0).entries()).map(FileEntry::name).doesNotContain("recovered", "docs");
+
+        files.withModes(0700, 0755).createDirectory("recovered");
+        for (String words : List.of("docs/ --to vol2/homes/recovered/", " --to vol2/homes/again/")) {
+            Invocation done = fetch("vol2/homes/home/anna/" + words);
+            assertThat(done.exitCode()).as(done.err()).isZero();
+        }
+        assertThat(files.get("recovered").attributes().getMode()).isEqualTo(0700);
+        assertThat(List.of("recovered/diary", "again"))
+                .map(files::get)
+                .map(FetchFromBackupIT::permissions)
+                .containsExactly("anna anna 644", "anna anna 700");
+    }
+
+    @Test
+    void aRepeatedFetchFinishesAFileWhoseUploadWasJustCompleted() throws IOException {
+        try (OzoneClient interrupted = Connection.open(ofPeer, "")) {
+            uploadFile(interrupted.bucket("vol2", "homes"), "copy");
+        }
+
+        assertThat(fetch("vol2/homes/film --to vol2/homes/copy").out()).startsWith("Fetched 1 key with 0 versions");
+
+        BucketFiles files = client.bucket("vol2", "homes").files();
+        assertThat(permissions(files.get("copy"))).isEqualTo("anna staff 640");
+        assertThat(files.attributes("copy").extended()).containsExactly(COLOUR);
+        assertThat(fetch("vol2/homes/film --to vol2/homes/copy").out()).startsWith("Fetched 0 keys");
     }
 
     @Test

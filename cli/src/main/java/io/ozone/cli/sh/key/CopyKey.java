@@ -16,7 +16,6 @@ import io.ozone.common.error.OzoneException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,8 +25,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Copy a key, with its metadata, tags and ETag.",
             "",
-            "If both addresses end in /, the command copies all keys below the first prefix to the second, and"
-                    + " replaces the keys that exist there. Older versions are not copied.",
+            "With --recursive, the command copies all keys below a prefix, without their older versions. Files and new"
+                    + " directories get the modes of their sources, but not the owners and groups.",
             "",
             "The two keys can be in different clusters. An address without o3://host means the configured" + " cluster."
         },
@@ -35,7 +34,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  ozone sh key cp vol1/bucket1/key1 vol1/bucket2/key1",
             "  ozone sh key cp vol1/bucket1 key1 key2",
-            "  ozone sh key cp vol1/bucket1/dir/ vol1/bucket2/dir/",
+            "  ozone sh key cp --recursive vol1/bucket1/dir/ vol1/bucket2/dir/",
             "  ozone sh key cp o3://west/vol1/bucket1/key1 vol1/bucket1/key1"
         })
 public final class CopyKey extends ShellAction {
@@ -46,6 +45,15 @@ public final class CopyKey extends ShellAction {
                     "The source and the target address, or VOLUME/BUCKET followed by the source and the target key"
                             + " name.")
     private List<String> words;
+
+    // Released command lines use -r for the replication.
+    @Option(names = "--recursive", description = "Copy all keys below a prefix. Both addresses end in /.")
+    private boolean recursive;
+
+    @Option(
+            names = {"-f", "--force"},
+            description = "With --recursive, replace the keys that exist. A single key is always replaced.")
+    private boolean force;
 
     @Option(names = "--no-progress", description = "Do not show the progress bar.")
     private boolean noProgress;
@@ -58,9 +66,8 @@ public final class CopyKey extends ShellAction {
 
     @Override
     protected void run() throws IOException, InterruptedException {
-        Optional<KeyPair> prefixes = KeyPair.parsePrefixes(words);
-        if (prefixes.isPresent()) {
-            copyPrefix(prefixes.get());
+        if (recursive) {
+            copyPrefix(KeyPair.parsePrefixes(words));
             return;
         }
         KeyPair keys = KeyPair.parse(words);
@@ -68,7 +75,8 @@ public final class CopyKey extends ShellAction {
             copyKey(keys);
         } catch (OzoneException e) {
             Address directory = keys.from().withKey(keys.from().key().replaceFirst("/$", ""));
-            throw KeyPrefix.withDirectoryHint(e, this, directory, "to copy them, end both addresses in /");
+            throw KeyPrefix.withDirectoryHint(
+                    e, this, directory, "to copy them, add --recursive and end both addresses in /");
         }
     }
 
@@ -77,7 +85,7 @@ public final class CopyKey extends ShellAction {
         PutOptions options = PutOptions.DEFAULT.withReplication(replication.replication());
         try (OzoneClient reader = connect(prefixes.from());
                 OzoneClient writer = connect(prefixes.to())) {
-            PrefixCopy copy = new PrefixCopy(reader, writer, prefixes, options);
+            PrefixCopy copy = new PrefixCopy(reader, writer, prefixes, options, force);
             long total = terminal().interactive() && !noProgress ? copy.measure() : 0;
             Progress progress = Progress.ofMany(
                     "cp " + KeyPrefix.path(prefixes.from()), total, " MB", 1 << 20, terminal(), noProgress);

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Function;
 
 /** Copies a key with its metadata, tags and ETag. The data passes through this process. */
 final class Copying {
@@ -21,6 +22,19 @@ final class Copying {
 
     static KeyInfo copy(
             OzoneBucket source, KeyInfo from, OzoneBucket target, String to, PutOptions options, Progress progress)
+            throws IOException {
+        return copy(source, from, target, to, options, progress, like -> target.put(to, like));
+    }
+
+    /** @param open begins to write the copy */
+    static KeyInfo copy(
+            OzoneBucket source,
+            KeyInfo from,
+            OzoneBucket target,
+            String to,
+            PutOptions options,
+            Progress progress,
+            Function<PutOptions, KeyOutputStream> open)
             throws IOException {
         Map<String, String> metadata = new LinkedHashMap<>(from.metadata());
         if (source != target || !to.equals(from.name())) {
@@ -32,7 +46,7 @@ final class Copying {
                 .withTags(from.tags())
                 .withEtag(from.etag());
         try (KeyInputStream in = source.get(from, 0, from.length())) {
-            KeyOutputStream out = target.put(to, like);
+            KeyOutputStream out = open.apply(like);
             try {
                 for (ByteBuffer run = in.next(); run != null; run = in.next()) {
                     progress.add(run.remaining());

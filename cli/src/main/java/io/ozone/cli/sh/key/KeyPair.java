@@ -1,8 +1,8 @@
 package io.ozone.cli.sh.key;
 
 import io.ozone.cli.sh.Address;
+import io.ozone.common.error.ErrorCode;
 import java.util.List;
-import java.util.Optional;
 
 /** Two keys, given as two addresses or as a bucket's address and two names in it. */
 public record KeyPair(Address from, Address to) {
@@ -14,15 +14,16 @@ public record KeyPair(Address from, Address to) {
         return new KeyPair(Address.key(words.get(0)), Address.key(words.get(1)));
     }
 
-    /** Empty unless the source and the target both end in a slash. The key of a whole bucket is empty. */
-    static Optional<KeyPair> parsePrefixes(List<String> words) {
-        if (words.size() == 3) {
-            return words.get(1).endsWith("/") && words.get(2).endsWith("/")
-                    ? Optional.of(parse(words))
-                    : Optional.empty();
+    /** The source and the target must end in a slash. The key of a whole bucket is empty. */
+    static KeyPair parsePrefixes(List<String> words) {
+        String purpose = "--recursive copies all keys below a prefix";
+        if (words.size() == 2) {
+            return new KeyPair(KeyPrefix.parse(words.get(0), purpose), KeyPrefix.parse(words.get(1), purpose));
         }
-        return words.stream().allMatch(KeyPrefix::is)
-                ? Optional.of(new KeyPair(Address.parse(words.get(0)), Address.parse(words.get(1))))
-                : Optional.empty();
+        if (!words.get(1).endsWith("/") || !words.get(2).endsWith("/")) {
+            throw ErrorCode.INVALID_ARGUMENT.failure(
+                    "%s; end both %s and %s in /", purpose, words.get(1), words.get(2));
+        }
+        return parse(words);
     }
 }

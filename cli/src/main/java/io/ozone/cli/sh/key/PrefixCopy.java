@@ -12,49 +12,72 @@ import io.ozone.client.OzoneClient;
 import io.ozone.client.PutOptions;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.wire.om.Condition;
 import java.io.IOException;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /** Copies all keys below a prefix to another prefix. */
 @NullMarked
 final class PrefixCopy {
+    private static final Condition ABSENT =
+            Condition.newBuilder().setAbsent(true).build();
+
     private final OzoneBucket source;
     private final OzoneBucket target;
     private final Address from;
     private final Address to;
     private final PutOptions options;
-    /** Whether one prefix is inside the other, in the same bucket. */
+    private final boolean force;
+    private final ModeCopy modes;
+    /** Whether one prefix may be inside the other, in the same bucket. */
     private final boolean overlaps;
 
-    PrefixCopy(OzoneClient reader, OzoneClient writer, KeyPair prefixes, PutOptions options) {
+    /** @param force replaces keys that exist */
+    PrefixCopy(OzoneClient reader, OzoneClient writer, KeyPair prefixes, PutOptions options, boolean force) {
         this.from = prefixes.from();
         this.to = prefixes.to();
         this.source = ShellAction.bucket(reader, from);
         this.target = ShellAction.bucket(writer, to);
         this.options = options;
+        this.force = force;
+        this.modes = new ModeCopy(source, from.key(), target, to.key());
         boolean inside = to.key().startsWith(from.key());
-        overlaps = (inside || from.key().startsWith(to.key())) && isOneBucket(reader, from, writer, to);
+        Optional<Boolean> isNested =
+                inside || from.key().startsWith(to.key()) ? isOneBucket(reader, from, writer, to) : Optional.of(false);
+        overlaps = isNested.orElse(true);
         if (overlaps && inside) {
             throw ErrorCode.INVALID_ARGUMENT.failure(
-                    "%s is inside %s, so the copies would be copied again; choose another target",
-                    KeyPrefix.path(to), KeyPrefix.path(from));
+                    isNested.isPresent()
+                            ? "%s is inside %s, so the copies would be copied again; choose another target"
+                            : "%s may be inside %s, so the copies would be copied again; choose another prefix, or ask"
+                                    + " for the right 'read' on both buckets, which shows whether they are the same",
+                    KeyPrefix.path(to),
+                    KeyPrefix.path(from));
         }
     }
 
-    /** Links and host names can hide that two addresses mean one bucket. */
-    private static boolean isOneBucket(OzoneClient reader, Address from, OzoneClient writer, Address to) {
+    /**
+     * Links and host names can hide that two addresses mean one bucket.
+     *
+     * @return empty if the user may not find out
+     */
+    private static Optional<Boolean> isOneBucket(OzoneClient reader, Address from, OzoneClient writer, Address to) {
+        if (from.withKey("").equals(to.withKey(""))) {
+            return Optional.of(true);
+        }
         try {
             BucketInfo one = resolve(reader, from);
             BucketInfo other = resolve(writer, to);
-            return one.volume().equals(other.volume())
+            return Optional.of(one.volume().equals(other.volume())
                     && one.name().equals(other.name())
-                    && one.createdMillis() == other.createdMillis();
+                    && one.createdMillis() == other.createdMillis());
         } catch (OzoneException e) {
             // A user may have permission for the keys of a bucket, and none for its properties.
             if (e.code() == ErrorCode.PERMISSION_DENIED) {
-                return from.withKey("").equals(to.withKey(""));
+                return Optional.empty();
             }
             throw e;
         }
@@ -88,13 +111,16 @@ final class PrefixCopy {
         }
         for (; ; page = after(page)) {
             for (KeyInfo key : page.keys()) {
-                String name = to.key() + key.name().substring(from.key().length());
-                // The key that marks the prefix itself has no name at the top of a bucket.
-                if (!name.isEmpty()) {
-                    transfers.add(key.name(), () -> copy(key.name(), name, progress));
+                try {
+                    add(key.name(), transfers, progress);
+                } catch (OzoneException e) {
+                    transfers.fail(key.name(), e);
+                }
+                if (transfers.isStopped()) {
+                    return;
                 }
             }
-            if (!page.truncated() || transfers.isStopped()) {
+            if (!page.truncated()) {
                 return;
             }
         }
@@ -108,13 +134,47 @@ final class PrefixCopy {
         return source.list(from.key(), page.next(), "", 0);
     }
 
-    private long copy(String name, String copy, Progress progress) throws IOException {
+    private void add(String name, Transfers transfers, Progress progress) throws InterruptedException {
+        String copy = to.key() + name.substring(from.key().length());
         if (overlaps && copy.startsWith(from.key())) {
             throw ErrorCode.INVALID_ARGUMENT.failure(
                     "its copy %s could replace a key that is being copied; choose another target", copy);
         }
-        PutOptions conditional = options.withCondition(Copying.condition(name, target, copy));
-        return Copying.copy(source, source.lookup(name), target, copy, conditional, progress)
+        // The key that marks the prefix itself has no name at the top of a bucket.
+        if (!copy.isEmpty() && !modes.prepare(name)) {
+            transfers.add(name, () -> copy(source.lookup(name), copy, progress));
+        }
+    }
+
+    private long copy(KeyInfo key, String copy, Progress progress) throws IOException {
+        Optional<KeyInfo> existing = force ? Optional.empty() : find(copy);
+        if (existing.isPresent()) {
+            if (!hasSameContent(key, existing.get())) {
+                throw ErrorCode.KEY_ALREADY_EXISTS.failure("%s exists already; -f replaces it", copy);
+            }
+            return Transfers.unchanged(key.length());
+        }
+        PutOptions conditional = options.withCondition(force ? Copying.condition(key.name(), target, copy) : ABSENT);
+        return Copying.copy(
+                        source, key, target, copy, conditional, progress, like -> modes.open(key.name(), copy, like))
                 .length();
+    }
+
+    /** A copy has the ETag of its source, so a repeated command skips it. */
+    private static boolean hasSameContent(KeyInfo key, KeyInfo other) {
+        return key.length() == other.length()
+                && (key.length() == 0 || (!key.etag().isEmpty() && key.etag().equals(other.etag())));
+    }
+
+    private Optional<KeyInfo> find(String copy) {
+        try {
+            return Optional.of(target.head(copy));
+        } catch (OzoneException e) {
+            // The condition of the write keeps a key that this user can't read.
+            if (e.code() == ErrorCode.KEY_NOT_FOUND || e.code() == ErrorCode.PERMISSION_DENIED) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 }

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.ozone.cli.Terminal;
 import io.ozone.cli.main.OzoneCommand;
+import io.ozone.client.BucketFiles;
 import io.ozone.client.KeyOutputStream;
 import io.ozone.client.OzoneClient;
 import io.ozone.client.PutOptions;
@@ -368,23 +369,62 @@ final class CommandLineIT {
                     .isZero();
         }
 
-        assertThat(ozone("sh key cp copying/one/a/ copying/two/b/")).isZero();
+        assertThat(ozone("sh key cp --recursive copying/one/a/ copying/two/b/")).isZero();
         assertThat(out()).startsWith("2 keys written below copying/two/b/");
         assertThat(ozone("sh key info copying/two/b/a/2")).isZero();
         assertThat(out()).contains("colour : red");
-        assertThat(ozone("sh key cp copying/one/ copying/two/")).isZero();
+        assertThat(ozone("sh key cp --recursive copying/one/ copying/two/")).isZero();
         assertThat(ozone("sh key cat copying/two/ab")).isZero();
         assertThat(out()).isEqualTo("content");
 
         for (String source : List.of("a", "a/")) {
             assertThat(ozone("sh key cp copying/one/" + source + " copying/two/c"))
                     .isEqualTo(3);
-            assertThat(err()).contains("There are keys below copying/one/a/; to copy them, end both addresses in /");
+            assertThat(err()).contains("There are keys below copying/one/a/; to copy them, add --recursive");
         }
-        assertThat(ozone("sh key cp copying/one/a/ copying/link/a/inner/")).isEqualTo(2);
+        assertThat(ozone("sh key cp --recursive copying/one/a copying/two/c/")).isEqualTo(2);
+        assertThat(err()).contains("end the address in /");
+        assertThat(ozone("sh key cp --recursive copying/one/a/ copying/link/a/inner/")).isEqualTo(2);
         assertThat(err()).contains("would be copied again");
-        assertThat(ozone("sh key cp copying/one/a/ copying/one/")).isEqualTo(2);
+        assertThat(ozone("sh key cp --recursive copying/one/a/ copying/one/")).isEqualTo(2);
         assertThat(err()).contains("a/a/2: its copy a/2 could replace");
+
+        Path newer = Files.writeString(files.resolve("g"), "newer");
+        assertThat(ozone("sh key put copying/two/b/1 " + newer)).isZero();
+        assertThat(ozone("sh key cp --recursive copying/one/a/ copying/two/b/")).isEqualTo(4);
+        assertThat(out()).contains("1 unchanged");
+        assertThat(err()).contains("b/1 exists already; -f replaces it");
+        assertThat(ozone("sh key cat copying/two/b/1")).isZero();
+        assertThat(out()).isEqualTo("newer");
+        assertThat(ozone("sh key cp --recursive -f copying/one/a/ copying/two/b/"))
+                .isZero();
+        assertThat(ozone("sh key cat copying/two/b/1")).isZero();
+        assertThat(out()).isEqualTo("content");
+    }
+
+    @Test
+    void aDirectoryIsCopiedWithItsModesAndOnlyOnRequest() throws IOException {
+        assertThat(ozone("sh volume create modes")).isZero();
+        assertThat(ozone("sh bucket create modes/tree --layout FILE_SYSTEM_OPTIMIZED"))
+                .isZero();
+        assertThat(ozone("sh bucket create modes/flat")).isZero();
+        try (OzoneClient client = cluster.client()) {
+            BucketFiles tree = client.bucket("modes", "tree").files();
+            tree.withModes(0600, 0700)
+                    .create("a/sub/f", PutOptions.DEFAULT, true, false)
+                    .close();
+
+            assertThat(ozone("sh key cp modes/tree a/ marker/ -r ONE")).isZero();
+            assertThat(tree.list("marker", "", 0).entries()).isEmpty();
+
+            assertThat(ozone("sh key cp --recursive modes/tree a/ b/")).isZero();
+            assertThat(List.of("b", "b/sub", "b/sub/f"))
+                    .map(path -> tree.get(path).attributes().getMode())
+                    .containsExactly(0700, 0700, 0600);
+        }
+        assertThat(ozone("sh key cp --recursive modes/tree/a/ modes/flat/")).isZero();
+        assertThat(ozone("sh key cp --recursive modes/flat/ modes/tree/c/")).isZero();
+        assertThat(ozone("sh key info modes/tree/c/sub/f")).isZero();
     }
 
     @Test

@@ -117,6 +117,27 @@ final class AuthorizationIT {
     }
 
     @Test
+    void aPrefixIsNotCopiedIntoItselfByAUserWhoCannotSeeThroughALink() throws IOException {
+        Path file = Files.writeString(directory.resolve("copied"), "text");
+        for (String line : List.of(
+                "volume create copying",
+                "bucket create copying/one",
+                "bucket link copying/one copying/link",
+                "key put copying/one/a/k " + file,
+                "prefix setacl copying/one/a/ -a user:bob:a[DEFAULT],user:bob:a",
+                "prefix setacl copying/one/b/ -a user:bob:a[DEFAULT],user:bob:a")) {
+            assertThat(ozone("", "sh " + line)).as(this::err).isZero();
+        }
+
+        assertThat(ozone("bob", "sh key cp --recursive -f copying/one/a/ copying/link/a/x/"))
+                .isEqualTo(2);
+        assertThat(err()).contains("may be inside copying/one/a/");
+        assertThat(ozone("bob", "sh key cp --recursive copying/one/a/ copying/link/b/"))
+                .as(this::err)
+                .isZero();
+    }
+
+    @Test
     void theGatewayDecidesAboutItsUsers() {
         try (OzoneClient client = cluster.client();
                 S3Client carol = s3("carol");
