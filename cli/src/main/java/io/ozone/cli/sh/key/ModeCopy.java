@@ -22,8 +22,7 @@ final class ModeCopy {
     private final OzoneBucket target;
     private final String from;
     private final String to;
-    /** Becomes false when the source turns out to have no directories. */
-    private volatile boolean hasModes = true;
+    private final boolean hasModes;
     /** This directory of the source has its copy, as have all between it and the prefix. */
     private String prepared = "";
 
@@ -33,6 +32,17 @@ final class ModeCopy {
         this.target = target;
         this.from = from;
         this.to = to;
+        this.hasModes = mayHaveDirectories(source, from) && mayHaveDirectories(target, to);
+    }
+
+    /** Asks by a listing, because the user may have rights only below the prefix. */
+    private static boolean mayHaveDirectories(OzoneBucket bucket, String prefix) {
+        try {
+            bucket.files().list(prefix.replaceFirst("/$", ""), "", 1);
+            return true;
+        } catch (OzoneException e) {
+            return !lacksModes(e);
+        }
     }
 
     /**
@@ -67,7 +77,8 @@ final class ModeCopy {
 
     /** Empty if the source has no mode, or the target can't have one. */
     private <T> Optional<T> create(String path, int moreBits, Function<BucketFiles, T> creation) {
-        FileAttributes attributes = attributes(path);
+        FileAttributes attributes =
+                hasModes ? source.files().get(path).attributes() : FileAttributes.getDefaultInstance();
         if (!attributes.hasMode()) {
             return Optional.empty();
         }
@@ -75,25 +86,15 @@ final class ModeCopy {
             return Optional.of(
                     creation.apply(target.files().withModes(attributes.getMode() | moreBits, MODE_OF_PARENTS)));
         } catch (OzoneException e) {
-            requireLackOfModes(e);
+            if (!lacksModes(e)) {
+                throw e;
+            }
             return Optional.empty();
         }
     }
 
-    private FileAttributes attributes(String path) {
-        try {
-            return hasModes ? source.files().get(path).attributes() : FileAttributes.getDefaultInstance();
-        } catch (OzoneException e) {
-            requireLackOfModes(e);
-            hasModes = false;
-            return FileAttributes.getDefaultInstance();
-        }
-    }
-
     /** A bucket without directories is in the wrong state for all calls about files. */
-    private static void requireLackOfModes(OzoneException failure) {
-        if (failure.code() != ErrorCode.INVALID_BUCKET_STATE && !BucketFiles.needsUpgrade(failure)) {
-            throw failure;
-        }
+    private static boolean lacksModes(OzoneException failure) {
+        return failure.code() == ErrorCode.INVALID_BUCKET_STATE || BucketFiles.needsUpgrade(failure);
     }
 }
