@@ -113,6 +113,7 @@ final class Storage {
                     Inventory.read(DataDirectories.inventory(settings, front.self.getUuid())
                             .resolve("pipelines")));
             containers.load(logs::lacks);
+            containers.recordDuplicates(diskList.unusedReplicas());
             containers.purge();
             pipelines = parts.add(Pipelines.start(
                     settings,

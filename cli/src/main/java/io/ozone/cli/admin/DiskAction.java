@@ -120,6 +120,14 @@ abstract class DiskAction extends ScmAction {
         return disk.describe();
     }
 
+    static boolean works(DiskState state) {
+        return !state.getWorkingId().isEmpty();
+    }
+
+    static boolean hasLostDisk(DiskState state) {
+        return state.getLostIdsCount() > 0;
+    }
+
     static OzoneException unknown(DiskCalls disk, DiskState state) {
         return ErrorCode.INVALID_ARGUMENT.failure(
                 "%s is no data disk. Name one of these: %s", disk, String.join(", ", state.getDirectoriesList()));

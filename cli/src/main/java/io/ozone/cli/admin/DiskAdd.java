@@ -19,13 +19,13 @@ final class DiskAdd extends DiskAction {
     @Override
     String run(Calls scm, DiskCalls disk) throws InterruptedException {
         DiskState before = describeSettled(disk);
-        if (before.getLost()) {
+        if (hasLostDisk(before)) {
             throw ErrorCode.INVALID_STATE.failure(
                     "The disk of %s has failed or is missing. If it works again, restart the node. For a new disk in"
                             + " its place, run 'ozone admin disk replace %s'",
                     disk, disk.directory());
         }
-        if (before.getWorking() && !before.getDraining()) {
+        if (works(before) && !before.getDraining()) {
             return disk + " is in use already.";
         }
         DiskState state = disk.add(dryRun);

@@ -15,6 +15,7 @@ import io.ozone.wire.scm.DatanodeInfo;
 import io.ozone.wire.scm.NodeHealth;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -67,12 +68,18 @@ record DiskCalls(Channels channels, Datanode datanode, String directory) {
         return call(stub -> stub.drainDisk(request().setDryRun(dryRun).build()));
     }
 
-    DiskState finishDrain(boolean acceptLoss) {
-        return call(stub -> stub.finishDrain(request().setAcceptLoss(acceptLoss).build()));
+    DiskState finishDrain(Set<Long> acceptLoss) {
+        return call(
+                stub -> stub.finishDrain(request().addAllAcceptLoss(acceptLoss).build()));
     }
 
-    DiskState releaseLost() {
-        return call(stub -> stub.releaseLostDisk(request().build()));
+    /** @param checked the datanode refuses when it has other disks than these */
+    DiskState releaseLost(DiskState checked, Set<Long> acceptLoss) {
+        return call(stub -> stub.releaseLostDisk(request()
+                .addAllLostIds(checked.getLostIdsList())
+                .setWorkingId(checked.getWorkingId())
+                .addAllAcceptLoss(acceptLoss)
+                .build()));
     }
 
     private DiskRequest.Builder request() {

@@ -5,13 +5,19 @@ import io.ozone.wire.datanode.DiskState;
 import io.ozone.wire.scm.ContainerFinding;
 import io.ozone.wire.scm.ContainerHealth;
 import io.ozone.wire.scm.ContainerHealthCount;
+import io.ozone.wire.scm.ContainerHealthCountOrBuilder;
+import io.ozone.wire.scm.ContainerReportReply;
+import io.ozone.wire.scm.ContainerReportRequest;
 import io.ozone.wire.scm.DatanodeInfo;
 import io.ozone.wire.scm.InspectContainersReply;
 import io.ozone.wire.scm.NodeHealth;
 import io.ozone.wire.scm.OperationalState;
 import io.ozone.wire.scm.ScmOverview;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,10 +28,58 @@ import org.jspecify.annotations.NullMarked;
  * counts that is not safe without it.
  *
  * @param offline what SCM says now about the replicas that the datanode still lists on the disk
+ * @param leftOut the containers that do not count
  */
 @NullMarked
-record DiskNeed(Datanode datanode, DiskState disk, ScmOverview cluster, InspectContainersReply offline) {
+record DiskNeed(
+        Datanode datanode, DiskState disk, ScmOverview cluster, InspectContainersReply offline, Set<Long> leftOut) {
     private static final int MOST_NAMED = 10;
+    private static final int PAGE = 1_000;
+    /** Of one class. A command line can't take many more, and the next refusal names the rest. */
+    private static final int MOST_ENDANGERED = 5_000;
+
+    /** An overview has only the first containers of each class, and those that are left out must hide no others. */
+    static ScmOverview withFurtherFindings(
+            ScmOverview overview, Set<Long> leftOut, Function<ContainerReportRequest, ContainerReportReply> scm) {
+        ScmOverview.Builder further = overview.toBuilder();
+        for (ContainerHealthCount.Builder kind : further.getContainersBuilder().getClassesBuilderList()) {
+            int wanted = mayBeLost(kind.getHealth()) ? MOST_ENDANGERED : lacksReplicas(kind.getHealth()) ? 1 : 0;
+            int known = 0;
+            while (kind.getSampleCount() > known
+                    && kind.getSampleCount() < kind.getCount()
+                    && kind.getSampleCount() - countLeftOut(kind, leftOut) < wanted) {
+                known = kind.getSampleCount();
+                scm.apply(ContainerReportRequest.newBuilder()
+                                .setHealthValue(kind.getHealthValue())
+                                .setStartAfter(kind.getSample(known - 1).getContainerId())
+                                .setSample(PAGE)
+                                .build())
+                        .getClassesList()
+                        .forEach(page -> kind.addAllSample(page.getSampleList()));
+            }
+        }
+        return further.build();
+    }
+
+    private static long countLeftOut(ContainerHealthCountOrBuilder kind, Set<Long> leftOut) {
+        return kind.getSampleList().stream()
+                .filter(finding -> leftOut.contains(finding.getContainerId()))
+                .count();
+    }
+
+    DiskNeed without(Set<Long> containers) {
+        return new DiskNeed(datanode, disk, cluster, offline, containers);
+    }
+
+    /** When SCM last heard of the datanode, by its own clock. */
+    long heardMillis() {
+        return cluster.getDatanodesList().stream()
+                .filter(info -> info.getDatanode().getUuid().equals(datanode.getUuid()))
+                .mapToLong(DatanodeInfo::getLastHeartbeatMillis)
+                .filter(millis -> millis > 0)
+                .findFirst()
+                .orElse(Long.MAX_VALUE);
+    }
 
     /** Why SCM's findings say nothing about the disk yet. */
     Optional<String> findUnawareness() {
@@ -53,12 +107,31 @@ record DiskNeed(Datanode datanode, DiskState disk, ScmOverview cluster, InspectC
     /** Of what the disk may hold the last copy. */
     Optional<String> findLastCopy() {
         List<ContainerFinding> found = findings(DiskNeed::mayBeLost);
+        List<String> parts = new ArrayList<>();
         if (!found.isEmpty()) {
-            return Optional.of(describe(found, count(DiskNeed::mayBeLost)));
+            parts.add(describe(found, count(DiskNeed::mayBeLost)));
         }
-        return disk.getUnusedReplicasCount() == 0
-                ? Optional.empty()
-                : Optional.of("blocks in its unused replicas of the containers " + ids(disk.getUnusedReplicasList()));
+        if (!unused().isEmpty()) {
+            parts.add("blocks in its unused replicas of the containers " + ids(unused()));
+        }
+        return parts.stream().reduce((one, other) -> one + ", and of " + other);
+    }
+
+    /** The containers of {@link #findLastCopy}. */
+    List<Long> endangered() {
+        return Stream.concat(lostAtScm().stream(), unused().stream()).distinct().toList();
+    }
+
+    List<Long> lostAtScm() {
+        return findings(DiskNeed::mayBeLost).stream()
+                .map(ContainerFinding::getContainerId)
+                .toList();
+    }
+
+    private List<Long> unused() {
+        return disk.getUnusedReplicasList().stream()
+                .filter(id -> !leftOut.contains(id))
+                .toList();
     }
 
     /** What SCM is still repairing. */
@@ -104,7 +177,9 @@ record DiskNeed(Datanode datanode, DiskState disk, ScmOverview cluster, InspectC
                         .filter(finding -> wanted.test(kind.getHealth()) || wanted.test(finding.getHealth())));
         Stream<ContainerFinding> own = offline.getFindingsList().stream()
                 .filter(finding -> wanted.test(finding.getHealth()) && !isSuppressed(finding));
-        return Stream.concat(own, listed).toList();
+        return Stream.concat(own, listed)
+                .filter(finding -> !leftOut.contains(finding.getContainerId()))
+                .toList();
     }
 
     private boolean isSuppressed(ContainerFinding finding) {
@@ -116,7 +191,7 @@ record DiskNeed(Datanode datanode, DiskState disk, ScmOverview cluster, InspectC
     private long count(Predicate<ContainerHealth> wanted) {
         return cluster.getContainers().getClassesList().stream()
                 .filter(kind -> wanted.test(kind.getHealth()))
-                .mapToLong(ContainerHealthCount::getCount)
+                .mapToLong(kind -> kind.getCount() - countLeftOut(kind, leftOut))
                 .sum();
     }
 

@@ -20,12 +20,12 @@ final class DiskReplace extends DiskRemoval {
     @Override
     String run(Calls scm, DiskCalls disk) throws InterruptedException {
         DiskState state = describeSettled(disk);
-        if (state.getFailedPathsCount() == 0) {
+        if (!hasLostDisk(state)) {
             if (state.getRetired()) {
                 throw ErrorCode.INVALID_STATE.failure(
                         "%s is retired. For a new disk there, run 'ozone admin disk add %s'", disk, disk.directory());
             }
-            if (!state.getWorking()) {
+            if (!works(state)) {
                 throw unknown(disk, state);
             }
             return ("%s is in use and works, so nothing is left to replace. Do not pull that disk before you have run"
@@ -37,18 +37,17 @@ final class DiskReplace extends DiskRemoval {
                     "%s has a disk with containers of this node. Restart the node to use it, or mount an empty disk",
                     disk);
         }
-        requireNoLastCopy(scm, disk);
+        requireNoLastCopy(scm, disk, state);
         if (dryRun) {
             return "The new disk at %s would be taken into use, and the old one given up.".formatted(disk);
         }
         // In a small cluster, only the new disk can take the copies.
-        disk.add(false);
-        progress("The new disk is in use.");
-        releaseLost(scm, disk);
-        if (acceptLoss) {
-            progress("The old disk is given up.");
-            await(() -> look(scm, disk).findRepair());
+        DiskState added = disk.add(false);
+        if (!works(added) || !added.getLostIdsList().equals(state.getLostIdsList())) {
+            throw changed(disk);
         }
+        progress("The new disk is in use.");
+        releaseLost(scm, disk, added);
         return "%s is replaced. %s".formatted(disk, fate());
     }
 }

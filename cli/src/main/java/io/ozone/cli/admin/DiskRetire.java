@@ -25,13 +25,13 @@ final class DiskRetire extends DiskRemoval {
     @Override
     String run(Calls scm, DiskCalls disk) throws InterruptedException {
         DiskState state = describeSettled(disk);
-        boolean failed = state.getFailedPathsCount() > 0;
-        if (failed && state.getWorking()) {
+        boolean failed = hasLostDisk(state);
+        if (failed && works(state)) {
             throw ErrorCode.INVALID_STATE.failure(
                     "%s is being replaced. First finish that with 'ozone admin disk replace %s'",
                     disk, disk.directory());
         }
-        if (!failed && !state.getWorking()) {
+        if (!failed && !works(state)) {
             if (!state.getRetired()) {
                 throw unknown(disk, state);
             }
@@ -46,12 +46,16 @@ final class DiskRetire extends DiskRemoval {
             await(() -> drain(scm, disk));
         }
         // A disk may also fail while it drains.
-        if (disk.describe().getFailedPathsCount() > 0) {
-            requireNoLastCopy(scm, disk);
+        DiskState lost = failed ? state : disk.describe();
+        if (works(lost)) {
+            throw changed(disk);
+        }
+        if (hasLostDisk(lost)) {
+            requireNoLastCopy(scm, disk, lost);
             if (dryRun) {
                 return disk + " would be retired.";
             }
-            releaseLost(scm, disk);
+            releaseLost(scm, disk, lost);
         }
         return state.getSharingCount() > 0
                 ? "%s is retired. Do not pull its disk: that also holds %s."
@@ -62,36 +66,44 @@ final class DiskRetire extends DiskRemoval {
     /** Takes the next step, and returns what is left to wait for. */
     private Optional<String> drain(Calls scm, DiskCalls disk) {
         DiskState state = disk.finishDrain(acceptLoss);
-        if (!state.getWorking()) {
+        if (!works(state)) {
             return Optional.empty();
         }
         if (!state.getDraining()) {
             // Also after a restart of the datanode.
             state = disk.drain(false);
         }
-        if (state.getMovableReplicas() > 0 || acceptLoss) {
+        if (state.getMovableReplicas() > 0) {
             return Optional.of(
                     content(state) + " to move" + (state.getObstacle().isEmpty() ? "" : ": " + state.getObstacle()));
         }
-        if (state.getUnusedReplicasCount() > 0) {
+        List<Long> unused = notAccepted(state.getUnusedReplicasList());
+        if (!unused.isEmpty()) {
             throw ErrorCode.INVALID_STATE.failure(
                     "%s keeps unused replicas of the containers %s. The datanode soon deletes those without blocks of"
-                            + " their own, so repeat the command in a few minutes. To give the others up, add"
-                            + " --accept-loss",
-                    disk, DiskNeed.ids(state.getUnusedReplicasList()));
+                            + " their own, so repeat the command in a few minutes. To give the others up, repeat it"
+                            + " with %s",
+                    disk, DiskNeed.ids(unused), accepting(unused));
         }
-        List<ContainerFinding> stuck = inspect(scm, state.getStuckReplicasList()).getFindingsList();
+        List<ContainerFinding> stuck =
+                inspect(scm, notAccepted(state.getStuckReplicasList())).getFindingsList();
         List<ContainerFinding> lost = stuck.stream()
                 .filter(finding -> DiskNeed.mayBeLost(finding.getHealth()))
                 .toList();
         if (!lost.isEmpty()) {
             throw ErrorCode.INVALID_STATE.failure(
                     "%s has replicas that are damaged or not closed, and can't move. It may hold the last copy of %s."
-                            + " To give that data up, repeat the command with --accept-loss",
-                    disk, DiskNeed.describe(lost, 0));
+                            + " To give that data up, repeat the command with %s",
+                    disk,
+                    DiskNeed.describe(lost, 0),
+                    accepting(lost.stream().map(ContainerFinding::getContainerId).toList()));
         }
         return Optional.of(
                 stuck.isEmpty() ? "the disk to close" : "SCM to close or replace " + DiskNeed.describe(stuck, 0));
+    }
+
+    private List<Long> notAccepted(List<Long> ids) {
+        return ids.stream().filter(id -> !acceptLoss.contains(id)).toList();
     }
 
     private static String content(DiskState state) {

@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.datanode.DiskState;
 import io.ozone.wire.scm.ContainerHealth;
+import io.ozone.wire.scm.ContainerHealthCount;
+import io.ozone.wire.scm.ContainerReportReply;
 import io.ozone.wire.scm.InspectContainersReply;
 import io.ozone.wire.scm.NodeHealth;
 import io.ozone.wire.scm.ScmOverview;
+import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +37,47 @@ class DiskNeedTest {
     }
 
     private DiskNeed need() {
-        return new DiskNeed(OWN, disk.build(), cluster.build(), offline.build());
+        return new DiskNeed(OWN, disk.build(), cluster.build(), offline.build(), Set.of());
+    }
+
+    private static ContainerHealthCount.Builder containers(ContainerHealth health, long count, long... sample) {
+        ContainerHealthCount.Builder kind =
+                ContainerHealthCount.newBuilder().setHealth(health).setCount(count);
+        LongStream.of(sample)
+                .forEach(id -> kind.addSampleBuilder().setContainerId(id).setHealth(health));
+        return kind;
+    }
+
+    @Test
+    void anAcceptedLossLeavesOutOnlyTheNamedContainers() {
+        cluster.getContainersBuilder()
+                .addClasses(containers(ContainerHealth.CONTAINER_MISSING, 2, 7, 8))
+                .addClasses(containers(ContainerHealth.CONTAINER_UNDER_REPLICATED, 1, 9));
+        disk.addUnusedReplicas(12);
+
+        assertThat(need().endangered()).containsExactly(7L, 8L, 12L);
+        assertThat(need().without(Set.of(7L)).findLastCopy().orElseThrow())
+                .isEqualTo("container 8, and of blocks in its unused replicas of the containers 12");
+        DiskNeed rest = need().without(Set.of(7L, 8L, 12L));
+        assertThat(rest.findLastCopy()).isEmpty();
+        assertThat(rest.findRepair()).contains("the repair of container 9");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CONTAINER_MISSING", "CONTAINER_UNDER_REPLICATED"})
+    void acceptedContainersHideNoneBeyondTheSample(ContainerHealth health) {
+        cluster.getContainersBuilder().addClasses(containers(health, 3, 1));
+        Set<Long> accepted = Set.of(1L, 2L);
+
+        ScmOverview all = DiskNeed.withFurtherFindings(
+                cluster.build(),
+                accepted,
+                page -> ContainerReportReply.newBuilder()
+                        .addClasses(containers(page.getHealth(), 3, page.getStartAfter() + 1))
+                        .build());
+
+        DiskNeed need = new DiskNeed(OWN, disk.build(), all, offline.build(), accepted);
+        assertThat(need.findLastCopy().or(need::findRepair).orElseThrow()).endsWith("container 3");
     }
 
     @ParameterizedTest

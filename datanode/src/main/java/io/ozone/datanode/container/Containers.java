@@ -5,6 +5,7 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
 import io.ozone.datanode.file.DataFile;
 import io.ozone.datanode.file.FileSync;
+import io.ozone.datanode.volume.UnusedReplicas;
 import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.Volumes;
 import io.ozone.server.DurableFiles;
@@ -104,6 +105,11 @@ public final class Containers {
     /** Replicas that are kept and not used, because another disk has a replica of the same container. */
     public List<Container> duplicates() {
         return duplicates.all();
+    }
+
+    /** Records the duplicates of each volume, now and at each change. Call it when all are loaded. */
+    public void recordDuplicates(UnusedReplicas records) {
+        duplicates.recordWith(records::record, volumes.opened());
     }
 
     /**

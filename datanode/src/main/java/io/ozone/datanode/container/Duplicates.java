@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +25,7 @@ public final class Duplicates {
     private static final int DELETIONS_IN_BATCH = 1_000;
 
     private final List<Container> replicas = new ArrayList<>();
+    private BiConsumer<Volume, List<Long>> recorder = (volume, ids) -> {};
 
     Duplicates() {}
 
@@ -128,6 +130,11 @@ public final class Duplicates {
         describe(duplicate.volume());
     }
 
+    synchronized void recordWith(BiConsumer<Volume, List<Long>> next, List<Volume> volumes) {
+        recorder = next;
+        volumes.forEach(this::describe);
+    }
+
     synchronized List<Container> all() {
         return List.copyOf(replicas);
     }
@@ -142,6 +149,7 @@ public final class Duplicates {
                 .map(Container::id)
                 .sorted()
                 .toList();
+        recorder.accept(volume, unused);
         List<Long> first = unused.stream().limit(MOST_NAMED).toList();
         volume.setUnusedReplicas(
                 unused,

@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
@@ -18,7 +20,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Takes disks into and out of use while the datanode runs. Each change is on stable storage before it takes effect,
- * and deletes nothing on a disk. The caller makes one change at a time.
+ * and deletes nothing on a disk.
+ *
+ * <p>The methods that read a data disk say so, and give up when it does not answer in time. The caller adds one disk at
+ * a time, and makes one of the changes that read no disk at a time.
  */
 @NullMarked
 public final class DiskChanges {
@@ -29,6 +34,9 @@ public final class DiskChanges {
     private final DiskList list;
     private final Path identity;
     private final List<Path> metadata;
+    private final DiskTimeLimit limit;
+    /** The directories that a thread is opening, also long after its time is up. */
+    private final Set<Path> opening = ConcurrentHashMap.newKeySet();
 
     /**
      * @param identity the file with the datanode's identity
@@ -40,9 +48,9 @@ public final class DiskChanges {
         this.list = list;
         this.identity = identity;
         this.metadata = metadata;
+        this.limit = list.limit();
     }
 
-    /** Reads no disk. */
     public DiskPlace find(Path directory) {
         Path root = list.nameInSettings(directory);
         List<Volume> opened = volumes.opened();
@@ -57,19 +65,48 @@ public final class DiskChanges {
                 }
             }
         }
-        Stream<String> missing = known.inventory().items().entrySet().stream()
+        List<String> unusable =
+                volumes.unusableAt(root).stream().map(VolumeReport::getPath).toList();
+        List<String> missing = known.inventory().items().entrySet().stream()
                 .filter(disk -> DiskList.areSame(Path.of(disk.getValue()), root))
                 .map(Map.Entry::getKey)
                 .filter(id ->
-                        opened.stream().noneMatch(volume -> volume.storageId().equals(id)));
+                        opened.stream().noneMatch(volume -> volume.storageId().equals(id)))
+                .toList();
+        if (missing.isEmpty() && !unusable.isEmpty()) {
+            missing = List.of("unknown-" + DiskList.nameOf(root));
+        }
         return new DiskPlace(
                 root,
                 working,
                 failed,
-                Stream.concat(failed.stream().map(Volume::storageId), missing).toList(),
-                Stream.concat(failed.stream().map(Volume::report), volumes.unusableAt(root).stream())
+                Stream.concat(failed.stream().map(Volume::storageId), missing.stream())
+                        .sorted()
+                        .toList(),
+                Stream.concat(failed.stream().map(Volume::toString), unusable.stream())
                         .toList(),
                 list.isRetired(root));
+    }
+
+    /** The containers of which the lost disks kept unused replicas, as far as that is recorded. */
+    public Stream<Long> findRecordedUnused(DiskPlace place) {
+        return place.lostIds().stream().flatMap(id -> list.unusedReplicas().read(id).stream());
+    }
+
+    /** Why a disk in use will fail its checks. Reads the disk. */
+    public Optional<String> findFailing(Volume volume) {
+        try {
+            return limit.call(volume.root(), () -> {
+                try {
+                    volume.requireInPlace();
+                    return Optional.empty();
+                } catch (IOException e) {
+                    return Optional.of(IoReason.of(e));
+                }
+            });
+        } catch (OzoneException e) {
+            return Optional.of(e.getMessage());
+        }
     }
 
     /** The directories of all disks, also of failed and missing ones. */
@@ -81,15 +118,15 @@ public final class DiskChanges {
                 .toList();
     }
 
-    /** The other directories of the datanode that are on the file system of this one. */
+    /** The other directories of the datanode that are on the file system of this one. May read the disk. */
     public List<String> findSharing(DiskPlace place) {
         Path root = DiskList.absolute(place.root());
         String id = place.working()
                 .or(() -> place.failed().stream().findFirst())
                 .map(Volume::fileSystemId)
                 // A disk that could not be opened may not answer.
-                .orElseGet(() -> place.problems().isEmpty() && !place.retired()
-                        ? FileSystemIds.of(Files.exists(root) ? root : root.resolveSibling("."))
+                .orElseGet(() -> !place.hasLostDisk() && !place.retired()
+                        ? limit.call(root, () -> FileSystemIds.of(Files.exists(root) ? root : root.resolveSibling(".")))
                         : "");
         return Stream.concat(
                         metadata.stream().filter(other -> FileSystemIds.of(other).equals(id)),
@@ -102,50 +139,80 @@ public final class DiskChanges {
     }
 
     /**
+     * Reads the disk.
+     *
      * @return whether the disk can only be used from the next start on
      * @throws OzoneException when it can't be added
      */
     public boolean checkAddition(DiskPlace place) {
         requireIdentity();
-        return new NewDiskCheck(volumes).run(place);
+        // When that thread goes on, it formats whichever disk is mounted there by then.
+        if (opening.contains(DiskList.absolute(place.root()))) {
+            throw ErrorCode.INVALID_STATE.failure(
+                    "An earlier attempt to open %s still hangs. Restart the node, and repeat the command",
+                    place.root());
+        }
+        return limit.call(place.root(), () -> new NewDiskCheck(volumes).run(place));
     }
 
-    /** Has the next start open the directory. */
+    /** Has the next start open the directory. Reads the disk. */
     public void addAtNextStart(DiskPlace place) {
+        limit.run(place.root(), () -> known.mounts().remember(List.of(place.root())));
         try {
-            addToList(place.root());
+            list.add(place.root());
         } catch (IOException e) {
             throw notRecorded(place, e);
         }
     }
 
-    private void addToList(Path root) throws IOException {
-        known.mounts().remember(List.of(root));
-        list.add(root);
+    /** Reads the disk, and formats an empty directory for {@link #add}. */
+    public Volume open(DiskPlace place) {
+        Path root = place.root();
+        try {
+            // Once the new disk is there, only these records tell a start of the lost one.
+            for (String id : place.lostIds()) {
+                known.inventory().put(id, root);
+            }
+        } catch (IOException e) {
+            throw notRecorded(place, e);
+        }
+        opening.add(DiskList.absolute(root));
+        return limit.call(
+                root,
+                () -> {
+                    try {
+                        Volume volume = volumes.openAnother(root);
+                        known.mounts().remember(List.of(root));
+                        return volume;
+                    } finally {
+                        opening.remove(DiskList.absolute(root));
+                    }
+                },
+                Volume::close);
     }
 
-    /** Formats an empty directory. A lost disk in the same place is still reported until it is released. */
-    public Volume add(DiskPlace place) {
-        Volume volume = volumes.source().open().apply(place.root());
+    /** Takes a new volume into use. A lost disk in the same place is still reported until it is released. */
+    public void add(DiskPlace place, Volume volume) {
         try {
-            addToList(place.root());
+            list.add(place.root());
             known.inventory().put(volume.storageId(), volume.root());
         } catch (IOException e) {
             volume.abandon();
             throw notRecorded(place, e);
         }
         volumes.add(volume);
-        String path = place.root().toString();
-        boolean missing = place.lostIds().size() > place.failed().size();
         String reason = "The disk that was at %1$s is being replaced; 'ozone admin disk replace %1$s' finishes that"
-                .formatted(path);
-        volumes.setUnusable(place.root(), missing ? List.of(Volumes.failed(path, reason)) : List.of());
+                .formatted(place.root());
+        volumes.setUnusable(
+                place.root(),
+                volumes.unusableAt(place.root()).stream()
+                        .map(report -> Volumes.failed(report.getPath(), reason))
+                        .toList());
         LOG.info("The disk {} is added as {}", place.root(), volume.storageId());
-        return volume;
     }
 
     /** @throws OzoneException INVALID_STATE when the datanode can't do without the directory */
-    public void checkRetirement(DiskPlace place, long bytes) {
+    public void checkRetirement(DiskPlace place) {
         Path root = DiskList.absolute(place.root());
         for (Path directory : metadata) {
             if (DiskList.absolute(directory).startsWith(root)) {
@@ -155,24 +222,35 @@ public final class DiskChanges {
                         root, directory);
             }
         }
-        List<VolumeReport> others = volumes.working().stream()
-                .filter(other -> !other.isDraining() && !DiskList.areSame(other.root(), root))
-                .map(Volume::report)
-                .toList();
-        if (others.isEmpty()) {
+        if (findStaying(place).isEmpty()) {
             throw ErrorCode.INVALID_STATE.failure(
                     "The node has no working disk besides %s. First run 'ozone admin disk add' for another one, or"
                             + " remove the whole node with 'ozone admin node remove'",
                     root);
         }
-        long room = others.stream()
+    }
+
+    private List<Volume> findStaying(DiskPlace place) {
+        return volumes.working().stream()
+                .filter(other -> !other.isDraining() && !DiskList.areSame(other.root(), place.root()))
+                .toList();
+    }
+
+    /**
+     * Reads the other disks.
+     *
+     * @throws OzoneException INVALID_STATE when they can't take so many bytes
+     */
+    public void checkRoom(DiskPlace place, long bytes) {
+        long room = findStaying(place).stream()
+                .map(other -> limit.call(other.root(), other::report))
                 .mapToLong(other -> Math.max(0, other.getRemaining() - other.getReserve()))
                 .sum();
         if (bytes > room) {
             throw ErrorCode.INVALID_STATE.failure(
                     "%s holds %d bytes, but the node's other disks have room for only %d. First run 'ozone admin disk"
                             + " add' for another one, or remove the whole node with 'ozone admin node remove'",
-                    root, bytes, room);
+                    place.root(), bytes, room);
         }
     }
 
@@ -189,6 +267,7 @@ public final class DiskChanges {
             }
             for (String id : place.lostIds()) {
                 known.inventory().forget(id);
+                list.unusedReplicas().forget(id);
             }
         } catch (IOException e) {
             throw notRecorded(place, e);
@@ -196,6 +275,14 @@ public final class DiskChanges {
         place.failed().forEach(volumes::remove);
         volumes.setUnusable(place.root(), List.of());
         LOG.info("The disks {} at {} are given up", place.lostIds(), place.root());
+    }
+
+    /** Reads a released disk for the last time, so that it can be unmounted. */
+    public void close(Volume volume, Runnable closeFiles) {
+        limit.run(volume.root(), () -> {
+            closeFiles.run();
+            volume.store().close();
+        });
     }
 
     /** A new disk may have been mounted over the metadata. Records written there would pass for a datanode. */

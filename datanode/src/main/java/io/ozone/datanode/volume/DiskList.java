@@ -6,7 +6,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
@@ -16,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * The directories of a datanode's disks: those in the settings, plus those that an administrator has added, minus the
  * retired ones. So a restart with unchanged settings undoes no command.
  *
- * <p>Release 0.3 ignores these records. It reports an added disk as missing, and uses a retired one again.
+ * <p>Release 0.3 ignores these records. See docs/design/disks.md for what that means after a rollback.
  */
 @NullMarked
 public final class DiskList {
@@ -26,9 +30,17 @@ public final class DiskList {
     private final Path directory;
     private final Inventory added;
     private final Inventory retired;
+    private final DiskTimeLimit limit;
+    /** What the retired directories held when they were first read, so that one that hangs is waited for once. */
+    private final Map<Path, Optional<String>> retiredIds = new ConcurrentHashMap<>();
 
     /** @param directory of the datanode's inventories */
     public DiskList(List<Path> configured, Path directory) {
+        this(configured, directory, DiskTimeLimit.DEFAULT);
+    }
+
+    DiskList(List<Path> configured, Path directory, DiskTimeLimit limit) {
+        this.limit = limit;
         this.configured = configured;
         this.directory = directory;
         this.added = Inventory.read(directory.resolve("added-disks"));
@@ -38,6 +50,14 @@ public final class DiskList {
     /** Reads which disks the datanode has, by storage id. */
     public Inventory readDisks() {
         return Inventory.read(directory.resolve("disks"));
+    }
+
+    public UnusedReplicas unusedReplicas() {
+        return new UnusedReplicas(directory.resolve("unused-replicas"));
+    }
+
+    DiskTimeLimit limit() {
+        return limit;
     }
 
     public List<Path> roots() {
@@ -51,19 +71,24 @@ public final class DiskList {
     public List<Path> absent() {
         List<Path> used = readDisks().items().values().stream().map(Path::of).toList();
         return roots().stream()
-                .filter(root -> used.contains(root) && Files.notExists(Volume.versionFile(root)))
+                .filter(root -> used.contains(root) && probe(root, () -> Files.notExists(Volume.versionFile(root)), false))
                 .toList();
     }
 
     /** Disks may swap their mount points, so a disk in use may turn up in a retired directory. */
     private boolean holdsKnownDisk(Path root) {
+        return retiredIds
+                .computeIfAbsent(absolute(root), any -> probe(root, () -> Volume.findStorageId(root), Optional.empty()))
+                .filter(readDisks().items()::containsKey)
+                .isPresent();
+    }
+
+    private <T> T probe(Path root, Supplier<T> access, T unreadable) {
         try {
-            return Volume.findStorageId(root)
-                    .filter(readDisks().items()::containsKey)
-                    .isPresent();
+            return limit.call(root, access);
         } catch (OzoneException e) {
-            LOG.debug("The retired directory {} can't be read", root, e);
-            return false;
+            LOG.info("{} can't be read: {}", root, e.getMessage());
+            return unreadable;
         }
     }
 
@@ -123,7 +148,7 @@ public final class DiskList {
         return path.toAbsolutePath().normalize();
     }
 
-    private static String nameOf(Path root) {
+    static String nameOf(Path root) {
         return UUID.nameUUIDFromBytes(absolute(root).toString().getBytes(StandardCharsets.UTF_8))
                 .toString();
     }

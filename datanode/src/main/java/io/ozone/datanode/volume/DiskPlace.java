@@ -1,6 +1,5 @@
 package io.ozone.datanode.volume;
 
-import io.ozone.wire.scm.VolumeReport;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -10,8 +9,8 @@ import org.jspecify.annotations.NullMarked;
  * What a datanode has at one directory. During a replacement, that is both a working disk and a lost one.
  *
  * @param failed the volumes that have failed since the start
- * @param lostIds the storage ids of the failed and the missing disks
- * @param problems what is reported as failed, also of a directory that never was a disk
+ * @param lostIds the storage ids of the failed and the missing disks. A disk that has never told its id has a stand-in
+ * @param failedPaths under which these are reported
  */
 @NullMarked
 public record DiskPlace(
@@ -19,5 +18,14 @@ public record DiskPlace(
         Optional<Volume> working,
         List<Volume> failed,
         List<String> lostIds,
-        List<VolumeReport> problems,
-        boolean retired) {}
+        List<String> failedPaths,
+        boolean retired) {
+    public boolean hasLostDisk() {
+        return !lostIds.isEmpty();
+    }
+
+    /** Empty when no disk works there. */
+    public String workingId() {
+        return working.map(Volume::storageId).orElse("");
+    }
+}

@@ -31,7 +31,7 @@ final class NewDiskCheck {
         boolean formatted = !Files.notExists(Volume.versionFile(root));
         if (!formatted) {
             requireMounted(root);
-        } else if (!place.lostIds().isEmpty()) {
+        } else if (place.hasLostDisk()) {
             throw ErrorCode.INVALID_STATE.failure(
                     "%s still has the old disk, or can't be read. If the old disk works again, restart the node."
                             + " Otherwise unmount it with 'umount -l', and mount a new, empty disk there",

@@ -3,7 +3,6 @@ package io.ozone.datanode.volume;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
 import io.ozone.common.error.OzoneException;
-import io.ozone.common.rpc.Rpc;
 import io.ozone.server.DaemonThreads;
 import io.ozone.server.DurableFiles;
 import io.ozone.wire.scm.VolumeReport;
@@ -26,8 +25,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,8 +38,7 @@ import org.slf4j.LoggerFactory;
  */
 final class VolumeOpening {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeOpening.class);
-    /** A disk that hangs for so long does not hold up the others. */
-    private static final long LONGEST_OPENING_SECONDS = 60;
+    private static final DiskTimeLimit LIMIT = DiskTimeLimit.DEFAULT;
 
     private final KnownDisks known;
     private final String clusterId;
@@ -155,12 +151,12 @@ final class VolumeOpening {
         if (opened.isEmpty()) {
             awaitFirst(opening.values());
         }
-        opening.replaceAll((root, volume) -> limited(volume));
+        opening.replaceAll((root, volume) -> LIMIT.limit(volume, late -> late.ifPresent(Volume::close)));
         opening.forEach((root, volume) -> {
             try {
                 volume.join().ifPresent(opened::add);
             } catch (CompletionException e) {
-                failures.put(root, failure(root, e));
+                failures.put(root, LIMIT.failure(root, e));
             }
         });
     }
@@ -201,27 +197,6 @@ final class VolumeOpening {
         CompletableFuture.allOf(opening.toArray(CompletableFuture[]::new))
                 .whenComplete((done, failure) -> first.complete(null));
         first.join();
-    }
-
-    private static CompletableFuture<Optional<Volume>> limited(CompletableFuture<Optional<Volume>> opening) {
-        CompletableFuture<Optional<Volume>> limited =
-                opening.copy().orTimeout(LONGEST_OPENING_SECONDS, TimeUnit.SECONDS);
-        opening.thenAccept(late -> {
-            if (limited.isCompletedExceptionally()) {
-                late.ifPresent(Volume::close);
-            }
-        });
-        return limited;
-    }
-
-    private static OzoneException failure(Path root, CompletionException failure) {
-        if (Rpc.unwrap(failure) instanceof OzoneException reported) {
-            return reported;
-        }
-        String reason = Rpc.unwrap(failure) instanceof TimeoutException
-                ? "its disk has not answered for " + LONGEST_OPENING_SECONDS + " s"
-                : failure.toString();
-        return new OzoneException(ErrorCode.IO_ERROR, "The volume " + root + " can't be opened: " + reason, failure);
     }
 
     /** One report for each path, so that a missing disk and the directory in its place count once. */

@@ -97,13 +97,19 @@ public final class Volumes implements AutoCloseable {
     }
 
     /** Includes those that have failed since. */
-    List<Volume> opened() {
+    public List<Volume> opened() {
         return List.copyOf(opened);
     }
 
-    /** Takes a volume without replicas into use. */
-    synchronized void add(Volume volume) {
+    /** Opens a further volume, and does not use it yet. */
+    Volume openAnother(Path root) {
+        Volume volume = source.open().apply(root);
         recordVersion(volume, version);
+        return volume;
+    }
+
+    /** Takes a volume without replicas into use. */
+    void add(Volume volume) {
         opened.add(volume);
         if (closed) {
             volume.abandon();

@@ -7,14 +7,17 @@ import io.ozone.common.time.Clock;
 import io.ozone.kv.rocks.StoreOptions;
 import io.ozone.wire.scm.VolumeReport;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class DiskChangesTest {
@@ -66,7 +69,7 @@ class DiskChangesTest {
 
     private void add(String name) {
         assertThat(changes.checkAddition(at(name))).isFalse();
-        changes.add(at(name));
+        changes.add(at(name), changes.open(at(name)));
     }
 
     private void move(String from, String to) throws IOException {
@@ -126,6 +129,53 @@ class DiskChangesTest {
     }
 
     @Test
+    void aFailedDiskWithoutARecordStaysFailedUntilItIsReleased() throws IOException {
+        Files.createDirectories(directory.resolve("b/hdds"));
+        Files.writeString(directory.resolve("b/hdds/VERSION"), "damaged");
+        start("a", "b");
+        List<String> lost = at("b").lostIds();
+        assertThat(lost).hasSize(1);
+        Files.move(directory.resolve("b"), directory.resolve("old"));
+
+        add("b");
+        assertDisks(2, 1);
+        start("a", "b");
+        assertDisks(2, 1);
+        assertThat(at("b").lostIds()).isEqualTo(lost);
+
+        changes.release(at("b"));
+        start("a", "b");
+        assertDisks(2, 0);
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aDiskThatHangsIsWaitedForOnlyForAWhile() throws Exception {
+        start("a");
+        Path hung = directory.resolve("hung");
+        Path pipe = Files.createDirectories(hung.resolve("hdds")).resolve("VERSION");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
+                .isZero();
+        DiskList list = new DiskList(
+                List.of(directory.resolve("a"), hung),
+                directory.resolve("records"),
+                new DiskTimeLimit(Duration.ofMillis(50)));
+        list.retire(hung);
+        changes = new DiskChanges(volumes, list, identity, List.of());
+
+        try {
+            assertThat(list.roots()).containsExactly(directory.resolve("a"));
+            list.forgetOutdated();
+            assertThat(at("hung").retired()).isTrue();
+            assertThatThrownBy(() -> changes.checkAddition(at("hung"))).hasMessageContaining("has not answered");
+            assertThatThrownBy(() -> changes.open(at("hung"))).hasMessageContaining("has not answered");
+            assertThatThrownBy(() -> changes.checkAddition(at("hung"))).hasMessageContaining("still hangs");
+        } finally {
+            new RandomAccessFile(pipe.toFile(), "rw").close();
+        }
+    }
+
+    @Test
     void aDirectoryThatIsNoNewDiskIsRefused() throws IOException {
         start("a", "b");
         volumes.working().get(1).fail("broken");
@@ -148,10 +198,10 @@ class DiskChangesTest {
     void aDiskThatTheDatanodeNeedsIsNotRetired() {
         start("a", "b");
 
-        assertThatThrownBy(() -> changes.checkRetirement(at("a"), 0)).hasMessageContaining("also holds");
-        assertThatThrownBy(() -> changes.checkRetirement(at("b"), Long.MAX_VALUE))
+        assertThatThrownBy(() -> changes.checkRetirement(at("a"))).hasMessageContaining("also holds");
+        assertThatThrownBy(() -> changes.checkRoom(at("b"), Long.MAX_VALUE))
                 .hasMessageContaining("room for only");
         volumes.working().get(0).setDraining(true);
-        assertThatThrownBy(() -> changes.checkRetirement(at("b"), 0)).hasMessageContaining("no working disk");
+        assertThatThrownBy(() -> changes.checkRetirement(at("b"))).hasMessageContaining("no working disk");
     }
 }

@@ -19,6 +19,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.SplittableRandom;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -116,9 +118,12 @@ final class DiskCommandsIT {
         awaitFailure();
         Invocation refused = run("replace", added, "");
         assertThat(refused.exitCode()).isNotZero();
-        assertThat(refused.err()).contains("may hold the last copy of", "--accept-loss");
+        assertThat(refused.err()).contains("may hold the last copy of");
         assertThat(added).doesNotExist();
-        succeed("replace", added, " --accept-loss", "Keep the old disk");
+        Matcher option = Pattern.compile(" --accept-loss [0-9,]+").matcher(refused.err());
+        assertThat(option.find()).as(refused.err()).isTrue();
+        assertThat(run("replace", added, " --accept-loss 999999").err()).contains(option.group() + ",999999");
+        succeed("replace", added, option.group(), "Keep the old disk");
         assertThat(dataFiles(old)).isEqualTo(files).isPositive();
 
         succeed("add", old, "", "restart the node");
