@@ -71,7 +71,8 @@ public final class DiskList {
     public List<Path> absent() {
         List<Path> used = readDisks().items().values().stream().map(Path::of).toList();
         return roots().stream()
-                .filter(root -> used.contains(root) && probe(root, () -> Files.notExists(Volume.versionFile(root)), false))
+                .filter(used::contains)
+                .filter(root -> probe(root, () -> Files.notExists(Volume.versionFile(root)), false))
                 .toList();
     }
 
