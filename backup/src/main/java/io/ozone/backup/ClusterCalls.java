@@ -1,9 +1,9 @@
 package io.ozone.backup;
 
-import io.ozone.common.peers.KnownPeers;
 import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.peers.KnownPeers;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.LeaderCalls;
 import io.ozone.common.rpc.RetryPolicy;

@@ -22,7 +22,7 @@ public final class CommonOptions {
             names = "--config",
             paramLabel = "DIR",
             description = "Read the settings from ozone-site.xml in this directory (default: $OZONE_CONF_DIR, or the"
- + " settings of the node on this machine).")
+                    + " settings of the node on this machine).")
     private Path directory;
 
     @Option(names = "-D", paramLabel = "NAME=VALUE", description = "Override a setting for this command.")

@@ -40,9 +40,8 @@ public final class LocalNode {
     /** The settings of the default directory; those of the node if they name no cluster. */
     public static Settings settings(Map<String, String> overrides) {
         Settings usual = Settings.load(Settings.defaultDirectory(), overrides).with(Environment.ofProcess());
-        Stream<Path> ofUnit = HOME_OF_UNIT.equals(System.getProperty("ozone.home"))
-                ? Stream.of(LOGS_OF_UNIT)
-                : Stream.empty();
+        Stream<Path> ofUnit =
+                HOME_OF_UNIT.equals(System.getProperty("ozone.home")) ? Stream.of(LOGS_OF_UNIT) : Stream.empty();
         return namesCluster(usual)
                 ? usual
                 : Stream.concat(logs().stream(), ofUnit)
@@ -62,7 +61,8 @@ public final class LocalNode {
         Optional<Path> logs = logs();
         if (logs.isPresent()) {
             DurableFiles.createDirectories(logs.get());
-            DurableFiles.replace(logs.get().resolve(LINK), configuration.toString().getBytes(StandardCharsets.UTF_8));
+            DurableFiles.replace(
+                    logs.get().resolve(LINK), configuration.toString().getBytes(StandardCharsets.UTF_8));
         }
     }
 

@@ -1,12 +1,10 @@
 package io.ozone.client;
 
-import java.util.concurrent.ThreadLocalRandom;
-import io.ozone.common.time.Clock;
-import io.ozone.common.peers.KnownPeers;
 import io.ozone.client.datanode.Datanodes;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.login.DelegationToken;
 import io.ozone.common.login.UserLogin;
+import io.ozone.common.peers.KnownPeers;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.LeaderCalls;
 import io.ozone.common.rpc.RetryPolicy;
@@ -16,6 +14,7 @@ import io.ozone.common.settings.Setting;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.signin.ClientCredentials;
 import io.ozone.common.signin.Logins;
+import io.ozone.common.time.Clock;
 import io.ozone.common.tls.Credentials;
 import io.ozone.wire.ClusterSpace;
 import io.ozone.wire.KeyValue;
@@ -71,6 +70,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -97,12 +97,7 @@ public final class OzoneClient implements AutoCloseable {
     private final boolean root;
 
     private OzoneClient(
-            OmCalls om,
-            SharedState shared,
-            Channels channels,
-            KnownPeers omAddresses,
-            UserLogin login,
-            boolean root) {
+            OmCalls om, SharedState shared, Channels channels, KnownPeers omAddresses, UserLogin login, boolean root) {
         this.om = om;
         this.shared = shared;
         this.channels = channels;
@@ -153,7 +148,9 @@ public final class OzoneClient implements AutoCloseable {
         Optional<UserLogin> login = Optional.ofNullable(credentials).flatMap(Credentials::login);
         return connect(
                 settings,
-                login.map(UserLogin::oms).orElseGet(() -> KnownPeers.discovering(settings.follow(ClientSettings::omAddresses), Clock.SYSTEM)),
+                login.map(UserLogin::oms)
+                        .orElseGet(() ->
+                                KnownPeers.discovering(settings.follow(ClientSettings::omAddresses), Clock.SYSTEM)),
                 // Only the cluster knows the names of those who sign in, and whether they may act for others.
                 login.isPresent() ? settings.get(ClientSettings.USER) : ClientSettings.user(settings),
                 waiting,
@@ -169,7 +166,12 @@ public final class OzoneClient implements AutoCloseable {
     public static OzoneClient connect(Settings settings, List<String> omAddresses, String user) {
         settings.check(ClientSettings.ALL);
         List<String> given = List.copyOf(omAddresses);
-        return connect(settings, KnownPeers.discovering(() -> given, Clock.SYSTEM), user, OzoneClient::logWait, ClientCredentials.of(settings));
+        return connect(
+                settings,
+                KnownPeers.discovering(() -> given, Clock.SYSTEM),
+                user,
+                OzoneClient::logWait,
+                ClientCredentials.of(settings));
     }
 
     /**
@@ -187,11 +189,7 @@ public final class OzoneClient implements AutoCloseable {
     }
 
     private static OzoneClient connect(
-            Settings settings,
-            KnownPeers omAddresses,
-            String user,
-            Consumer<String> waiting,
-            Credentials credentials) {
+            Settings settings, KnownPeers omAddresses, String user, Consumer<String> waiting, Credentials credentials) {
         WaitNotices notices = new WaitNotices(waiting);
         Channels channels = new Channels(credentials);
         RetryPolicy retries = retryPolicy(settings, ClientSettings.OM_TIMEOUT);
@@ -529,7 +527,9 @@ public final class OzoneClient implements AutoCloseable {
         return DelegationToken.of(
                 held.getAddressesCount() > 0
                         ? held
-                        : held.toBuilder().addAllAddresses(omAddresses.addresses()).build());
+                        : held.toBuilder()
+                                .addAllAddresses(omAddresses.addresses())
+                                .build());
     }
 
     /**

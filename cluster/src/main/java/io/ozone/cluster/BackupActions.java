@@ -1,6 +1,5 @@
 package io.ozone.cluster;
 
-import io.ozone.server.status.BackupProblems;
 import io.ozone.backup.Archive;
 import io.ozone.backup.BackupSettings;
 import io.ozone.backup.ClusterCalls;
@@ -16,6 +15,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Environment;
 import io.ozone.common.settings.Settings;
 import io.ozone.server.console.Ages;
+import io.ozone.server.status.BackupProblems;
 import io.ozone.wire.backup.BackupInfo;
 import io.ozone.wire.om.BackupStatus;
 import io.ozone.wire.om.DeletionHold;

@@ -1,7 +1,7 @@
 package io.ozone.cluster;
 
-import io.ozone.cli.LocalNode;
 import io.ozone.cli.ErrorReport;
+import io.ozone.cli.LocalNode;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Environment;
 import io.ozone.common.settings.LiveSettings;

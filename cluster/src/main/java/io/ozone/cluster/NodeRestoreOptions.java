@@ -18,8 +18,9 @@ final class NodeRestoreOptions {
     @Option(
             names = "--restore",
             paramLabel = "BACKUP",
-            description = "Restore the cluster from this backup, and exit. Stop all peers, and run this on each of them."
-                    + " See docs/operating/restoring.md.")
+            description =
+                    "Restore the cluster from this backup, and exit. Stop all peers, and run this on each of them."
+                            + " See docs/operating/restoring.md.")
     private Optional<String> from = Optional.empty();
 
     @Option(names = "--until", paramLabel = "TIME", description = "With --restore: " + PointInTime.HELP)
@@ -27,8 +28,9 @@ final class NodeRestoreOptions {
 
     @Option(
             names = "--force",
-            description = "With --restore: accept an earlier state if files are damaged, and a state whose deleted blocks"
-                    + " may have been freed.")
+            description =
+                    "With --restore: accept an earlier state if files are damaged, and a state whose deleted blocks"
+                            + " may have been freed.")
     private boolean force;
 
     @Option(names = "--dry-run", description = "With --restore: check the backup, and change nothing.")

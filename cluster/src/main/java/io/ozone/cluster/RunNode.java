@@ -2,7 +2,6 @@ package io.ozone.cluster;
 
 import io.ozone.backup.Archive;
 import io.ozone.backup.BackupSettings;
-import picocli.CommandLine.Mixin;
 import io.ozone.cluster.node.Addresses;
 import io.ozone.cluster.node.FirstAdministrator;
 import io.ozone.cluster.node.Node;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code ozone node}. */

@@ -1,9 +1,5 @@
 package io.ozone.datanode;
 
-import io.ozone.wire.datanode.DatanodeState;
-import io.ozone.server.Release;
-import java.util.Map;
-import java.util.function.Supplier;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.Lanes;
@@ -29,6 +25,7 @@ import io.ozone.datanode.volume.Volumes;
 import io.ozone.kv.rocks.StoreOptions;
 import io.ozone.server.DaemonThreads;
 import io.ozone.server.Metrics;
+import io.ozone.server.Release;
 import io.ozone.server.ServerSettings;
 import io.ozone.server.audit.AuditLog;
 import io.ozone.server.audit.AuditedCalls;
@@ -37,14 +34,17 @@ import io.ozone.server.security.OwnCertificate;
 import io.ozone.server.security.ServerSecurity;
 import io.ozone.server.trace.Tracing;
 import io.ozone.wire.Datanode;
+import io.ozone.wire.datanode.DatanodeState;
 import io.ozone.wire.scm.VolumeReport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -95,7 +95,8 @@ public final class DatanodeServer implements AutoCloseable {
                 Set.of("FIND_LANE", "GET_DATANODE_STATE"));
         dataService = new DataService(pendingBytes(settings), clientDelay);
         identity = DatanodeIdentity.readOrCreate(DataDirectories.identity(settings));
-        diskList = new DiskList(DataDirectories.volumes(settings), DataDirectories.inventory(settings, identity.uuid()));
+        diskList =
+                new DiskList(DataDirectories.volumes(settings), DataDirectories.inventory(settings, identity.uuid()));
         roots = diskList.roots();
         String host = OwnHost.of(settings);
         security = ServerSecurity.open(
@@ -339,8 +340,9 @@ public final class DatanodeServer implements AutoCloseable {
 
     private synchronized Storage storage() {
         return Optional.ofNullable(storage)
-                .orElseThrow(() -> ErrorCode.NOT_READY.failure(
-                        "The datanode has not opened its disks: it does not know its cluster yet, or no disk is mounted"));
+                .orElseThrow(
+                        () -> ErrorCode.NOT_READY.failure(
+                                "The datanode has not opened its disks: it does not know its cluster yet, or no disk is mounted"));
     }
 
     @Override

@@ -263,11 +263,12 @@ public final class DatanodeSettings {
             Integer.MAX_VALUE,
             "At most this many container copies wait in the datanode's queue.");
     public static final Setting<Long> REPLICATION_BANDWIDTH = Setting.size(
-            "ozone.datanode.replication.bandwidth",
-            "100MB",
-            "The datanode receives container copies at no more than this many bytes per second. The same limit"
-                    + " applies separately to the copies that it sends. Copies slow down while clients are delayed. 0"
-                    + " means no limit. If not set, the limit applies to each disk.").settable();
+                    "ozone.datanode.replication.bandwidth",
+                    "100MB",
+                    "The datanode receives container copies at no more than this many bytes per second. The same limit"
+                            + " applies separately to the copies that it sends. Copies slow down while clients are delayed. 0"
+                            + " means no limit. If not set, the limit applies to each disk.")
+            .settable();
 
     // Disks
     public static final Setting<Duration> DISK_CHECK_INTERVAL = Setting.duration(

@@ -85,7 +85,8 @@ final class DiskAdmin {
                 .setDraining(volume.isDraining())
                 .setReplicas(replicas.size())
                 .setBytes(bytes(replicas.stream()))
-                .setMovableReplicas((int) replicas.stream().filter(DiskAdmin::isMovable).count())
+                .setMovableReplicas(
+                        (int) replicas.stream().filter(DiskAdmin::isMovable).count())
                 .addAllStuckReplicas(ids(replicas.stream().filter(replica -> !isMovable(replica))))
                 .setObstacle(work.drainObstacle())
                 .setFailing(changes.findFailing(volume).orElse(""));

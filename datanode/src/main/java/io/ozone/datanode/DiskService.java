@@ -48,7 +48,9 @@ final class DiskService extends DatanodeDisksGrpc.DatanodeDisksImplBase {
     }
 
     private void answer(
-            DiskRequest request, StreamObserver<DiskState> observer, BiFunction<DiskAdmin, DiskRequest, DiskState> step) {
+            DiskRequest request,
+            StreamObserver<DiskState> observer,
+            BiFunction<DiskAdmin, DiskRequest, DiskState> step) {
         DiskState state;
         try {
             if (!request.getDatanodeUuid().equals(uuid)) {

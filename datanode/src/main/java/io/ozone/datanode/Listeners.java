@@ -69,7 +69,8 @@ final class Listeners {
                     host,
                     dataPort,
                     dataThreads,
-                    Stream.concat(withLane(forClients).stream(), Stream.of(state)).toList(),
+                    Stream.concat(withLane(forClients).stream(), Stream.of(state))
+                            .toList(),
                     forClients.interceptors(),
                     security,
                     settings);

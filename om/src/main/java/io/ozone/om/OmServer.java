@@ -1,11 +1,10 @@
 package io.ozone.om;
 
-import java.util.function.Supplier;
-import io.ozone.common.peers.KnownPeers;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.peers.KnownPeers;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.settings.LiveSettings;
 import io.ozone.common.settings.ScmEndpoints;
@@ -78,6 +77,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -203,7 +203,9 @@ public final class OmServer implements AutoCloseable {
 
             // The namespace and its Raft log.
             admin = parts.add(new RaftAdminService(
-                    identity.version().clusterId(), configured.self().raftPeer(), member -> current.get().addressOf(member)));
+                    identity.version().clusterId(),
+                    configured.self().raftPeer(),
+                    member -> current.get().addressOf(member)));
             group = parts.add(new GroupCalls(
                     identity.version().clusterId(),
                     configured.self().raftPeer(),

@@ -353,26 +353,30 @@ public final class OmSettings {
             "One command of a lifecycle run deletes at most this many keys or versions.");
 
     public static final Setting<List<String>> WEBHOOK_NAMES = Setting.list(
-            "ozone.om.notification.webhook.names",
-            "",
-            "This list names the webhook targets to which buckets can send event notifications. Names consist of"
-                    + " letters, digits, - and _. All OMs need the same list.").reloadable();
+                    "ozone.om.notification.webhook.names",
+                    "",
+                    "This list names the webhook targets to which buckets can send event notifications. Names consist of"
+                            + " letters, digits, - and _. All OMs need the same list.")
+            .reloadable();
 
     public static final Setting<String> WEBHOOK_ENDPOINT = Setting.text(
-            "ozone.om.notification.webhook.NAME.endpoint",
-            "",
-            "OM posts the events for the target NAME to this http or https URL.").reloadable();
+                    "ozone.om.notification.webhook.NAME.endpoint",
+                    "",
+                    "OM posts the events for the target NAME to this http or https URL.")
+            .reloadable();
 
     public static final Setting<String> WEBHOOK_TOKEN = Setting.text(
-            "ozone.om.notification.webhook.NAME.auth.token",
-            "",
-            "OM sends this value as the Authorization header to the target NAME. If empty, OM sends no such"
-                    + " header.").reloadable();
+                    "ozone.om.notification.webhook.NAME.auth.token",
+                    "",
+                    "OM sends this value as the Authorization header to the target NAME. If empty, OM sends no such"
+                            + " header.")
+            .reloadable();
 
     public static final Setting<Duration> WEBHOOK_TIMEOUT = Setting.duration(
-            "ozone.om.notification.webhook.NAME.timeout",
-            "10s",
-            "A request to the target NAME times out after this time. OM then posts the same events again.").reloadable();
+                    "ozone.om.notification.webhook.NAME.timeout",
+                    "10s",
+                    "A request to the target NAME times out after this time. OM then posts the same events again.")
+            .reloadable();
 
     public static final Setting<Integer> NOTIFICATION_LIMIT = Setting.integer(
             "ozone.om.notification.queue.limit",

@@ -1,6 +1,5 @@
 package io.ozone.recon;
 
-import io.ozone.server.status.Deployment;
 import io.ozone.common.peers.KnownPeers;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.settings.OmEndpoints;
@@ -15,10 +14,8 @@ import io.ozone.recon.api.Api;
 import io.ozone.recon.copy.NamespaceCopy;
 import io.ozone.recon.copy.OmFeed;
 import io.ozone.recon.copy.WriteLoad;
-import io.ozone.server.status.Problem;
 import io.ozone.recon.problem.Problems;
 import io.ozone.recon.watch.CapacityHistory;
-import io.ozone.server.status.GroupWatch;
 import io.ozone.recon.watch.ScmWatch;
 import io.ozone.recon.watch.VanishedContainers;
 import io.ozone.server.DaemonThreads;
@@ -32,6 +29,9 @@ import io.ozone.server.console.OtherConsoles;
 import io.ozone.server.rpc.GrpcServer;
 import io.ozone.server.security.OwnCertificate;
 import io.ozone.server.security.ServerSecurity;
+import io.ozone.server.status.Deployment;
+import io.ozone.server.status.GroupWatch;
+import io.ozone.server.status.Problem;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;

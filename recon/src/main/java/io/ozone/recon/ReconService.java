@@ -1,13 +1,13 @@
 package io.ozone.recon;
 
-import io.ozone.wire.recon.NamespaceProblemsRequest;
-import io.ozone.wire.recon.NamespaceProblems;
-import io.ozone.recon.problem.Problems;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.recon.api.Api;
+import io.ozone.recon.problem.Problems;
 import io.ozone.wire.recon.ApiReply;
 import io.ozone.wire.recon.ApiRequest;
+import io.ozone.wire.recon.NamespaceProblems;
+import io.ozone.wire.recon.NamespaceProblemsRequest;
 import io.ozone.wire.recon.ReconGrpc;
 
 /** The API over gRPC, where the command line has its certificate and needs no password. */

@@ -79,7 +79,9 @@ final class ConsoleReconTest {
         ConsoleClient administrator = signIn(true, "Allow", "s3:GetObject");
 
         assertThat(administrator.json("GET", USER).get("recon").asString()).isEqualTo("recon/");
-        assertThat(administrator.get(USAGE + "?path=%2Fa+b%26c%3D%25%2B%C3%A4&Action=x").body())
+        assertThat(administrator
+                        .get(USAGE + "?path=%2Fa+b%26c%3D%25%2B%C3%A4&Action=x")
+                        .body())
                 .isEqualTo(ANSWER);
         assertThat(asked.get(0).getParametersMap()).isEqualTo(Map.of("path", "/a b&c=%+ä", "Action", "x"));
         HttpResponse<String> unknown = administrator.get("recon/api/v1/nothing");
@@ -95,7 +97,8 @@ final class ConsoleReconTest {
                 signIn(true, "Deny", "ozone:GetClusterState"))) {
             assertThat(client.json("GET", USER).get("recon").asString()).isNotEqualTo("recon/");
             assertThat(client.get(USAGE).statusCode()).isEqualTo(403);
-            assertThat(client.get("api?/?Action=QueryRecon&Path=/namespace/usage").statusCode())
+            assertThat(client.get("api?/?Action=QueryRecon&Path=/namespace/usage")
+                            .statusCode())
                     .isEqualTo(403);
         }
         assertThat(new ConsoleClient(gateway.gateway).get(USAGE).body()).contains("InvalidClientTokenId");

@@ -1,6 +1,5 @@
 package io.ozone.scm;
 
-import io.ozone.scm.node.StopPermits;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.storage.Space;
@@ -24,6 +23,7 @@ import io.ozone.scm.health.QuasiClosedCheck;
 import io.ozone.scm.node.CommandQueues;
 import io.ozone.scm.node.Nodes;
 import io.ozone.scm.node.PipelineWatch;
+import io.ozone.scm.node.StopPermits;
 import io.ozone.scm.repair.Repairs;
 import io.ozone.scm.safemode.SafeMode;
 import io.ozone.scm.safemode.UnknownContainers;

@@ -1,6 +1,5 @@
 package io.ozone.scm;
 
-import java.util.function.Supplier;
 import io.ozone.common.rpc.FreePort;
 import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.common.settings.ServiceNodes;
@@ -14,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The SCMs of this one's group, and the addresses on which this one listens. Without {@code ozone.scm.service.ids} the

@@ -30,9 +30,8 @@ class RedundancyTest {
     private List<String> holders;
 
     private void start(int datanodes, String scheme) {
-        Settings settings = Settings.defaults()
-                .with(ScmSettings.CONTAINER_SIZE, 1000)
-                .with(ScmSettings.CREATE_FACTOR_ONE, false);
+        Settings settings =
+                Settings.defaults().with(ScmSettings.CONTAINER_SIZE, 1000).with(ScmSettings.CREATE_FACTOR_ONE, false);
         scm = new SimulatedScm(directory.resolve("scm.db"), settings, datanodes, new Random(1));
         scm.live(SHORT);
         BlockLocation block = scm.awaitBlock(Schemes.parse(scheme));

@@ -1,6 +1,5 @@
 package io.ozone.cli.admin;
 
-import io.ozone.cli.status.NodeCommands;
 import static io.ozone.cli.Word.absent;
 import static io.ozone.cli.Word.word;
 
@@ -8,6 +7,7 @@ import io.ozone.cli.Group;
 import io.ozone.cli.console.BugReportCommand;
 import io.ozone.cli.console.ReloadCommand;
 import io.ozone.cli.group.GroupCommands;
+import io.ozone.cli.status.NodeCommands;
 import io.ozone.cli.upgrade.RestoreCommand;
 import io.ozone.cli.upgrade.UpgradeCommand;
 

@@ -59,7 +59,8 @@ abstract class DiskAction extends ScmAction {
     final void run(Calls scm) throws InterruptedException {
         List<DatanodeInfo> all = scm.call(stub -> stub.listDatanodes(ListDatanodesRequest.getDefaultInstance()))
                 .getDatanodesList();
-        String path = host == null ? Path.of(directory).toAbsolutePath().normalize().toString() : directory;
+        String path =
+                host == null ? Path.of(directory).toAbsolutePath().normalize().toString() : directory;
         try (Channels channels = new Channels(ClientCredentials.of(settings()))) {
             DiskCalls disk = new DiskCalls(channels, DiskCalls.choose(all, host == null ? ownHost() : host), path);
             String result = run(scm, disk);

@@ -96,7 +96,8 @@ final class DiskRetire extends DiskRemoval {
                             + " To give that data up, repeat the command with %s",
                     disk,
                     DiskNeed.describe(lost, 0),
-                    accepting(lost.stream().map(ContainerFinding::getContainerId).toList()));
+                    accepting(
+                            lost.stream().map(ContainerFinding::getContainerId).toList()));
         }
         return Optional.of(
                 stuck.isEmpty() ? "the disk to close" : "SCM to close or replace " + DiskNeed.describe(stuck, 0));

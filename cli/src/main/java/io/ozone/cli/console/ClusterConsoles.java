@@ -59,9 +59,8 @@ final class ClusterConsoles {
     private void addConfigured() {
         ConsoleEndpoints.of(settings).forEach((name, address) -> {
             InetSocketAddress plain = parse(address);
-            String daemon = name.equals(ConsoleEndpoints.S3_GATEWAY)
-                    ? "s3g"
-                    : name.split(" ", -1)[0].toLowerCase(Locale.ROOT);
+            String daemon =
+                    name.equals(ConsoleEndpoints.S3_GATEWAY) ? "s3g" : name.split(" ", -1)[0].toLowerCase(Locale.ROOT);
             // The settings of a node name Recon also when the node runs none.
             add(daemon, plain.getHostString(), plain.getPort(), !daemon.equals("recon"));
         });
@@ -93,8 +92,11 @@ final class ClusterConsoles {
     }
 
     private void keepOnly(List<InetSocketAddress> chosen) {
-        byAddress.values().removeIf(console -> chosen.stream()
-                .noneMatch(named -> named.getPort() == 0 && named.getHostString().equalsIgnoreCase(console.host())));
+        byAddress
+                .values()
+                .removeIf(console -> chosen.stream()
+                        .noneMatch(named ->
+                                named.getPort() == 0 && named.getHostString().equalsIgnoreCase(console.host())));
         for (InetSocketAddress named : chosen) {
             if (named.getPort() == 0) {
                 addHost(named.getHostString(), false);

@@ -66,9 +66,10 @@ public final class ReloadCommand extends ConsolesAction {
 
         // The daemons of a node share their settings, so one console speaks for each process.
         Map<String, List<DaemonConsole>> processes = new LinkedHashMap<>();
-        checks.values().forEach((console, reply) -> processes
-                .computeIfAbsent(reply.process(), any -> new ArrayList<>())
-                .add(console));
+        checks.values()
+                .forEach((console, reply) -> processes
+                        .computeIfAbsent(reply.process(), any -> new ArrayList<>())
+                        .add(console));
         Map<DaemonConsole, OzoneException> failures = new LinkedHashMap<>(checks.failures());
         Map<DaemonConsole, Reply> replies = checks.values();
         List<DaemonConsole> speakers = processes.values().stream()
@@ -81,7 +82,8 @@ public final class ReloadCommand extends ConsolesAction {
             replies = applied.values();
         }
         Map<List<DaemonConsole>, Reply> results = new LinkedHashMap<>();
-        replies.forEach((console, reply) -> results.put(processes.getOrDefault(reply.process(), List.of(console)), reply));
+        replies.forEach(
+                (console, reply) -> results.put(processes.getOrDefault(reply.process(), List.of(console)), reply));
 
         List<String> gaps = gaps(found, checks);
         print(results, failures, gaps);
@@ -179,7 +181,8 @@ public final class ReloadCommand extends ConsolesAction {
         }
     }
 
-    private void print(Map<List<DaemonConsole>, Reply> results, Map<DaemonConsole, OzoneException> failures, List<String> gaps) {
+    private void print(
+            Map<List<DaemonConsole>, Reply> results, Map<DaemonConsole, OzoneException> failures, List<String> gaps) {
         List<String> lines = new ArrayList<>();
         List<Map<String, Object>> processes = new ArrayList<>();
         results.forEach((consoles, reply) -> {
@@ -195,7 +198,8 @@ public final class ReloadCommand extends ConsolesAction {
         lines.addAll(gaps);
         output().lines(
                         String.join("\n", lines),
-                        new TreeMap<>(Map.of("dryRun", dryRun, "processes", processes, "failed", failed, "gaps", gaps)));
+                        new TreeMap<>(
+                                Map.of("dryRun", dryRun, "processes", processes, "failed", failed, "gaps", gaps)));
     }
 
     private List<String> describe(LiveSettings.Outcome outcome) {

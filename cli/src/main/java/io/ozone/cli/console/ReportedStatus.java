@@ -1,11 +1,9 @@
 package io.ozone.cli.console;
 
-import tools.jackson.databind.node.ObjectNode;
-import java.util.Set;
-import io.ozone.cli.status.StatusCommand;
 import io.ozone.cli.Action;
 import io.ozone.cli.ErrorReport;
 import io.ozone.cli.Terminal;
+import io.ozone.cli.status.StatusCommand;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -13,12 +11,14 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The output of {@code ozone status --json} for a bug report. */
 @NullMarked

@@ -1,6 +1,5 @@
 package io.ozone.cli.main;
 
-import io.ozone.cli.status.StatusCommand;
 import static io.ozone.cli.Word.absent;
 import static io.ozone.cli.Word.word;
 
@@ -18,6 +17,7 @@ import io.ozone.cli.freon.FreonCommand;
 import io.ozone.cli.group.GetConf;
 import io.ozone.cli.iam.IamCommands;
 import io.ozone.cli.s3.S3Commands;
+import io.ozone.cli.status.StatusCommand;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.text.EscapingStream;

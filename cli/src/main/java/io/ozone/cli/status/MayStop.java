@@ -55,8 +55,9 @@ final class MayStop extends WatchAction {
 
     @Option(
             names = "--accept-outage",
-            description = "Say yes despite harm that no wait can prevent, as for the only peer, or for keys with a single"
-                    + " replica. The command still waits for the other nodes.")
+            description =
+                    "Say yes despite harm that no wait can prevent, as for the only peer, or for keys with a single"
+                            + " replica. The command still waits for the other nodes.")
     private boolean acceptsOutage;
 
     @Option(names = "--dry-run", description = "Answer at once, and let no other host wait.")
@@ -101,7 +102,8 @@ final class MayStop extends WatchAction {
     /** The deciding look follows the permit: the host before this one may have stopped since the first look. */
     private Optional<String> attempt(ClusterWatch cluster, String host) throws InterruptedException {
         // All hosts of a large cluster may wait at once, so they look at the others only when it is their turn.
-        Optional<String> taken = queued.flatMap(view -> askPermit(cluster, view, request(host).setDryRun(true)));
+        Optional<String> taken =
+                queued.flatMap(view -> askPermit(cluster, view, request(host).setDryRun(true)));
         if (taken.filter(reason -> reason.startsWith(TAKEN)).isPresent()) {
             return taken;
         }

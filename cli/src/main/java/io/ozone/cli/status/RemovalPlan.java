@@ -27,7 +27,8 @@ record RemovalPlan(List<String> datanodes, List<GroupWatch> groups, boolean memb
     /** @throws OzoneException when the host must not be removed now; the message names the next step */
     static RemovalPlan of(ClusterView view, String host) {
         Redundancy redundancy = view.redundancy()
-                .filter(known -> view.groups().stream().allMatch(group -> group.leader().isPresent()))
+                .filter(known ->
+                        view.groups().stream().allMatch(group -> group.leader().isPresent()))
                 .orElseThrow(() -> ErrorCode.NOT_READY.failure(
                         "A removal needs leaders of OM and SCM that run release 0.4 or later; see 'ozone status'"));
         List<GroupWatch> groups = List.of(view.scms(), view.oms()).stream()
@@ -72,7 +73,9 @@ record RemovalPlan(List<String> datanodes, List<GroupWatch> groups, boolean memb
                     group.size(),
                     group.name(),
                     FEWEST_PEERS,
-                    String.join(",", new TreeSet<>(others.stream().map(group::hostOf).toList())));
+                    String.join(
+                            ",",
+                            new TreeSet<>(others.stream().map(group::hostOf).toList())));
         }
         // A change needs a majority of the former group too, and the host stops when it leaves the first of its groups.
         if (others.stream().filter(GroupWatch.Member::answers).count() <= group.size() / 2) {

@@ -61,8 +61,13 @@ final class RemoveNode extends WatchAction {
         ClusterView view = look(cluster);
         requireKnown(view, host);
         RemovalPlan plan = RemovalPlan.of(view, host);
-        if (!plan.groups().isEmpty() && settings().text("hdds.datanode.hostname").filter(host::equalsIgnoreCase).isPresent()) {
-            throw ErrorCode.INVALID_ARGUMENT.failure("%s stops during its removal. Run this command on another peer", host);
+        if (!plan.groups().isEmpty()
+                && settings()
+                        .text("hdds.datanode.hostname")
+                        .filter(host::equalsIgnoreCase)
+                        .isPresent()) {
+            throw ErrorCode.INVALID_ARGUMENT.failure(
+                    "%s stops during its removal. Run this command on another peer", host);
         }
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("host", host);
@@ -122,15 +127,15 @@ final class RemoveNode extends WatchAction {
         DepartureRequest request =
                 DepartureRequest.newBuilder().addAllDatanodes(datanodes).build();
         while (!datanodes.isEmpty()) {
-            List<Departure> left = callScm(channels, view, stub -> stub.getDepartures(request))
-                    .getDeparturesList()
-                    .stream()
-                    .filter(one -> one.getDatanode().getOperationalState() != OperationalState.DECOMMISSIONED)
-                    .toList();
+            List<Departure> left =
+                    callScm(channels, view, stub -> stub.getDepartures(request)).getDeparturesList().stream()
+                            .filter(one -> one.getDatanode().getOperationalState() != OperationalState.DECOMMISSIONED)
+                            .toList();
             if (left.isEmpty()) {
                 return;
             }
-            if (left.stream().anyMatch(one -> one.getDatanode().getOperationalState() != OperationalState.DECOMMISSIONING)) {
+            if (left.stream()
+                    .anyMatch(one -> one.getDatanode().getOperationalState() != OperationalState.DECOMMISSIONING)) {
                 throw ErrorCode.INVALID_STATE.failure("An administrator has returned %s to service meanwhile", host);
             }
             waiting(describe(left.get(0)));
@@ -160,7 +165,10 @@ final class RemoveNode extends WatchAction {
         List<GroupWatch> groups = RemovalPlan.of(look(cluster), host).groups();
         for (GroupWatch group : groups) {
             if (group.leader().map(group::hostOf).filter(host::equalsIgnoreCase).isPresent()) {
-                change(channels, group, stub -> stub.transferLeadership(TransferLeadershipRequest.getDefaultInstance()));
+                change(
+                        channels,
+                        group,
+                        stub -> stub.transferLeadership(TransferLeadershipRequest.getDefaultInstance()));
             }
         }
         for (GroupWatch group : groups) {
@@ -173,23 +181,28 @@ final class RemoveNode extends WatchAction {
         }
     }
 
-    private static void change(Channels channels, GroupWatch group, Function<RaftAdminGrpc.RaftAdminBlockingStub, ?> call) {
+    private static void change(
+            Channels channels, GroupWatch group, Function<RaftAdminGrpc.RaftAdminBlockingStub, ?> call) {
         call(
                 channels,
                 group,
                 RetryPolicy.steady(CHANGE, CHANGE),
-                (channel, time) -> call.apply(RaftAdminGrpc.newBlockingStub(channel).withDeadlineAfter(time)));
+                (channel, time) ->
+                        call.apply(RaftAdminGrpc.newBlockingStub(channel).withDeadlineAfter(time)));
     }
 
-    private static <T> T callScm(Channels channels, ClusterView view, Function<ScmAdminGrpc.ScmAdminBlockingStub, T> call) {
+    private static <T> T callScm(
+            Channels channels, ClusterView view, Function<ScmAdminGrpc.ScmAdminBlockingStub, T> call) {
         return call(
                 channels,
                 view.scms(),
                 RetryPolicy.growing(CHANGE, CHANGE),
-                (channel, time) -> call.apply(ScmAdminGrpc.newBlockingStub(channel).withDeadlineAfter(time)));
+                (channel, time) ->
+                        call.apply(ScmAdminGrpc.newBlockingStub(channel).withDeadlineAfter(time)));
     }
 
-    private static <T> T call(Channels channels, GroupWatch group, RetryPolicy retries, BiFunction<Channel, Duration, T> call) {
+    private static <T> T call(
+            Channels channels, GroupWatch group, RetryPolicy retries, BiFunction<Channel, Duration, T> call) {
         List<String> addresses = group.members().stream()
                 .filter(GroupWatch.Member::answers)
                 .map(GroupWatch.Member::address)

@@ -1,11 +1,11 @@
 package io.ozone.cli.status;
 
-import io.ozone.wire.scm.ContainerHealth;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.server.status.ClusterView;
 import io.ozone.server.status.GroupWatch;
 import io.ozone.wire.Datanode;
+import io.ozone.wire.scm.ContainerHealth;
 import io.ozone.wire.scm.DatanodeInfo;
 import io.ozone.wire.scm.Harm;
 import io.ozone.wire.scm.Redundancy;
@@ -57,7 +57,8 @@ record StopCheck(List<String> passing, List<String> lasting) {
                 .map(member -> group.hostOf(member) + (member.answers() ? " is catching up" : " does not take part"))
                 .toList();
         if (others.size() - missing.size() < majority) {
-            passing.add("the %s group would lose its majority (%s)".formatted(group.name(), String.join(", ", missing)));
+            passing.add(
+                    "the %s group would lose its majority (%s)".formatted(group.name(), String.join(", ", missing)));
         }
     }
 
@@ -85,7 +86,8 @@ record StopCheck(List<String> passing, List<String> lasting) {
                 passing.add("SCM can't judge the data: " + e.getMessage());
                 return;
             }
-            lasting.add("keys with a single replica or an erasure code may fail, which an SCM of release 0.3 can't tell");
+            lasting.add(
+                    "keys with a single replica or an erasure code may fail, which an SCM of release 0.3 can't tell");
             if (!away.isEmpty() || lacksReplicas(view)) {
                 passing.add("some data may have too few replicas" + causes);
             }
@@ -95,6 +97,7 @@ record StopCheck(List<String> passing, List<String> lasting) {
     private static boolean lacksReplicas(ClusterView view) {
         return view.scm().stream()
                 .flatMap(scm -> scm.getContainers().getClassesList().stream())
-                .anyMatch(some -> some.getHealth() == ContainerHealth.CONTAINER_UNDER_REPLICATED && some.getCount() > 0);
+                .anyMatch(
+                        some -> some.getHealth() == ContainerHealth.CONTAINER_UNDER_REPLICATED && some.getCount() > 0);
     }
 }

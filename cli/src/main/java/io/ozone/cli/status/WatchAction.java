@@ -45,7 +45,8 @@ abstract class WatchAction extends Action {
 
     /** Only SCM's leader knows all hosts. */
     static void requireKnown(ClusterView view, String host) {
-        boolean isMember = view.groups().stream().anyMatch(group -> !group.votersOn(host).isEmpty());
+        boolean isMember =
+                view.groups().stream().anyMatch(group -> !group.votersOn(host).isEmpty());
         if (view.scm().isPresent() && !isMember && datanodesOn(view, host).isEmpty()) {
             throw ErrorCode.INVALID_ARGUMENT.failure(
                     "The cluster has no host '%s'. Give the name that 'ozone status' shows", host);

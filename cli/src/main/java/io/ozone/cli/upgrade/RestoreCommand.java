@@ -1,7 +1,5 @@
 package io.ozone.cli.upgrade;
 
-import io.ozone.wire.scm.AdoptContainersRequest;
-import io.ozone.wire.scm.AdoptContainersReply;
 import static io.ozone.cli.Word.word;
 
 import io.ozone.cli.Group;
@@ -10,6 +8,8 @@ import io.ozone.wire.om.BackupStatus;
 import io.ozone.wire.om.BackupStatusRequest;
 import io.ozone.wire.om.OmBackupsGrpc;
 import io.ozone.wire.om.OmBackupsGrpc.OmBackupsBlockingStub;
+import io.ozone.wire.scm.AdoptContainersReply;
+import io.ozone.wire.scm.AdoptContainersRequest;
 import io.ozone.wire.scm.RestoreStatusRequest;
 import java.time.Instant;
 import java.util.LinkedHashMap;

@@ -113,8 +113,8 @@ final class BucketSetup {
         requireSameOwner(found);
         // The bucket that was checked must not be replaced by another user's while the keys are copied.
         OzoneClient bound = live.boundTo(found.getBucketId());
-        BucketInfo info = live.bucketInfo(
-                found.getSource().getVolume(), found.getSource().getBucket());
+        BucketInfo info =
+                live.bucketInfo(found.getSource().getVolume(), found.getSource().getBucket());
         Versioning versioning = info.versioning();
         if (!isOriginal && isUnused(info)) {
             versioning = wanted;
@@ -140,7 +140,9 @@ final class BucketSetup {
 
     /** Any user can take the name of a deleted bucket, and must not get its objects that way. */
     private void requireSameOwner(BucketAccess found) {
-        if (!selection.isTargetNamed() && !isOriginal(found) && !found.getOwner().equals(source.owner())) {
+        if (!selection.isTargetNamed()
+                && !isOriginal(found)
+                && !found.getOwner().equals(source.owner())) {
             throw ErrorCode.BUCKET_ALREADY_EXISTS.failure(
                     "The bucket in the backup belonged to %s, but %s is now another bucket, which belongs to %s. Name"
                             + " the bucket that is to get the objects with --to",
@@ -224,7 +226,8 @@ final class BucketSetup {
         for (BucketConfigurationKind kind : LEFT_OUT) {
             stored(kind)
                     .filter(any -> configuration(live, target, kind).isEmpty())
-                    .ifPresent(one -> documents.put(kind.name(), one.getDocument().toStringUtf8()));
+                    .ifPresent(
+                            one -> documents.put(kind.name(), one.getDocument().toStringUtf8()));
         }
         stored(OBJECT_LOCK)
                 .filter(BucketConfiguration::hasDefaultRetention)

@@ -87,7 +87,8 @@ record KeyFetch(
      */
     private boolean finish(String name, String liveName) {
         BucketFiles files = target.bucket().files();
-        if (!files.get(liveName).owner().equals(user) || source.lookup(name).parts().isEmpty()) {
+        if (!files.get(liveName).owner().equals(user)
+                || source.lookup(name).parts().isEmpty()) {
             return false;
         }
         Optional<FileProperties> live = FileProperties.find(files, liveName);
@@ -157,8 +158,9 @@ record KeyFetch(
         if (!from.replication().equals(Replication.getDefaultInstance())) {
             like = like.withReplication(from.replication());
         }
-        Optional<FileProperties> file =
-                asFiles && !liveName.endsWith("/") ? FileProperties.find(source.files(), from.name()) : Optional.empty();
+        Optional<FileProperties> file = asFiles && !liveName.endsWith("/")
+                ? FileProperties.find(source.files(), from.name())
+                : Optional.empty();
         KeyInfo copy = new ObjectCopy(source, from, target.bucket(), liveName, like, file, progress).run();
         countIf(Count.ACLS_LEFT_OUT, from.metadata().containsKey(GatewayMetadata.ACL));
         countIf(Count.LOCKS_LEFT_OUT, !target.hasObjectLock() && (lock.hasRetention() || lock.getLegalHold()));

@@ -53,8 +53,8 @@ record KeyPlan(List<Version> writes, boolean replacesNewer, Condition condition,
         Match match = match(backup, live);
         List<Version> rest = backup.subList(match.next, backup.size());
         // If the backup ends with a delete marker and the original is current, a client has undeleted the key.
-        boolean isNewer = exists
-                && (match.newest == Origin.OTHER || (match.newest == Origin.ORIGINAL && wanted.isMarker()));
+        boolean isNewer =
+                exists && (match.newest == Origin.OTHER || (match.newest == Origin.ORIGINAL && wanted.isMarker()));
         boolean needsNoHistory =
                 rest.isEmpty() || (isNewer && (isCurrent || rest.stream().allMatch(Version::isMarker)));
         return of(backup, live, needsNoHistory ? onlyWanted : rest, isNewer);

@@ -21,11 +21,7 @@ import java.util.Optional;
  * @param root the certificate that HTTPS clients must trust; empty without security
  */
 public record Addresses(
-        String host,
-        List<String> s3,
-        Optional<String> console,
-        Settings settings,
-        Optional<Path> root) {
+        String host, List<String> s3, Optional<String> console, Settings settings, Optional<Path> root) {
     public Addresses {
         s3 = s3.stream()
                 .sorted(Comparator.comparing(url -> !url.startsWith("https:")))

@@ -1,9 +1,9 @@
 package io.ozone.cluster.node;
 
-import java.util.Collection;
 import io.ozone.common.error.ErrorCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,11 +87,13 @@ final class Founding {
     /** Nodes follow a change of their groups since release 0.4. A single peer has other defaults, and needs a restart. */
     private static boolean admitsNewPeers(Collection<Answer> answers) {
         List<Report> used = answers.stream()
-                .flatMap(answer -> answer instanceof Report report && !report.isEmpty() ? Stream.of(report) : Stream.empty())
+                .flatMap(answer ->
+                        answer instanceof Report report && !report.isEmpty() ? Stream.of(report) : Stream.empty())
                 .toList();
         return !used.isEmpty()
                 && used.stream()
-                        .allMatch(report -> report.members().isPresent() && report.peers().hosts().size() > 1);
+                        .allMatch(report -> report.members().isPresent()
+                                && report.peers().hosts().size() > 1);
     }
 
     /** One node is more likely wrong than several that agree, or than a cluster that is in use. */

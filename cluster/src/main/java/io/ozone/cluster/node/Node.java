@@ -1,6 +1,5 @@
 package io.ozone.cluster.node;
 
-import io.ozone.common.settings.SettingUpdates;
 import io.ozone.backup.Archive;
 import io.ozone.cluster.node.Founding.Decision;
 import io.ozone.cluster.node.Founding.Report;
@@ -8,6 +7,7 @@ import io.ozone.cluster.node.Founding.Step;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.ServiceNodes;
+import io.ozone.common.settings.SettingUpdates;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.Units;
 import io.ozone.datanode.DatanodeServer;
@@ -178,11 +178,7 @@ public final class Node implements AutoCloseable {
 
         up = true;
         return new Addresses(
-                self,
-                gateway.urls(),
-                gateway.consoleUrl(),
-                settings,
-                NodeFiles.writeRoot(directories, settings));
+                self, gateway.urls(), gateway.consoleUrl(), settings, NodeFiles.writeRoot(directories, settings));
     }
 
     /** A new node begins with its options alone, because the founders of a group must all have the same list. */
@@ -191,7 +187,8 @@ public final class Node implements AutoCloseable {
             current.recall(self);
         }
         Settings recalled = ofOptions;
-        for (Map.Entry<String, String> value : NodeSettings.updates(given, current.get(), self, directories).entrySet()) {
+        for (Map.Entry<String, String> value :
+                NodeSettings.updates(given, current.get(), self, directories).entrySet()) {
             recalled = recalled.with(value.getKey(), value.getValue());
         }
         SettingUpdates updates = new SettingUpdates();
@@ -318,7 +315,10 @@ public final class Node implements AutoCloseable {
     }
 
     private String findSelf(PeerReports reports) {
-        boolean wasRemoved = directories.findUnlistedOm(peers).filter(id -> isNoMember(id, reports)).isPresent();
+        boolean wasRemoved = directories
+                .findUnlistedOm(peers)
+                .filter(id -> isNoMember(id, reports))
+                .isPresent();
         boolean hasOnlyBlocks = wasRemoved || (!directories.hasScm() && !directories.isEmpty());
         String self = directories
                 .findName(peers, options.host())

@@ -1,6 +1,5 @@
 package io.ozone.cluster.node;
 
-import java.util.UUID;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
 import io.ozone.datanode.ExpectedDisks;
@@ -18,6 +17,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -176,7 +176,8 @@ public record NodeDirectories(Path metadata, List<Path> data) {
     Optional<UUID> findScmGroup() {
         return VersionFile.find(VersionFile.pathIn(metadata, "scm"), VersionFile.NodeType.SCM)
                 .filter(version -> !version.isRestoreUnfinished())
-                .filter(version -> Stream.of("scm.db", "scm-ratis").allMatch(name -> hasFiles(metadata.resolve(name), Set.of())))
+                .filter(version ->
+                        Stream.of("scm.db", "scm-ratis").allMatch(name -> hasFiles(metadata.resolve(name), Set.of())))
                 .map(VersionFile::raftGroup);
     }
 

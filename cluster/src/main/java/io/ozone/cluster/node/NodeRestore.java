@@ -1,7 +1,5 @@
 package io.ozone.cluster.node;
 
-import java.util.UUID;
-import java.util.function.Predicate;
 import io.ozone.backup.Archive;
 import io.ozone.backup.Group;
 import io.ozone.backup.History;
@@ -26,7 +24,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -63,7 +63,8 @@ public final class NodeRestore {
         requirePeer();
         Settings common = NodeSettings.withDefaults(given, peers);
         settings = NodeSettings.of(common, peers, self, directories, Optional.empty());
-        reports = new PeerReports(options.secret(), common.get(NodeSettings.HTTP_ADDRESS).getPort());
+        reports = new PeerReports(
+                options.secret(), common.get(NodeSettings.HTTP_ADDRESS).getPort());
         aside = new SetAside(directories.metadata());
         stage = new RestoreStage(Step.READY, directories.findScmGroup(), backupMillis());
     }
@@ -102,7 +103,8 @@ public final class NodeRestore {
         return "%s%s would set its OM aside in %s. It has %s. SCM is restored too if most peers have none."
                 .formatted(
                         stage.backupMillis() > 0
-                                ? "The backup ends at %s, and has the state. ".formatted(Instant.ofEpochMilli(stage.backupMillis()))
+                                ? "The backup ends at %s, and has the state. "
+                                        .formatted(Instant.ofEpochMilli(stage.backupMillis()))
                                 : "",
                         self,
                         directories.metadata(),
@@ -124,12 +126,15 @@ public final class NodeRestore {
                             parts.add(new Metrics())))
                     .onlyHealth(true)
                     .readiness(() -> Optional.of("the node is being restored"))
-                    .routeWithoutLogin(PeerReports.PATH, query -> reports.answer(
-                            query, self, new Report(peers, false, Optional.of(List.of()), Optional.of(stage))))
+                    .routeWithoutLogin(
+                            PeerReports.PATH,
+                            query -> reports.answer(
+                                    query, self, new Report(peers, false, Optional.of(List.of()), Optional.of(stage))))
                     .start(NodeSettings.HTTP_ADDRESS.name(), settings.get(NodeSettings.HTTP_ADDRESS));
             Map<String, RestoreStage> all = awaitAll(step -> true);
             String restorer = RestoreStage.restorer(all)
-                    .orElseThrow(() -> ErrorCode.CONFIGURATION.failure("No peer can read the backup; nothing was changed"));
+                    .orElseThrow(
+                            () -> ErrorCode.CONFIGURATION.failure("No peer can read the backup; nothing was changed"));
             if (restorer.equals(self) && all.values().stream().anyMatch(other -> other.step() != Step.READY)) {
                 // Such a peer would not act on the result of this attempt.
                 throw ErrorCode.INVALID_STATE.failure(
@@ -160,7 +165,8 @@ public final class NodeRestore {
         awaitAll(step -> step == Step.DONE);
         stage = stage.at(Step.DONE);
         // The others exit when they have seen this stage.
-        while (peers.without(self).stream().anyMatch(peer -> stageOf(reports.ask(peer)).isPresent())) {
+        while (peers.without(self).stream()
+                .anyMatch(peer -> stageOf(reports.ask(peer)).isPresent())) {
             progress.await("the other peers to exit");
         }
         return "%s restored, and OM has its state of %s."
@@ -183,7 +189,8 @@ public final class NodeRestore {
 
     private RestoreStage await(String restorer, Step step) {
         while (true) {
-            Optional<RestoreStage> reached = stageOf(reports.ask(restorer)).filter(other -> other.step().compareTo(step) >= 0);
+            Optional<RestoreStage> reached =
+                    stageOf(reports.ask(restorer)).filter(other -> other.step().compareTo(step) >= 0);
             if (reached.isPresent()) {
                 return reached.get();
             }

@@ -1,6 +1,5 @@
 package io.ozone.cluster.node;
 
-import io.ozone.server.status.Deployment;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.ReconEndpoint;
 import io.ozone.common.settings.SecuritySettings;
@@ -12,6 +11,7 @@ import io.ozone.om.OmSettings;
 import io.ozone.s3.S3Settings;
 import io.ozone.scm.ScmSettings;
 import io.ozone.server.ServerSettings;
+import io.ozone.server.status.Deployment;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;

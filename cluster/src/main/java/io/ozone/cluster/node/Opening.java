@@ -1,9 +1,9 @@
 package io.ozone.cluster.node;
 
-import io.ozone.common.peers.KnownPeers;
 import io.ozone.client.ClientSettings;
 import io.ozone.client.OzoneClient;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.peers.KnownPeers;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.LeaderCalls;
 import io.ozone.common.rpc.RetryPolicy;
@@ -35,8 +35,12 @@ record Opening(Settings settings, Progress progress) {
                             first -> progress.repeat("the key pair of " + first, () -> first.install(client, isPeer)));
         }
         try (Channels channels = new Channels(ClientCredentials.of(settings))) {
-            LeaderCalls scm =
-                    new LeaderCalls("SCM", channels, KnownPeers.following(settings.follow(ScmEndpoints.CLIENT::of)), RetryPolicy.steady(CALL, CALL), (waited, reason) -> {});
+            LeaderCalls scm = new LeaderCalls(
+                    "SCM",
+                    channels,
+                    KnownPeers.following(settings.follow(ScmEndpoints.CLIENT::of)),
+                    RetryPolicy.steady(CALL, CALL),
+                    (waited, reason) -> {});
             progress.repeat("datanodes", () -> requireBlocks(scm, isNew));
         }
     }

@@ -43,7 +43,8 @@ final class PeerFollower implements AutoCloseable {
         this.reports = reports;
         this.listener = listener;
         listener.accept(peers.get());
-        ScheduledFuture<?> unused = thread.scheduleWithFixedDelay(this::look, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+        ScheduledFuture<?> unused =
+                thread.scheduleWithFixedDelay(this::look, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private void look() {

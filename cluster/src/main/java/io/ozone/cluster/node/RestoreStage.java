@@ -1,11 +1,11 @@
 package io.ozone.cluster.node;
 
 import java.util.Collections;
-import java.util.List;
-import java.util.UUID;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * What a peer tells the others during a restore.
@@ -47,7 +47,8 @@ record RestoreStage(Step step, Optional<UUID> scmGroup, long backupMillis) {
      * minority can't form a rival group. An SCM that an interrupted restore has left is of another group.
      */
     static Optional<UUID> keptScmGroup(Map<String, RestoreStage> peers) {
-        List<UUID> groups = peers.values().stream().flatMap(peer -> peer.scmGroup.stream()).toList();
+        List<UUID> groups =
+                peers.values().stream().flatMap(peer -> peer.scmGroup.stream()).toList();
         return groups.stream()
                 .filter(group -> Collections.frequency(groups, group) > peers.size() / 2)
                 .findAny();

@@ -33,7 +33,9 @@ final class SetAside {
 
     /** A sentence with a leading blank; empty when nothing was moved. */
     String describe() {
-        return Files.exists(target) ? " The former metadata is in %s; keep it until all is well.".formatted(target) : "";
+        return Files.exists(target)
+                ? " The former metadata is in %s; keep it until all is well.".formatted(target)
+                : "";
     }
 
     /** The directory with the VERSION file sorts first and moves last, so a daemon never takes a rest for a new start. */

@@ -18,10 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class KeyPlanTest {
     @ParameterizedTest(name = "{0}")
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             a missing key gets all          | ENABLED     | a1 -2 b3 |          | a1 -2 b3 | false | 0
             an intact key gets nothing      | ENABLED     | a1 b2    | a1 b2    |          | false | 0
             a later marker is covered       | ENABLED     | a1 b2    | a1 b2 -3 | b2       | false | 0

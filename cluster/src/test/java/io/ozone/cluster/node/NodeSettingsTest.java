@@ -72,11 +72,7 @@ class NodeSettingsTest {
         Settings settings = NodeSettings.of(
                 NodeSettings.withDefaults(given, THREE), THREE, "fd00::3", DIRECTORIES, Optional.empty());
         Addresses addresses = new Addresses(
-                "fd00::3",
-                List.of("http://b:80", "https://b:81"),
-                Optional.of("on"),
-                settings,
-                Optional.empty());
+                "fd00::3", List.of("http://b:80", "https://b:81"), Optional.of("on"), settings, Optional.empty());
 
         assertThat(settings.text("ozone.s3g.http-address")).contains("[fd00::3]:80");
         assertThat(addresses.s3()).containsExactly("https://b:81", "http://b:80");

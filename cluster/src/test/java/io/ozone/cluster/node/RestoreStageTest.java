@@ -1,10 +1,10 @@
 package io.ozone.cluster.node;
 
-import java.util.Optional;
-import java.util.UUID;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class RestoreStageTest {

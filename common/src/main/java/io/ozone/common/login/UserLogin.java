@@ -1,9 +1,9 @@
 package io.ozone.common.login;
 
-import io.ozone.common.peers.KnownPeers;
 import com.google.protobuf.ByteString;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.peers.KnownPeers;
 import io.ozone.common.time.Clock;
 import io.ozone.wire.security.UserAccess;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.ozone.common.rpc;
 
-import io.ozone.common.peers.KnownPeers;
 import com.google.common.util.concurrent.MoreExecutors;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
@@ -10,6 +9,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.stub.ClientCalls;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.peers.KnownPeers;
 import io.ozone.wire.CallBatch;
 import io.ozone.wire.ReplyBatch;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.ozone.common.rpc;
 
-import io.ozone.common.peers.KnownPeers;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.peers.KnownPeers;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

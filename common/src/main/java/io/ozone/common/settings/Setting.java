@@ -169,7 +169,8 @@ public final class Setting<T> {
     /** As {@link #reloadable}, for a value that is no secret, and that a restart may undo without harm. */
     public Setting<T> settable() {
         return changing(
-                Change.BY_FILE_OR_COMMAND, " 'ozone admin reload', also with --set, applies a change without a restart.");
+                Change.BY_FILE_OR_COMMAND,
+                " 'ozone admin reload', also with --set, applies a change without a restart.");
     }
 
     private Setting<T> changing(Change how, String remark) {

@@ -1,9 +1,5 @@
 package io.ozone.common.settings;
 
-import java.util.function.Supplier;
-import java.util.function.Function;
-import java.util.function.Consumer;
-import java.util.concurrent.atomic.AtomicReference;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import java.net.InetSocketAddress;
@@ -20,6 +16,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,6 +47,7 @@ public final class Settings {
     private final List<String> remarks;
     /** Null = no running process reloads these settings. */
     private final LiveSettings live;
+
     private final Optional<SettingUpdates> updates;
 
     private Settings(Map<String, String> values) {

@@ -1,6 +1,5 @@
 package io.ozone.common.signin;
 
-import io.ozone.common.peers.KnownPeers;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.grpc.Channel;
@@ -8,6 +7,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.kerberos.KerberosClient;
 import io.ozone.common.kerberos.KerberosLogin;
 import io.ozone.common.kerberos.ServicePrincipal;
+import io.ozone.common.peers.KnownPeers;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.settings.Units;
 import io.ozone.common.tls.Credentials;

@@ -1,10 +1,10 @@
 package io.ozone.common.signin;
 
-import io.ozone.common.peers.KnownPeers;
 import io.grpc.Channel;
 import io.ozone.common.kerberos.KerberosLogin;
 import io.ozone.common.login.DelegationToken;
 import io.ozone.common.login.UserLogin;
+import io.ozone.common.peers.KnownPeers;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.LeaderCalls;
 import io.ozone.common.rpc.RetryPolicy;
@@ -70,7 +70,11 @@ public final class Logins {
     /** These channels have not signed in, so only the clients of the login discover other OMs. */
     static LeaderCalls calls(Channels channels, KnownPeers addresses) {
         return new LeaderCalls(
-                "OM", channels, KnownPeers.following(addresses::addresses), RetryPolicy.growing(TIMEOUT, LONGEST_ATTEMPT), (waited, reason) -> {});
+                "OM",
+                channels,
+                KnownPeers.following(addresses::addresses),
+                RetryPolicy.growing(TIMEOUT, LONGEST_ATTEMPT),
+                (waited, reason) -> {});
     }
 
     static LoginReply call(Channel channel, Duration time, LoginRequest request) {

@@ -1,15 +1,15 @@
 package io.ozone.datanode.heartbeat;
 
-import java.util.function.BiFunction;
-import java.util.Map;
-import java.util.LinkedHashMap;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
 import io.ozone.datanode.DatanodeSettings;
 import io.ozone.server.DaemonThreads;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.BiFunction;
 
 /** The connections to all Storage Container Managers. All get every report; only their leader sends commands. */
 public final class Heartbeats implements AutoCloseable {

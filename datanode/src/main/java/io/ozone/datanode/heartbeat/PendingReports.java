@@ -1,12 +1,12 @@
 package io.ozone.datanode.heartbeat;
 
-import java.util.concurrent.CopyOnWriteArrayList;
 import io.ozone.datanode.pipeline.PipelineEvents;
 import io.ozone.wire.scm.CopyFailure;
 import io.ozone.wire.scm.PipelineFailure;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

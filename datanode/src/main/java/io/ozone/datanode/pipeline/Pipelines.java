@@ -1,6 +1,5 @@
 package io.ozone.datanode.pipeline;
 
-import java.util.HashMap;
 import io.grpc.BindableService;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
@@ -26,6 +25,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.ozone.datanode.service;
 
-import io.ozone.wire.datanode.DatanodeStateRequest;
 import com.google.protobuf.ByteString;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
@@ -17,6 +16,7 @@ import io.ozone.common.token.SecretKeys;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.CallBatch;
 import io.ozone.wire.datanode.DamageReport;
+import io.ozone.wire.datanode.DatanodeStateRequest;
 import io.ozone.wire.datanode.EchoRequest;
 import io.ozone.wire.datanode.FindEndRequest;
 import io.ozone.wire.datanode.FindLaneRequest;

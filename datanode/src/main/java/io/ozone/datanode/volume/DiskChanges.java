@@ -129,7 +129,8 @@ public final class DiskChanges {
                         ? limit.call(root, () -> FileSystemIds.of(Files.exists(root) ? root : root.resolveSibling(".")))
                         : "");
         return Stream.concat(
-                        metadata.stream().filter(other -> FileSystemIds.of(other).equals(id)),
+                        metadata.stream()
+                                .filter(other -> FileSystemIds.of(other).equals(id)),
                         volumes.working().stream()
                                 .filter(other -> other.fileSystemId().equals(id))
                                 .map(Volume::root))

@@ -28,8 +28,8 @@ record DiskTimeLimit(Duration longest) {
     }
 
     <T> T call(Path root, Supplier<T> access, Consumer<T> discard) {
-        CompletableFuture<T> running =
-                CompletableFuture.supplyAsync(access, task -> THREADS.newThread(task).start());
+        CompletableFuture<T> running = CompletableFuture.supplyAsync(
+                access, task -> THREADS.newThread(task).start());
         try {
             return limit(running, discard).join();
         } catch (CompletionException e) {

@@ -117,9 +117,8 @@ public final class Volume implements AutoCloseable {
         try (Stream<Path> files = Files.walk(home.resolve("current"))) {
             return files.filter(file -> file.toString().endsWith(".data"))
                     .findAny()
-                    .map(any ->
-                            "The volume %s has containers, but has lost %s; nothing on it is changed"
-                                    .formatted(root, store.orElse(versionFile(root))));
+                    .map(any -> "The volume %s has containers, but has lost %s; nothing on it is changed"
+                            .formatted(root, store.orElse(versionFile(root))));
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }

@@ -69,9 +69,7 @@ class StartingMemberLogTest {
                     .isInstanceOf(ServerNotReadyException.class);
             logger.error("{}: installSnapshot failed", id, new IOException("disk"));
 
-            assertThat(lines)
-                    .filteredOn(line -> line.startsWith("ERROR " + id))
-                    .hasSize(1);
+            assertThat(lines).filteredOn(line -> line.startsWith("ERROR " + id)).hasSize(1);
         } finally {
             ratis.detachAppender(appender);
         }

@@ -199,8 +199,7 @@ class DiskChangesTest {
         start("a", "b");
 
         assertThatThrownBy(() -> changes.checkRetirement(at("a"))).hasMessageContaining("also holds");
-        assertThatThrownBy(() -> changes.checkRoom(at("b"), Long.MAX_VALUE))
-                .hasMessageContaining("room for only");
+        assertThatThrownBy(() -> changes.checkRoom(at("b"), Long.MAX_VALUE)).hasMessageContaining("room for only");
         volumes.working().get(0).setDraining(true);
         assertThatThrownBy(() -> changes.checkRetirement(at("b"))).hasMessageContaining("no working disk");
     }

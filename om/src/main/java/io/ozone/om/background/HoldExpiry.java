@@ -1,10 +1,10 @@
 package io.ozone.om.background;
 
-import io.ozone.server.status.BackupProblems;
 import io.ozone.kv.Snapshot;
 import io.ozone.om.state.DeletionHolds;
 import io.ozone.server.Metrics;
 import io.ozone.server.PeriodicTasks;
+import io.ozone.server.status.BackupProblems;
 import io.ozone.wire.om.DeletionHold;
 import io.ozone.wire.om.LimitHoldsCommand;
 import io.ozone.wire.om.OmCommand;

@@ -1,9 +1,9 @@
 package io.ozone.om.block;
 
-import io.ozone.common.peers.KnownPeers;
 import io.grpc.StatusRuntimeException;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.peers.KnownPeers;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.LeaderCalls;
 import io.ozone.common.rpc.RetryPolicy;

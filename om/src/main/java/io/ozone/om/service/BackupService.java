@@ -1,12 +1,12 @@
 package io.ozone.om.service;
 
-import io.ozone.om.state.OmTables;
 import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.kv.Reader;
 import io.ozone.om.state.DeletionHolds;
+import io.ozone.om.state.OmTables;
 import io.ozone.raft.RaftNode;
 import io.ozone.raft.state.CallId;
 import io.ozone.wire.om.BackupStatus;

@@ -408,8 +408,8 @@ class NotificationDeliveryTest {
         tellUntested("hook");
         put(0, 3);
         Duration timeout = Duration.ofMinutes(1);
-        try (Notifier notifier =
-                new Notifier(new Proposals(log), Duration.ofMillis(1), OPTIONS, replica::reader, Clock.SYSTEM, metrics)) {
+        try (Notifier notifier = new Notifier(
+                new Proposals(log), Duration.ofMillis(1), OPTIONS, replica::reader, Clock.SYSTEM, metrics)) {
             notifier.prepare(List.of(new Webhook("hook", target.url().replace("events", "wrong"), "", timeout)))
                     .run();
             Awaitility.await().atMost(timeout).until(() -> counted("ozone.om.notifications.failed") > 0);

@@ -1,12 +1,12 @@
 package io.ozone.raft.admin;
 
-import java.util.function.IntSupplier;
 import io.ozone.common.text.UnlistedMember;
 import io.ozone.raft.Peer;
 import io.ozone.raft.RaftNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -45,7 +45,9 @@ public final class GroupMembers {
 
     /** The number of peers in the settings that are not in the group. */
     public long countMissing() {
-        return Math.max(0, listedCount.getAsInt() - node.peers().stream().filter(isListed).count());
+        return Math.max(
+                0,
+                listedCount.getAsInt() - node.peers().stream().filter(isListed).count());
     }
 
     public List<Peer> unlisted() {

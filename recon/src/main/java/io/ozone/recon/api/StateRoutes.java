@@ -1,19 +1,19 @@
 package io.ozone.recon.api;
 
-import io.ozone.server.status.BackupProblems;
 import io.ozone.common.storage.Space;
 import io.ozone.common.time.Clock;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.om.state.DeletionHolds;
 import io.ozone.recon.copy.NamespaceCopy;
-import io.ozone.server.status.Problem;
 import io.ozone.recon.problem.Problems;
 import io.ozone.recon.sums.NamespaceView;
 import io.ozone.recon.sums.Source;
 import io.ozone.recon.watch.CapacityHistory;
+import io.ozone.recon.watch.ScmWatch;
+import io.ozone.server.status.BackupProblems;
 import io.ozone.server.status.DaemonVersions;
 import io.ozone.server.status.GroupWatch;
-import io.ozone.recon.watch.ScmWatch;
+import io.ozone.server.status.Problem;
 import io.ozone.wire.scm.ContainerHealth;
 import io.ozone.wire.scm.NodeHealth;
 import io.ozone.wire.scm.ScmOverview;

@@ -1,8 +1,8 @@
 package io.ozone.recon.copy;
 
-import io.ozone.common.peers.KnownPeers;
 import com.google.protobuf.ByteString;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.peers.KnownPeers;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.LeaderCalls;
 import io.ozone.common.rpc.RetryPolicy;

@@ -1,16 +1,15 @@
 package io.ozone.recon.problem;
 
-import java.util.NavigableMap;
-import io.ozone.recon.watch.VanishedContainers;
-import io.ozone.server.status.SpaceProblems;
-import io.ozone.server.status.Problem;
 import io.ozone.common.settings.Units;
 import io.ozone.om.state.DeletionHolds;
 import io.ozone.om.state.OmTables;
-import io.ozone.server.status.Problem.Kind;
 import io.ozone.recon.sums.NamespaceView;
 import io.ozone.recon.sums.Source;
+import io.ozone.recon.watch.VanishedContainers;
 import io.ozone.server.console.Ages;
+import io.ozone.server.status.Problem;
+import io.ozone.server.status.Problem.Kind;
+import io.ozone.server.status.SpaceProblems;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.Volume;
 import java.net.URLEncoder;
@@ -18,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.stream.Stream;
 

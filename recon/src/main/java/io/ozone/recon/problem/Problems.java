@@ -1,26 +1,25 @@
 package io.ozone.recon.problem;
 
-import io.ozone.server.status.Marks;
-import io.ozone.server.status.Deployment;
-import io.ozone.server.status.DatanodeWatch;
-import io.ozone.server.status.ClusterWatch;
-import io.ozone.server.status.ClusterProblems;
-import io.ozone.server.status.ClusterView;
-import io.ozone.server.status.Problem;
-import io.ozone.om.state.OmTables;
-import io.ozone.om.state.DeletionHolds;
-import io.ozone.wire.om.BackupStatus;
-import io.ozone.wire.scm.Redundancy;
 import io.ozone.common.rpc.Channels;
-import java.util.Set;
 import io.ozone.common.storage.Space;
 import io.ozone.common.time.Clock;
+import io.ozone.om.state.DeletionHolds;
+import io.ozone.om.state.OmTables;
 import io.ozone.recon.copy.NamespaceCopy;
-import io.ozone.server.status.Problem.Kind;
 import io.ozone.recon.watch.CapacityHistory;
-import io.ozone.server.status.GroupWatch;
 import io.ozone.recon.watch.ScmWatch;
 import io.ozone.server.console.Ages;
+import io.ozone.server.status.ClusterProblems;
+import io.ozone.server.status.ClusterView;
+import io.ozone.server.status.ClusterWatch;
+import io.ozone.server.status.DatanodeWatch;
+import io.ozone.server.status.Deployment;
+import io.ozone.server.status.GroupWatch;
+import io.ozone.server.status.Marks;
+import io.ozone.server.status.Problem;
+import io.ozone.server.status.Problem.Kind;
+import io.ozone.wire.om.BackupStatus;
+import io.ozone.wire.scm.Redundancy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** All that is wrong now, in the order of damage. What Recon can't see is a problem too. */
 public final class Problems {
@@ -48,7 +48,12 @@ public final class Problems {
     public record Noticed(Problem problem, long sinceMillis) {}
 
     public Problems(
-            NamespaceCopy namespace, ScmWatch scm, List<GroupWatch> groups, CapacityHistory history, Deployment guess, Clock clock) {
+            NamespaceCopy namespace,
+            ScmWatch scm,
+            List<GroupWatch> groups,
+            CapacityHistory history,
+            Deployment guess,
+            Clock clock) {
         this.datanodes = new DatanodeWatch(guess);
         this.namespace = namespace;
         this.scm = scm;

@@ -1,16 +1,16 @@
 package io.ozone.recon.watch;
 
-import io.ozone.wire.scm.DatanodeInfo;
-import io.ozone.wire.scm.RedundancyRequest;
-import io.ozone.wire.scm.Redundancy;
-import io.ozone.common.peers.KnownPeers;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.peers.KnownPeers;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.LeaderCalls;
 import io.ozone.common.rpc.RetryPolicy;
 import io.ozone.common.time.Clock;
+import io.ozone.wire.scm.DatanodeInfo;
 import io.ozone.wire.scm.OverviewRequest;
+import io.ozone.wire.scm.Redundancy;
+import io.ozone.wire.scm.RedundancyRequest;
 import io.ozone.wire.scm.ScmAdminGrpc;
 import io.ozone.wire.scm.ScmAdminGrpc.ScmAdminBlockingStub;
 import io.ozone.wire.scm.ScmOverview;

@@ -1,25 +1,25 @@
 package io.ozone.s3.console;
 
-import io.ozone.common.settings.ScmEndpoints;
-import io.ozone.common.error.OzoneException;
-import io.ozone.common.error.ErrorCode;
-import io.ozone.common.time.Clock;
-import io.ozone.server.status.ClusterWatch;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
-import org.jspecify.annotations.NullMarked;
 import io.grpc.StatusRuntimeException;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.common.settings.ReconEndpoint;
+import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.Units;
+import io.ozone.common.time.Clock;
 import io.ozone.s3.policy.Json;
 import io.ozone.server.console.OtherConsoles;
+import io.ozone.server.status.ClusterWatch;
 import io.ozone.wire.recon.ApiRequest;
 import io.ozone.wire.recon.ReconGrpc;
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** What the page Cluster shows: the status, which the gateway observes itself, and Recon's counts of the namespace. */
 @NullMarked
@@ -82,7 +82,8 @@ final class ClusterReports {
                     .getJson();
             return Map.of("configured", true, "state", Json.parse(state));
         } catch (StatusRuntimeException e) {
-            String failure = String.valueOf(Rpc.fromStatus(e, "Recon " + address).getMessage());
+            String failure =
+                    String.valueOf(Rpc.fromStatus(e, "Recon " + address).getMessage());
             return Map.of("configured", true, "failure", failure);
         }
     }

@@ -78,7 +78,14 @@ public final class ConsoleActions {
                 ConsoleAction.match("GET", Level.SERVICE, "GetClusterState"),
                 this::requireClusterState,
                 (exchange, caller) -> Map.of(
-                        "status", reports.status(), "recon", reports.ofRecon(), "stepSeconds", Traffic.STEP.toSeconds(), "traffic", traffic.points())));
+                        "status",
+                        reports.status(),
+                        "recon",
+                        reports.ofRecon(),
+                        "stepSeconds",
+                        Traffic.STEP.toSeconds(),
+                        "traffic",
+                        traffic.points())));
         return all;
     }
 

@@ -1,6 +1,5 @@
 package io.ozone.scm.repair;
 
-import java.util.concurrent.TimeUnit;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.time.Clock;
 import io.ozone.scm.health.HealthCheck;
@@ -33,6 +32,7 @@ import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

@@ -203,7 +203,8 @@ public final class RedundancyCheck {
                     nodes.containersOf(uuid).forEach(ids::addLong);
                     if (ids.getLongCardinality() > MOST_CONTAINERS) {
                         throw ErrorCode.NOT_READY.failure(
-                                "The missing datanodes have more than %,d containers, which SCM does not check", MOST_CONTAINERS);
+                                "The missing datanodes have more than %,d containers, which SCM does not check",
+                                MOST_CONTAINERS);
                     }
                 }
             }
@@ -240,7 +241,9 @@ public final class RedundancyCheck {
                     replication.getFactor() == 1 ? "the keys with a single replica" : "container " + row.getId());
             if (after < needed && own > 0) {
                 boolean lasting = replication.getFactor() - own < needed;
-                unreadable.computeIfAbsent(lasting, any -> new Roaring64Bitmap()).addLong(row.getId());
+                unreadable
+                        .computeIfAbsent(lasting, any -> new Roaring64Bitmap())
+                        .addLong(row.getId());
             }
         }
     }

@@ -1,6 +1,5 @@
 package io.ozone.server.console;
 
-import io.ozone.server.Release;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ozone.common.error.ErrorCode;
@@ -11,6 +10,7 @@ import io.ozone.common.settings.Units;
 import io.ozone.server.HttpListeners;
 import io.ozone.server.LibraryLogs;
 import io.ozone.server.Metrics;
+import io.ozone.server.Release;
 import io.ozone.server.ServerSettings;
 import io.ozone.server.audit.AuditLog;
 import io.ozone.server.security.ConsoleLogins;
@@ -101,7 +101,6 @@ public final class HttpConsole implements AutoCloseable {
     /** The pages share their origin with the applications, so none runs a script unless it sends its own policy. */
     private static final String PAGE_POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:;"
             + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
-
 
     private final String title;
     private final int maxThreads;

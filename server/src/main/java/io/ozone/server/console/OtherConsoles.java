@@ -15,8 +15,7 @@ public final class OtherConsoles {
     /** The URL of one daemon's console, with a slash at the end; empty = the settings don't name it. */
     public static Optional<String> url(Settings settings, String daemon) {
         boolean secure = !settings.get(ServerSettings.HTTP_POLICY).isPlain();
-        return Optional.ofNullable(ConsoleEndpoints.of(settings).get(daemon))
-                .map(console -> url(console, secure));
+        return Optional.ofNullable(ConsoleEndpoints.of(settings).get(daemon)).map(console -> url(console, secure));
     }
 
     /** @param console its plain address; see {@code HttpListeners} for the encrypted one */

@@ -45,8 +45,8 @@ final class ReloadPage implements HttpConsole.Page {
                                 change.before(),
                                 change.after()));
             }
-            return ConsoleResponse.json(Map.of(
-                    "process", ReportPages.PROCESS, "file", live.file().toString(), "outcome", outcome));
+            return ConsoleResponse.json(
+                    Map.of("process", ReportPages.PROCESS, "file", live.file().toString(), "outcome", outcome));
         } catch (OzoneException e) {
             // A thrown message would reach the audit log, and this one may quote a secret from the file.
             return ConsoleResponse.text(400, e.getMessage() + "\n");

@@ -1,7 +1,7 @@
 package io.ozone.server.security;
 
-import io.ozone.common.peers.KnownPeers;
 import io.grpc.stub.StreamObserver;
+import io.ozone.common.peers.KnownPeers;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.LeaderCalls;
 import io.ozone.common.rpc.RetryPolicy;

@@ -1,12 +1,12 @@
 package io.ozone.server.security;
 
-import io.ozone.common.peers.KnownPeers;
 import com.google.protobuf.ByteString;
 import io.grpc.ServerInterceptor;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.peers.KnownPeers;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.common.settings.SecuritySettings;
@@ -95,7 +95,8 @@ public final class ServerSecurity implements AutoCloseable {
                     certificate.file(), e.getMessage());
         }
         readSealingKeys();
-        calls = new SecurityCalls(KnownPeers.following(settings.follow(ScmEndpoints.SECURITY::of)), credentials, REFRESHING);
+        calls = new SecurityCalls(
+                KnownPeers.following(settings.follow(ScmEndpoints.SECURITY::of)), credentials, REFRESHING);
         renewal = issuer != null ? issuer : byOtherScms();
     }
 

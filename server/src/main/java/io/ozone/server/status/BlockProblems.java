@@ -1,8 +1,8 @@
 package io.ozone.server.status;
 
 import io.ozone.common.settings.Units;
-import io.ozone.server.status.Problem.Kind;
 import io.ozone.server.console.Ages;
+import io.ozone.server.status.Problem.Kind;
 import io.ozone.wire.recon.Amount;
 import io.ozone.wire.scm.ContainerFinding;
 import io.ozone.wire.scm.ContainerHealthCount;

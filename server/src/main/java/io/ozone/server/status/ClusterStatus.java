@@ -40,7 +40,9 @@ public record ClusterStatus(ClusterView view, List<Problem> problems, boolean ha
     /** Empty when it is not known, unless the known parts already rule out any failure. */
     public Optional<Tolerance> tolerance() {
         Stream<Tolerance> groups = view.groups().stream()
-                .map(group -> new Tolerance(Math.max(0, group.spare(member -> view.counts(group, member))), "the " + group.name() + " group"));
+                .map(group -> new Tolerance(
+                        Math.max(0, group.spare(member -> view.counts(group, member))),
+                        "the " + group.name() + " group"));
         Stream<Tolerance> data = view.redundancy().stream()
                 .map(redundancy -> new Tolerance(Math.max(0, redundancy.getSpare()), redundancy.getLimit()));
         return Stream.concat(groups, data)
@@ -123,7 +125,12 @@ public record ClusterStatus(ClusterView view, List<Problem> problems, boolean ha
 
     private static Map<String, Object> fields(Problem problem) {
         Map<String, Object> fields = ordered(
-                "severity", problem.kind().severity().name(), "kind", problem.kind().name(), "title", problem.title());
+                "severity",
+                problem.kind().severity().name(),
+                "kind",
+                problem.kind().name(),
+                "title",
+                problem.title());
         fields.putAll(ordered("detail", problem.detail(), "nextStep", problem.nextStep(), "page", problem.page()));
         return fields;
     }

@@ -1,6 +1,5 @@
 package io.ozone.server.status;
 
-import java.util.concurrent.TimeUnit;
 import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
 import io.ozone.common.error.ErrorCode;
@@ -29,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -88,8 +88,8 @@ public final class ClusterWatch {
         // Only Recon needs the scan for vacant containers.
         OverviewRequest request =
                 OverviewRequest.newBuilder().setScanAfter(Long.MAX_VALUE - 1).build();
-        Optional<ScmOverview> overview =
-                askLeader(scms, "datanodes and containers", channel -> scm(channel).getOverview(request));
+        Optional<ScmOverview> overview = askLeader(
+                scms, "datanodes and containers", channel -> scm(channel).getOverview(request));
         List<DatanodeInfo> known = overview.isPresent() ? overview.get().getDatanodesList() : askFollowers();
         datanodes.refresh(channels, known);
         DatanodeWatch.Seen seen = datanodes.seen();
@@ -216,14 +216,13 @@ public final class ClusterWatch {
         // Recon's findings about containers are outdated while no SCM leads.
         return recon.get().filter(address -> view.scm().isPresent()).flatMap(address -> {
             try {
-                return Optional.of(
-                        ReconGrpc.newBlockingStub(channels.to(address))
-                                .withDeadlineAfter(RECON_TIMEOUT)
-                                .listNamespaceProblems(NamespaceProblemsRequest.getDefaultInstance())
-                                .getProblemsList()
-                                .stream()
-                                .map(Problem::of)
-                                .toList());
+                return Optional.of(ReconGrpc.newBlockingStub(channels.to(address))
+                        .withDeadlineAfter(RECON_TIMEOUT)
+                        .listNamespaceProblems(NamespaceProblemsRequest.getDefaultInstance())
+                        .getProblemsList()
+                        .stream()
+                        .map(Problem::of)
+                        .toList());
             } catch (StatusRuntimeException e) {
                 return Optional.empty();
             }

@@ -1,9 +1,9 @@
 package io.ozone.server.status;
 
-import io.ozone.wire.scm.DatanodeInfo;
 import io.ozone.common.settings.Units;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.wire.VersionRange;
+import io.ozone.wire.scm.DatanodeInfo;
 import io.ozone.wire.scm.NodeHealth;
 import java.util.List;
 import java.util.stream.Stream;

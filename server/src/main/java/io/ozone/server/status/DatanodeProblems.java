@@ -76,7 +76,8 @@ final class DatanodeProblems {
         String nextStep = "On " + host + ", " + view.deployment().start("datanode");
         if (hasNodes) {
             silentNodes.add(host);
-            boolean isPeer = view.groups().stream().anyMatch(group -> !group.votersOn(host).isEmpty());
+            boolean isPeer = view.groups().stream()
+                    .anyMatch(group -> !group.votersOn(host).isEmpty());
             nextStep += ". If it is lost, %srun 'ozone admin node remove %s'"
                     .formatted(isPeer ? "start another peer and " : "", host);
         } else if (isDead) {
@@ -93,8 +94,9 @@ final class DatanodeProblems {
 
     /** A missing leader or a failed disk makes nodes unready too, and is a problem of its own. */
     private void unready(DatanodeInfo node) {
-        boolean isExplained = view.groups().stream().anyMatch(group -> group.leader().isEmpty())
-                || node.getReport().getVolumesList().stream().allMatch(VolumeReport::getFailed);
+        boolean isExplained =
+                view.groups().stream().anyMatch(group -> group.leader().isEmpty())
+                        || node.getReport().getVolumesList().stream().allMatch(VolumeReport::getFailed);
         view.findAbsence(node)
                 .filter(reason -> !isExplained)
                 .ifPresent(reason -> found.add(new Problem(
@@ -102,7 +104,8 @@ final class DatanodeProblems {
                         node.getDatanode().getUuid(),
                         title(node) + " " + reason,
                         "",
-                        "Stop no other node now. If this lasts, read the log on " + node.getDatanode().getHost(),
+                        "Stop no other node now. If this lasts, read the log on "
+                                + node.getDatanode().getHost(),
                         "datanodes")));
     }
 
@@ -142,7 +145,8 @@ final class DatanodeProblems {
     private String adviceFor(VolumeReport disk, String path, String host) {
         String restart = view.deployment().restart("datanode");
         // A datanode also reports its missing pipeline logs as a failed disk.
-        if (disk.getReason().startsWith("The logs of the pipelines") || disk.getPath().contains("waiting-")) {
+        if (disk.getReason().startsWith("The logs of the pipelines")
+                || disk.getPath().contains("waiting-")) {
             return "Follow the reason above. Then, on " + host + ", " + restart;
         }
         return ("If the disk can return, mount it, and on %2$s, %3$s. If it is lost, mount a new disk there and run"

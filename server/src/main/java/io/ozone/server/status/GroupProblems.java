@@ -1,15 +1,15 @@
 package io.ozone.server.status;
 
-import java.util.Set;
 import io.ozone.common.text.UnlistedMember;
 import io.ozone.common.version.ClusterVersion;
-import io.ozone.server.status.Problem.Kind;
+import io.ozone.server.console.Ages;
 import io.ozone.server.status.GroupWatch.Member;
 import io.ozone.server.status.GroupWatch.State;
-import io.ozone.server.console.Ages;
+import io.ozone.server.status.Problem.Kind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Problems of the Raft groups of OM and SCM. */
@@ -23,7 +23,8 @@ final class GroupProblems {
         List<Member> members = group.members();
         if (members.isEmpty() || members.stream().anyMatch(member -> member.state() == State.LEADER)) {
             return members.stream()
-                    .filter(member -> member.state() != State.UNREACHABLE || !silentNodes.contains(group.hostOf(member)))
+                    .filter(member ->
+                            member.state() != State.UNREACHABLE || !silentNodes.contains(group.hostOf(member)))
                     .flatMap(member -> of(group, member, deployment).stream())
                     .toList();
         }
@@ -50,14 +51,16 @@ final class GroupProblems {
                 silent.isEmpty() ? "All members answer, and none is elected" : silent,
                 silent.isEmpty()
                         ? "If it lasts, check the network between the members"
-                        : "Clients continue when a majority is back. On these hosts, " + deployment.start(group.name()) + ". If their disks are lost, see docs/operating/restoring.md",
+                        : "Clients continue when a majority is back. On these hosts, " + deployment.start(group.name())
+                                + ". If their disks are lost, see docs/operating/restoring.md",
                 "groups"));
     }
 
     /** For a single look. Recon's watch knows by itself for how long a member has lagged. */
     static List<Problem> ofCatchingUp(GroupWatch group, ClusterView view) {
         return group.members().stream()
-                .filter(member -> member.answers() && !view.counts(group, member) && member.millisBehind() < LAG.toMillis())
+                .filter(member ->
+                        member.answers() && !view.counts(group, member) && member.millisBehind() < LAG.toMillis())
                 .map(member -> behind(
                         group.name() + " " + member.id(),
                         "lags by %,d entries".formatted(member.entriesBehind().orElse(0L)),
@@ -93,14 +96,17 @@ final class GroupProblems {
         return switch (member.state()) {
             case LEADER -> Optional.empty();
             case UNREACHABLE ->
-                Optional.of(
-                        behind(
-                                name,
-                                lag.map(text -> text + " and ").orElse("") + "does not answer",
-                                member.failure() + ". " + majority(group),
-                                "Stop no other " + group.name() + " now. On " + group.hostOf(member) + ", " + deployment.start(group.name())
-                                        + ". If it runs already, check its network, and restart it if it hangs. It catches up by itself"
-                                        + (deployment == Deployment.NODES ? ". If it is gone for good, run 'ozone admin node remove " + group.hostOf(member) + "'" : "")));
+                Optional.of(behind(
+                        name,
+                        lag.map(text -> text + " and ").orElse("") + "does not answer",
+                        member.failure() + ". " + majority(group),
+                        "Stop no other " + group.name() + " now. On " + group.hostOf(member) + ", "
+                                + deployment.start(group.name())
+                                + ". If it runs already, check its network, and restart it if it hangs. It catches up by itself"
+                                + (deployment == Deployment.NODES
+                                        ? ". If it is gone for good, run 'ozone admin node remove "
+                                                + group.hostOf(member) + "'"
+                                        : "")));
             case UNLISTED -> {
                 UnlistedMember unlisted = new UnlistedMember(group.name(), member.id(), member.address());
                 yield Optional.of(behind(

@@ -1,20 +1,13 @@
 package io.ozone.server.status;
 
-import java.util.function.Predicate;
-import io.ozone.common.settings.ScmEndpoints;
+import com.google.common.collect.Maps;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
+import io.ozone.common.rpc.Channels;
 import io.ozone.common.settings.OmEndpoints;
+import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.common.settings.ServiceNodes;
 import io.ozone.common.settings.Settings;
-import io.ozone.common.error.OzoneException;
-import io.ozone.common.error.ErrorCode;
-import org.jspecify.annotations.Nullable;
-import com.google.common.collect.Maps;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
-import java.util.function.Function;
-import java.util.function.Supplier;
-import io.ozone.common.rpc.Channels;
 import io.ozone.common.settings.Units;
 import io.ozone.common.time.Clock;
 import io.ozone.wire.raft.GroupPeer;
@@ -29,6 +22,13 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Asks each member of a Raft group how far it is. One thread refreshes; any may read. */
 public final class GroupWatch {
@@ -119,7 +119,9 @@ public final class GroupWatch {
                 settings.follow(latest -> {
                     List<String> listed = endpoints.apply(latest);
                     List<String> ids = ServiceNodes.of(kind, latest)
-                            .map(group -> group.nodes().stream().map(ServiceNodes.Node::id).toList())
+                            .map(group -> group.nodes().stream()
+                                    .map(ServiceNodes.Node::id)
+                                    .toList())
                             .orElse(listed);
                     return IntStream.range(0, ids.size()).boxed().collect(Collectors.toMap(ids::get, listed::get));
                 }),
@@ -212,20 +214,25 @@ public final class GroupWatch {
                         .withDeadlineAfter(time)
                         .getGroup(GroupRequest.getDefaultInstance()));
         refusal = answers.failures().values().stream()
-                .filter(failure -> failure.code() == ErrorCode.PERMISSION_DENIED && answers.replies().isEmpty())
+                .filter(failure -> failure.code() == ErrorCode.PERMISSION_DENIED
+                        && answers.replies().isEmpty())
                 .findAny();
-        update(listed, answers.replies(), Maps.transformValues(answers.failures(), failure -> String.valueOf(failure.getMessage())));
+        update(
+                listed,
+                answers.replies(),
+                Maps.transformValues(answers.failures(), failure -> String.valueOf(failure.getMessage())));
     }
 
     /** All by node id. */
     void update(Map<String, String> listed, Map<String, GroupStatus> answers, Map<String, String> failures) {
         List<Seen> before = seen;
-        seen = new TreeMap<>(listed).entrySet().stream()
-                .map(member -> before.stream()
-                        .filter(known -> known.id.equals(member.getKey()))
-                        .findAny()
-                        .orElseGet(() -> new Seen(member.getKey(), member.getValue())))
-                .toList();
+        seen = new TreeMap<>(listed)
+                .entrySet().stream()
+                        .map(member -> before.stream()
+                                .filter(known -> known.id.equals(member.getKey()))
+                                .findAny()
+                                .orElseGet(() -> new Seen(member.getKey(), member.getValue())))
+                        .toList();
         Optional<GroupStatus> leader = answers.values().stream()
                 .filter(status -> status.getLeaderId().equals(status.getSelf().getId()))
                 .max(Comparator.comparingLong(GroupStatus::getTerm));

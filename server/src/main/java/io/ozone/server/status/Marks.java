@@ -26,7 +26,9 @@ public record Marks(Map<String, Long> indexes) {
                     .forEach((id, applied) -> indexes.computeIfPresent(id, (any, high) -> Math.max(high, applied)));
         }
         for (GroupWatch group : view.groups()) {
-            group.leader().flatMap(GroupWatch.Member::appliedIndex).ifPresent(index -> indexes.put(group.name(), index));
+            group.leader()
+                    .flatMap(GroupWatch.Member::appliedIndex)
+                    .ifPresent(index -> indexes.put(group.name(), index));
         }
         return new Marks(indexes);
     }

@@ -102,7 +102,12 @@ public record NodeRow(
                 return (answering.contains(true) ? "partly up" : "down")
                         + wanted.map(text -> ", " + text).orElse("");
             }
-            return wanted.orElse(datanodes.stream().allMatch(datanode -> view.findAbsence(datanode).isEmpty()) ? "up" : "not ready");
+            return wanted.orElse(
+                    datanodes.stream()
+                                    .allMatch(datanode ->
+                                            view.findAbsence(datanode).isEmpty())
+                            ? "up"
+                            : "not ready");
         }
     }
 }

@@ -35,8 +35,8 @@ public final class SpaceProblems {
                         Units.formatSize(space.used()),
                         Units.formatSize(space.otherUsed()));
         if (space.remaining() == 0) {
-            return Optional.of(
-                    new Problem(Kind.NO_SPACE, "space", "All disks are full: writes fail", detail, MAKE_SPACE, "capacity"));
+            return Optional.of(new Problem(
+                    Kind.NO_SPACE, "space", "All disks are full: writes fail", detail, MAKE_SPACE, "capacity"));
         }
         return fullAtMillis
                 .map(full -> Duration.ofMillis(full - nowMillis))

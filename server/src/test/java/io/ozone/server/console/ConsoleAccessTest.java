@@ -70,7 +70,16 @@ class ConsoleAccessTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/conf", "/stacks", "/report", "/reload", "/logLevel", "/logLevel?log=io.ozone.some&level=TRACE", "/%63onf"})
+    @ValueSource(
+            strings = {
+                "/conf",
+                "/stacks",
+                "/report",
+                "/reload",
+                "/logLevel",
+                "/logLevel?log=io.ozone.some&level=TRACE",
+                "/%63onf"
+            })
     void aSecureConsoleRefusesWhoHasNotSignedIn(String uri) throws Exception {
         start(true);
 

@@ -1,10 +1,8 @@
 package io.ozone.server.status;
 
-import io.ozone.wire.Datanode;
-import java.util.HashMap;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ozone.wire.Datanode;
 import io.ozone.wire.recon.Amount;
 import io.ozone.wire.scm.ContainerHealth;
 import io.ozone.wire.scm.DatanodeInfo;
@@ -12,7 +10,9 @@ import io.ozone.wire.scm.NodeHealth;
 import io.ozone.wire.scm.OperationalState;
 import io.ozone.wire.scm.ReplicationManagerReply;
 import io.ozone.wire.scm.ScmOverview;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -72,7 +72,11 @@ class BlockProblemsTest {
 
     @Test
     void aDatanodeThatDoesNotAnswerIsAProblemBeforeScmNoticesIt() {
-        scm.clearContainers().addDatanodesBuilder().setHealth(NodeHealth.HEALTHY).getDatanodeBuilder().setUuid("one");
+        scm.clearContainers()
+                .addDatanodesBuilder()
+                .setHealth(NodeHealth.HEALTHY)
+                .getDatanodeBuilder()
+                .setUuid("one");
         assertThat(kinds(Optional.empty())).isEmpty();
 
         silent.put("one", "refused");
@@ -81,8 +85,15 @@ class BlockProblemsTest {
 
     @Test
     void aDeadDatanodeWhoseMachineHasReturnedEmptyIsNoProblem() {
-        scm.clearContainers().addDatanodesBuilder().setHealth(NodeHealth.DEAD).getDatanodeBuilder().setHost("a");
-        Datanode.Builder other = scm.addDatanodesBuilder().setHealth(NodeHealth.HEALTHY).getDatanodeBuilder().setHost("b");
+        scm.clearContainers()
+                .addDatanodesBuilder()
+                .setHealth(NodeHealth.DEAD)
+                .getDatanodeBuilder()
+                .setHost("a");
+        Datanode.Builder other = scm.addDatanodesBuilder()
+                .setHealth(NodeHealth.HEALTHY)
+                .getDatanodeBuilder()
+                .setHost("b");
         assertThat(kinds(Optional.empty())).containsExactly(Problem.Kind.DATANODE_DEAD);
 
         other.setHost("a");

@@ -1,6 +1,5 @@
 package io.ozone.server.status;
 
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -10,6 +9,7 @@ import io.ozone.wire.raft.GroupStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class GroupProblemsTest {
@@ -78,7 +78,10 @@ class GroupProblemsTest {
 
     @Test
     void aPeerThatOnlyTheSettingsHaveIsNotCounted() {
-        group.update(LISTED, Map.of("om1", status("om1", 5).toBuilder().removePeers(1).build()), Map.of("om2", "refused"));
+        group.update(
+                LISTED,
+                Map.of("om1", status("om1", 5).toBuilder().removePeers(1).build()),
+                Map.of("om2", "refused"));
 
         assertThat(problems().get(0).detail()).contains("1 of 1 members");
     }

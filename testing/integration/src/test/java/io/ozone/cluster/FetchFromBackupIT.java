@@ -196,9 +196,7 @@ final class FetchFromBackupIT {
     private static void writeFiles() throws IOException {
         client.createVolume("vol1", VolumeOptions.DEFAULT.withOwner("carol"));
         client.createBucket(
-                "vol1",
-                "tree",
-                BucketOptions.DEFAULT.withOwner("bob").withLayout(BucketLayout.FILE_SYSTEM_OPTIMIZED));
+                "vol1", "tree", BucketOptions.DEFAULT.withOwner("bob").withLayout(BucketLayout.FILE_SYSTEM_OPTIMIZED));
         client.linkBucket("vol1", "tree", "s3v", "link");
         BucketFiles files = client.as("bob").bucket("vol1", "tree").files();
         files.attributes("")
@@ -315,7 +313,8 @@ final class FetchFromBackupIT {
 
         // As after an interruption.
         OzoneBucket bucket = client.bucket("s3v", "photos");
-        for (KeyVersion version : bucket.listVersions("2026/history", "", "", "", 4).versions()) {
+        for (KeyVersion version :
+                bucket.listVersions("2026/history", "", "", "", 4).versions()) {
             alice.deleteObject(r -> r.bucket("photos")
                     .key("2026/history")
                     .versionId(version.key().versionId()));

@@ -104,7 +104,8 @@ public final class CopyKey extends ShellAction {
             OzoneBucket target = bucket(writer, keys.to());
             PutOptions options = PutOptions.DEFAULT
                     .withReplication(replication.replication())
-                    .withCondition(Copying.condition(keys.from().key(), target, keys.to().key()));
+                    .withCondition(Copying.condition(
+                            keys.from().key(), target, keys.to().key()));
             KeyInfo from = source.lookup(keys.from().key());
             KeyInfo copy;
             try (Progress progress =

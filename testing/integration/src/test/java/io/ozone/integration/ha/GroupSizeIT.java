@@ -1,8 +1,8 @@
 package io.ozone.integration.ha;
 
-import io.ozone.client.OzoneClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ozone.client.OzoneClient;
 import io.ozone.common.settings.Settings;
 import io.ozone.harness.Invocation;
 import io.ozone.harness.network.LoopbackNetwork;

@@ -384,7 +384,8 @@ final class CommandLineIT {
         }
         assertThat(ozone("sh key cp --recursive copying/one/a copying/two/c/")).isEqualTo(2);
         assertThat(err()).contains("end the address in /");
-        assertThat(ozone("sh key cp --recursive copying/one/a/ copying/link/a/inner/")).isEqualTo(2);
+        assertThat(ozone("sh key cp --recursive copying/one/a/ copying/link/a/inner/"))
+                .isEqualTo(2);
         assertThat(err()).contains("would be copied again");
         assertThat(ozone("sh key cp --recursive copying/one/a/ copying/one/")).isEqualTo(2);
         assertThat(err()).contains("a/a/2: its copy a/2 could replace");

@@ -227,8 +227,8 @@ final class ConsoleUser implements AutoCloseable {
     /** Errors of scripts, and what the page's policy has blocked. Refused requests are part of normal use. */
     List<String> errors() {
         return browser.errors().stream()
-                .filter(message ->
-                        !message.matches("(?s).*/console/(s3\\?|api\\?|session|recon/api/).* Failed to load resource.*"))
+                .filter(message -> !message.matches(
+                        "(?s).*/console/(s3\\?|api\\?|session|recon/api/).* Failed to load resource.*"))
                 .toList();
     }
 

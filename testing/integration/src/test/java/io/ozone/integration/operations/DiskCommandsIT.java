@@ -156,7 +156,9 @@ final class DiskCommandsIT {
                 .orElseThrow();
         return Invocation.of(
                 cluster.clientSettings()
-                        .with("hdds.datanode.hostname", cluster.datanode(0).self().getHost()),
+                        .with(
+                                "hdds.datanode.hostname",
+                                cluster.datanode(0).self().getHost()),
                 printed.substring("ozone ".length(), printed.indexOf('/')) + disk + more + " --timeout 2m");
     }
 

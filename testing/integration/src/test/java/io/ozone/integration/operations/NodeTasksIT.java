@@ -80,7 +80,8 @@ final class NodeTasksIT {
             awaitHealth(two, "OK");
             assertThat(run(two, printed("status.md", "ozone status")).text())
                     .contains("the failure of any 1 node", "OM leader", "travel unencrypted");
-            assertThat(run(one, printed("restarting.md", "ozone admin node may-stop host3 --dry-run")).exitCode())
+            assertThat(run(one, printed("restarting.md", "ozone admin node may-stop host3 --dry-run"))
+                            .exitCode())
                     .isZero();
 
             printed("restarting.md", "ozone admin node may-stop && systemctl restart ozone-node");
@@ -131,7 +132,8 @@ final class NodeTasksIT {
             succeed(four, "ozone admin node remove host1");
             one.awaitEnd();
             awaitHealth(two, "OK");
-            assertThat(status(two).get("nodes").values().stream().map(node -> node.get("host").asString()))
+            assertThat(status(two).get("nodes").values().stream()
+                            .map(node -> node.get("host").asString()))
                     .containsExactly("host2", "host4", "host5");
             two.awaitOk(9888, "/ready");
             load.awaitProgress();
@@ -184,7 +186,9 @@ final class NodeTasksIT {
             Stream.of(one, two, three).forEach(NamedHost::awaitEnd);
             assertThat(one.output()).contains("OM and SCM are restored");
             Stream.of(one, two, three).forEach(peer -> launch(withBackup, peer));
-            hosts.await("the confirmation", () -> run(one, "ozone admin restore confirm").exitCode() == 0);
+            hosts.await(
+                    "the confirmation",
+                    () -> run(one, "ozone admin restore confirm").exitCode() == 0);
             Stream.of(one, two, three).forEach(peer -> peer.awaitOk(9854, "/ready"));
             load.readBack(two);
             load.writeAgain(two);
@@ -217,7 +221,8 @@ final class NodeTasksIT {
     }
 
     private JsonNode status(NamedHost node) throws IOException {
-        String text = "\n" + run(node, printed("status.md", "ozone status --json")).text();
+        String text =
+                "\n" + run(node, printed("status.md", "ozone status --json")).text();
         assertThat(text).contains("\n{");
         return JsonMapper.shared().readTree(text.substring(text.indexOf("\n{"), text.indexOf("\n}") + 2));
     }
@@ -251,7 +256,8 @@ final class NodeTasksIT {
         command.replaceAll(word ->
                 word.startsWith("-Dslf4j.provider") ? "-Dslf4j.provider=org.slf4j.simple.SimpleServiceProvider" : word);
         String text = node.run(command, Map.of("OZONE_LOG_DIR", logs(node)));
-        return new Result(Integer.parseInt(text.substring(text.lastIndexOf("exit ") + 5).strip()), text);
+        return new Result(
+                Integer.parseInt(text.substring(text.lastIndexOf("exit ") + 5).strip()), text);
     }
 
     /** Each host has its own disks, and all share the backup's directory. */

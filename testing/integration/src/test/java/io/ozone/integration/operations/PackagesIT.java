@@ -159,7 +159,8 @@ final class PackagesIT {
     private void showsReconToTheAdministrator(Container node, Path trusted) throws IOException {
         String console = curlService(trusted) + ":19879/console/";
         String cookies = " --fail -b %s -c %<s".formatted(directory.resolve("cookies"));
-        String keyPair = "{\"accessKey\": \"%s\", \"secretKey\": \"%s\"}".formatted(S3Load.ACCESS_KEY, S3Load.SECRET_KEY);
+        String keyPair =
+                "{\"accessKey\": \"%s\", \"secretKey\": \"%s\"}".formatted(S3Load.ACCESS_KEY, S3Load.SECRET_KEY);
         String signIn = "session -H 'Sec-Fetch-Site: same-origin' -H 'X-Ozone-Console: none' -d '" + keyPair + "'";
         node.run(console + signIn + cookies);
         assertThat(node.run("until " + console + "recon/api/v1/problems" + cookies + "; do sleep 1; done"))

@@ -159,8 +159,7 @@ final class ReconPagesIT {
 
             cluster.all(Role.SCM).get(0).kill();
             browser.open(home);
-            browser.sees(
-                    "outage", "No SCM leads", "ozone --daemon start scm", "no current view of datanodes");
+            browser.sees("outage", "No SCM leads", "ozone --daemon start scm", "no current view of datanodes");
             recon.kill();
             browser.sees("Recon does not answer");
         }

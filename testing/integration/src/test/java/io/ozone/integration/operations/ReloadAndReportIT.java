@@ -137,11 +137,16 @@ final class ReloadAndReportIT {
                             JavaCommand.small(),
                             List.of("node", "--peers", peers, "--host", node.name(), "--data-dir", disk)),
                     Map.of(
-                            "OZONE_CLUSTER_SECRET", SECRET,
-                            "OZONE_S3_ACCESS_KEY", S3Load.ACCESS_KEY,
-                            "OZONE_S3_SECRET_KEY", S3Load.SECRET_KEY,
-                            "OZONE_CONF_DIR", node.home().toString(),
-                            "OZONE_LOG_STDOUT", "text"));
+                            "OZONE_CLUSTER_SECRET",
+                            SECRET,
+                            "OZONE_S3_ACCESS_KEY",
+                            S3Load.ACCESS_KEY,
+                            "OZONE_S3_SECRET_KEY",
+                            S3Load.SECRET_KEY,
+                            "OZONE_CONF_DIR",
+                            node.home().toString(),
+                            "OZONE_LOG_STDOUT",
+                            "text"));
         }
         nodes.forEach(node -> node.awaitOk(9854, "/ready"));
     }
@@ -168,7 +173,8 @@ final class ReloadAndReportIT {
                     .notificationConfiguration(rules -> rules.queueConfigurations(queue ->
                             queue.queueArn("arn:ozone:sqs::indexer:webhook").events(Event.S3_OBJECT_CREATED))));
             s3.putObject(request -> request.bucket(BUCKET).key(KEY), RequestBody.fromString("content"));
-            assertThatThrownBy(() -> s3.getObjectAsBytes(request -> request.bucket(BUCKET).key("zebra-missing")))
+            assertThatThrownBy(() -> s3.getObjectAsBytes(
+                            request -> request.bucket(BUCKET).key("zebra-missing")))
                     .isInstanceOf(NoSuchKeyException.class);
         }
     }
