@@ -40,6 +40,7 @@
               <includes>
                 <include>io/ozone/common/kerberos/Kdc.class</include>
                 <include>io/ozone/common/fuzz/*.class</include>
+                <include>io/ozone/common/time/VirtualClock.class</include>
                 <include>io/ozone/common/WaitDefaults.class</include>
                 <include>META-INF/services/org.junit.*</include>
               </includes>

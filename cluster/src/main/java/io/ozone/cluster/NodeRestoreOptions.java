@@ -50,6 +50,7 @@ final class NodeRestoreOptions {
                     settings,
                     new NodeRestore.Request(
                             () -> BackupActions.open(settings, from.orElseThrow()),
+                            until.orElse("").strip(),
                             until.map(PointInTime::parse).orElse(Replay.NEWEST),
                             force,
                             steps),

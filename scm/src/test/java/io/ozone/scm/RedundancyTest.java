@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.settings.Settings;
+import io.ozone.wire.BlockId;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.scm.Harm;
 import io.ozone.wire.scm.Redundancy;
@@ -29,13 +30,16 @@ class RedundancyTest {
     /** The UUIDs of the datanodes with the cluster's only block. */
     private List<String> holders;
 
+    private BlockId written;
+
     private void start(int datanodes, String scheme) {
         Settings settings =
                 Settings.defaults().with(ScmSettings.CONTAINER_SIZE, 1000).with(ScmSettings.CREATE_FACTOR_ONE, false);
         scm = new SimulatedScm(directory.resolve("scm.db"), settings, datanodes, new Random(1));
         scm.live(SHORT);
         BlockLocation block = scm.awaitBlock(Schemes.parse(scheme));
-        long container = block.getBlock().getId().getContainerId();
+        written = block.getBlock().getId();
+        long container = written.getContainerId();
         assertThat(scm.cluster.write(block.getPipeline(), container, 1, 1000)).isTrue();
         scm.live(SHORT);
         holders = block.getPipeline().getMembersList().stream()
@@ -77,6 +81,30 @@ class RedundancyTest {
 
         assertThat(ask(List.of(), List.of()).getSpare()).isZero();
         assertThat(ask(List.of(), holders).getHarmsList()).singleElement().matches(Harm::getLasting);
+    }
+
+    @Test
+    void anOutageLastsWhileItsDatanodeIsStale() {
+        start(3, "ONE");
+        for (int i = 0; i < 3; i++) {
+            if (holders.contains(scm.datanode(i).uuid())) {
+                scm.datanode(i).alive = false;
+            }
+        }
+        scm.live(Duration.ofMinutes(7));
+
+        assertThat(harms(List.of(), holders)).contains("reads, lasting");
+    }
+
+    @Test
+    void deletedContainersNeedNoDatanodes() {
+        start(5, "rs-3-2");
+        assertThat(ask(List.of(), List.of()).getNeededDatanodes()).isEqualTo(5);
+
+        scm.delete(List.of(written), 1000L);
+        scm.live(Duration.ofMinutes(30));
+
+        assertThat(ask(List.of(), List.of()).getNeededDatanodes()).isLessThan(5);
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.grpc.stub.StreamObserver;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.common.settings.Settings;
+import io.ozone.common.time.VirtualClock;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Table;
 import io.ozone.scm.state.ScmTables;

@@ -141,10 +141,13 @@ abstract class DiskRemoval extends DiskAction {
 
     private OzoneException refusal(DiskCalls disk, DiskNeed need) {
         return ErrorCode.INVALID_STATE.failure(
-                "The disk of %s may hold the last copy of %s. Keep it. If it can be read, mount it there and restart"
+                "The disk of %s may hold the last copy of %s. Keep it. If it can be read, mount it %s and restart"
                         + " the node. Recon shows which keys are affected. To give that data up, repeat the command"
-                        + " with %s",
-                disk, need.findLastCopy().orElseThrow(), accepting(need.endangered()));
+                        + " with %s. A disk that you add at another path takes copies of all other data meanwhile",
+                disk,
+                need.findLastCopy().orElseThrow(),
+                works(disk.describe()) ? "at another path, run 'ozone admin disk add' for that," : "there",
+                accepting(need.endangered()));
     }
 
     /** The option that also gives up these containers. */

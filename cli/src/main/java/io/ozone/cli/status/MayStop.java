@@ -94,7 +94,8 @@ final class MayStop extends WatchAction {
         return Optional.ofNullable(given)
                 .or(() -> settings().text("hdds.datanode.hostname"))
                 .orElseThrow(() -> ErrorCode.INVALID_ARGUMENT.failure(
-                        "The settings are not those of a node. Name the host, as 'ozone status' shows it"))
+                        "The settings are not those of a node. Name the host, as 'ozone status' shows it. A node of"
+                                + " release 0.3 needs --config METADATA/conf"))
                 .strip()
                 .toLowerCase(Locale.ROOT);
     }

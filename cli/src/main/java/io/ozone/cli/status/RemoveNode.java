@@ -55,6 +55,12 @@ final class RemoveNode extends WatchAction {
     @Option(names = "--dry-run", description = "Check, and show the steps without taking them.")
     private boolean dryRun;
 
+    @Option(
+            names = "--force",
+            description = "Do not wait for copies that SCM can't make. Use it only when the command asks for it, and"
+                    + " keep the node's disks.")
+    private boolean force;
+
     @Override
     void run(ClusterWatch cluster, Channels channels) throws InterruptedException {
         host = host.strip().toLowerCase(Locale.ROOT);
@@ -82,6 +88,7 @@ final class RemoveNode extends WatchAction {
             SetOperationalStateRequest request = SetOperationalStateRequest.newBuilder()
                     .addAllDatanodes(plan.datanodes())
                     .setState(OperationalState.DECOMMISSIONING)
+                    .setForce(force)
                     .build();
             callScm(channels, view, stub -> stub.setOperationalState(request));
         }
@@ -93,9 +100,12 @@ final class RemoveNode extends WatchAction {
             leaveGroups(cluster, channels);
         }
         output().done(
-                        "%s is removed, and its disks are no longer needed. Turn its node off for good.%s"
+                        "%s is removed. %s Turn its node off for good.%s"
                                 .formatted(
                                         host,
+                                        force
+                                                ? "Keep its disks until 'ozone status' shows no problem."
+                                                : "Its disks are no longer needed.",
                                         plan.groups().isEmpty()
                                                 ? ""
                                                 : " Take it out of --peers on all nodes; they need no restart."),

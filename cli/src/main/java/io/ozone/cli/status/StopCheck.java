@@ -40,18 +40,18 @@ record StopCheck(List<String> passing, List<String> lasting) {
             passing.add("no " + group.name() + " leads");
             return;
         }
-        int own = group.votersOn(machine::is).size();
         int majority = group.size() / 2 + 1;
-        if (own == 0) {
-            return;
-        }
-        if (group.size() - own < majority) {
-            lasting.add("the %s group has no majority".formatted(group.name()));
+        if (group.votersOn(machine::is).isEmpty()) {
             return;
         }
         List<GroupWatch.Member> others = group.members().stream()
                 .filter(member -> !machine.is(group.hostOf(member)))
                 .toList();
+        // A member that has no vote yet, as after the loss of its disks, will get one.
+        if (others.size() < majority) {
+            lasting.add("the %s group has no majority".formatted(group.name()));
+            return;
+        }
         List<String> missing = others.stream()
                 .filter(member -> !view.counts(group, member))
                 .map(member -> group.hostOf(member) + (member.answers() ? " is catching up" : " does not take part"))

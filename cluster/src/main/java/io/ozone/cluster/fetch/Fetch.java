@@ -10,6 +10,7 @@ import io.ozone.cluster.fetch.Report.Count;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import java.util.List;
+import java.util.Objects;
 
 /** Copies the selected keys of an opened backup into the live cluster. It deletes nothing. */
 public final class Fetch {
@@ -76,7 +77,7 @@ public final class Fetch {
         long bytes = 0;
         VersionListing listing = new VersionListing(source, selection.source().key());
         while (hasNext(listing, selection)) {
-            bytes += listing.next().key().length();
+            bytes += Objects.requireNonNull(listing.next()).key().length();
         }
         return bytes;
     }

@@ -1,6 +1,5 @@
 package io.ozone.cluster.fetch;
 
-import com.google.common.collect.Iterables;
 import com.google.common.hash.HashCode;
 import io.ozone.client.VersionName;
 import io.ozone.wire.om.Condition;
@@ -41,9 +40,9 @@ record KeyPlan(List<Version> writes, boolean replacesNewer, Condition condition,
 
     /** Both lists have the oldest version first. */
     static KeyPlan of(List<Version> backup, List<Version> live, Versioning versioning) {
-        Version wanted = Iterables.getLast(backup);
-        boolean exists = !live.isEmpty() && !Iterables.getLast(live).isMarker();
-        boolean isCurrent = exists && Iterables.getLast(live).isIdenticalTo(wanted);
+        Version wanted = newest(backup);
+        boolean exists = !live.isEmpty() && !newest(live).isMarker();
+        boolean isCurrent = exists && newest(live).isIdenticalTo(wanted);
         List<Version> onlyWanted = isCurrent || wanted.isMarker() ? List.of() : List.of(wanted);
         if (versioning != Versioning.ENABLED) {
             // With suspended versioning, a write destroys the null version even if that is not the current one.
@@ -67,19 +66,23 @@ record KeyPlan(List<Version> writes, boolean replacesNewer, Condition condition,
         long leftOut = backup.stream()
                 .filter(one -> !one.isMarker() && !present.contains(one.content()))
                 .count();
-        Condition condition = live.isEmpty() || Iterables.getLast(live).isMarker()
+        Condition condition = live.isEmpty() || newest(live).isMarker()
                 ? ABSENT
-                : atGeneration(Iterables.getLast(live).generation());
+                : atGeneration(newest(live).generation());
         return new KeyPlan(writes, isNewer && !writes.isEmpty(), condition, leftOut);
     }
 
     /** Whether the live key is a copy of the backup's current version, and not that version itself. */
     static boolean endsWithCopy(List<Version> backup, List<Version> live) {
-        Version wanted = Iterables.getLast(backup);
+        Version wanted = newest(backup);
         return !live.isEmpty()
                 && !wanted.isMarker()
-                && wanted.isIdenticalTo(Iterables.getLast(live))
-                && !wanted.isSameVersion(Iterables.getLast(live));
+                && wanted.isIdenticalTo(newest(live))
+                && !wanted.isSameVersion(newest(live));
+    }
+
+    private static Version newest(List<Version> versions) {
+        return versions.get(versions.size() - 1);
     }
 
     static Condition atGeneration(long generation) {

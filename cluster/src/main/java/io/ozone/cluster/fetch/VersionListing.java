@@ -8,6 +8,7 @@ import io.ozone.client.VersionPage;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The versions and delete markers below a prefix, read page by page. A key without versions has one. */
@@ -31,13 +32,13 @@ final class VersionListing extends AbstractIterator<KeyVersion> {
     List<Version> take(String name) {
         List<Version> versions = new ArrayList<>();
         while (hasNext() && nextName().equals(name)) {
-            versions.add(Version.of(next()));
+            versions.add(Version.of(Objects.requireNonNull(next())));
         }
         return Lists.reverse(versions);
     }
 
     String nextName() {
-        return peek().key().name();
+        return Objects.requireNonNull(peek()).key().name();
     }
 
     @Override

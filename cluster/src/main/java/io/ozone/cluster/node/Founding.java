@@ -21,7 +21,7 @@ final class Founding {
     sealed interface Answer {}
 
     /**
-     * @param members the hosts in the sender's groups; none while the sender is in no group with a leader; absent from a
+     * @param members the hosts in the sender's groups; none while it is in no group with a leader; absent from a
      *     release before 0.4
      * @param restore present while the sender runs a restore in place of its node
      */
@@ -84,7 +84,7 @@ final class Founding {
                 : new Decision(Step.WAIT, peers.first() + " to found the cluster");
     }
 
-    /** Nodes follow a change of their groups since release 0.4. A single peer has other defaults, and needs a restart. */
+    /** Nodes follow their groups since release 0.4. A single peer has other defaults, and needs a restart. */
     private static boolean admitsNewPeers(Collection<Answer> answers) {
         List<Report> used = answers.stream()
                 .flatMap(answer ->

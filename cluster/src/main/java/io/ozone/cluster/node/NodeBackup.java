@@ -5,10 +5,13 @@ import io.ozone.backup.Backup;
 import io.ozone.backup.ClusterCalls;
 import io.ozone.backup.Group;
 import io.ozone.backup.Steps;
+import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Settings;
 import io.ozone.server.DaemonThreads;
+import io.ozone.wire.backup.BackupInfo;
 import io.ozone.wire.om.BackupStatus;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -68,11 +71,28 @@ final class NodeBackup implements AutoCloseable {
     private boolean isWritten(Archive archive) {
         try (ClusterCalls cluster = new ClusterCalls(settings)) {
             BackupStatus status = cluster.status();
-            return archive.findInfo(archive.histories(Group.OM)).stream()
-                    .anyMatch(info -> status.getHoldsList().stream()
-                            .anyMatch(hold -> hold.getId().equals(info.getId())
-                                    && hold.getWriterUntilMillis() > status.getTimeMillis()));
+            Optional<BackupInfo> info = archive.findInfo(archive.histories(Group.OM));
+            if (info.isEmpty()) {
+                requireNoEarlierBackup(archive, status);
+            }
+            return status.getHoldsList().stream()
+                    .anyMatch(hold -> info.map(BackupInfo::getId).equals(Optional.of(hold.getId()))
+                            && hold.getWriterUntilMillis() > status.getTimeMillis());
         }
+    }
+
+    /** A second backup would fill the disk below a mount point, and later write into the first without its hold. */
+    private static void requireNoEarlierBackup(Archive archive, BackupStatus status) {
+        status.getHoldsList().stream()
+                .filter(hold ->
+                        hold.getBackedUpMillis() > 0 && hold.getDestination().equals(archive.toString()))
+                .findAny()
+                .ifPresent(hold -> {
+                    throw ErrorCode.CONFIGURATION.failure(
+                            "%s is empty here, although a backup was written there. Mount the directory that all peers"
+                                    + " share. If that backup is lost, run 'ozone backup release %s'",
+                            archive, hold.getId());
+                });
     }
 
     /** Waits briefly, so that the hold is handed back while this node's OM still runs. */

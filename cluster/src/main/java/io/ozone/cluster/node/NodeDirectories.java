@@ -4,6 +4,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.IoReason;
 import io.ozone.datanode.ExpectedDisks;
 import io.ozone.datanode.volume.MountPoints;
+import io.ozone.raft.storage.MemberMark;
 import io.ozone.server.DurableFiles;
 import io.ozone.server.VersionFile;
 import java.io.IOException;
@@ -48,7 +49,9 @@ public record NodeDirectories(Path metadata, List<Path> data) {
         if (data.isEmpty() || data.stream().distinct().count() < data.size()) {
             throw ErrorCode.INVALID_ARGUMENT.failure("--data-dir must name each disk once, but it names %s", data);
         }
-        List<Path> used = data.stream()
+        // A retired disk may not answer.
+        List<Path> used = inUse(data, ownMetadata).stream()
+                .filter(data::contains)
                 .map(directory -> directory.resolve(METADATA))
                 .filter(directory -> hasFiles(directory, OF_NO_CLUSTER))
                 .toList();
@@ -71,7 +74,8 @@ public record NodeDirectories(Path metadata, List<Path> data) {
     public static List<Path> withMetadata(List<Path> data, Optional<Path> ownMetadata) {
         return Stream.concat(
                         ownMetadata.stream().filter(directory -> hasFiles(directory, OF_NO_CLUSTER)),
-                        data.stream().filter(directory -> hasFiles(directory.resolve(METADATA), OF_NO_CLUSTER)))
+                        inUse(data, ownMetadata).stream()
+                                .filter(directory -> hasFiles(directory.resolve(METADATA), OF_NO_CLUSTER)))
                 .toList();
     }
 
@@ -122,13 +126,12 @@ public record NodeDirectories(Path metadata, List<Path> data) {
 
     /** The disk with the metadata may only be unmounted. A node that began anew would make that metadata useless. */
     private void requireMetadataForData() {
-        List<Path> volumes = volumes();
-        if (!volumes.isEmpty() && !hasFiles(metadata, OF_NO_CLUSTER)) {
+        if (!hasFiles(metadata, OF_NO_CLUSTER) && !volumes().isEmpty()) {
             throw ErrorCode.CONFIGURATION.failure(
                     "There are blocks in %s, but no metadata in %s. Mount the disk with the metadata, and name it in"
                             + " --data-dir or --metadata-dir. If it is lost, rename these directories of blocks, start"
                             + " the node again, and keep them until 'ozone admin container report' shows no loss",
-                    volumes, metadata);
+                    volumes(), metadata);
         }
     }
 
@@ -172,13 +175,20 @@ public record NodeDirectories(Path metadata, List<Path> data) {
                 .isPresent();
     }
 
-    /** The Raft group of this node's SCM; empty unless the SCM has its store and its log. */
+    /** The Raft group of this node's SCM; empty unless the SCM has become a member, and has its store and its log. */
     Optional<UUID> findScmGroup() {
         return VersionFile.find(VersionFile.pathIn(metadata, "scm"), VersionFile.NodeType.SCM)
                 .filter(version -> !version.isRestoreUnfinished())
+                .filter(version -> MemberMark.in(metadata.resolve("scm-ratis")).exists())
                 .filter(version ->
                         Stream.of("scm.db", "scm-ratis").allMatch(name -> hasFiles(metadata.resolve(name), Set.of())))
                 .map(VersionFile::raftGroup);
+    }
+
+    Optional<String> findClusterId() {
+        return VersionFile.find(VersionFile.pathIn(metadata, "scm"), VersionFile.NodeType.SCM)
+                .or(() -> VersionFile.find(VersionFile.pathIn(metadata, "om"), VersionFile.NodeType.OM))
+                .map(VersionFile::clusterId);
     }
 
     /** The name from {@code --host}, or else the peer that has used these directories. */

@@ -49,8 +49,11 @@ public final class NodeRestore {
     private final SetAside aside;
     private volatile RestoreStage stage;
 
-    /** @param force see {@link Replay} */
-    public record Request(Supplier<Archive> backup, long untilMillis, boolean force, Steps steps) {}
+    /**
+     * @param until the text of {@code untilMillis}; an age gives another time on each peer
+     * @param force see {@link Replay}
+     */
+    public record Request(Supplier<Archive> backup, String until, long untilMillis, boolean force, Steps steps) {}
 
     public NodeRestore(Node.Options options, Settings given, Request request, Consumer<String> say) {
         this.peers = options.peers();
@@ -66,7 +69,7 @@ public final class NodeRestore {
         reports = new PeerReports(
                 options.secret(), common.get(NodeSettings.HTTP_ADDRESS).getPort());
         aside = new SetAside(directories.metadata());
-        stage = new RestoreStage(Step.READY, directories.findScmGroup(), backupMillis());
+        stage = new RestoreStage(Step.READY, directories.findScmGroup(), backupMillis(), request.until);
     }
 
     private void requirePeer() {
@@ -84,35 +87,35 @@ public final class NodeRestore {
 
     /** The backup may be in a directory that only another peer has. */
     private long backupMillis() {
+        List<History> histories;
+        String cluster;
         try {
             Archive archive = request.backup.get();
-            List<History> histories = archive.histories(Group.OM);
-            archive.info(histories);
-            return histories.stream().mapToLong(History::endMillis).max().orElse(0);
+            histories = archive.histories(Group.OM);
+            cluster = archive.info(histories).getClusterId();
         } catch (OzoneException e) {
             request.steps.warn("This peer can't read the backup, so another peer must: " + e.getMessage());
             return 0;
         }
+        directories.findClusterId().filter(own -> !own.equals(cluster)).ifPresent(own -> {
+            throw ErrorCode.WRONG_CLUSTER.failure(
+                    "The backup is of cluster %s, but %s belongs to cluster %s. Name this cluster's backup. If the"
+                            + " peers have founded a new cluster by mistake, give them empty directories",
+                    cluster, directories.metadata(), own);
+        });
+        return histories.stream().mapToLong(History::endMillis).max().orElse(0);
     }
 
-    /** Checks what this peer can check alone, and says what a restore would do. */
+    /** Restores OM into a temporary directory, and says what a restore would do. The node may run meanwhile. */
     public String describe() {
-        if (stage.backupMillis() > 0) {
-            checkBackup();
+        try (StagedOm om = new StagedOm(directories.metadata(), "check")) {
+            return "The backup has the state of %s. %s would set its OM aside in %s. It has %s. SCM is restored too if most peers have none."
+                    .formatted(
+                            Instant.ofEpochMilli(om.restore(settings, request)),
+                            self,
+                            directories.metadata(),
+                            stage.scmGroup().isPresent() ? "its SCM" : "no SCM");
         }
-        return "%s%s would set its OM aside in %s. It has %s. SCM is restored too if most peers have none."
-                .formatted(
-                        stage.backupMillis() > 0
-                                ? "The backup ends at %s, and has the state. "
-                                        .formatted(Instant.ofEpochMilli(stage.backupMillis()))
-                                : "",
-                        self,
-                        directories.metadata(),
-                        stage.scmGroup().isPresent() ? "its SCM" : "no SCM");
-    }
-
-    private void checkBackup() {
-        Replay unused = new Replay(request.backup.get(), Group.OM, request.untilMillis, request.force, request.steps);
     }
 
     /** Returns the sentence for the operator when all peers are done. */
@@ -147,21 +150,20 @@ public final class NodeRestore {
     }
 
     private String restore(Optional<UUID> keptScm) {
-        checkBackup();
-        Restore restore = new Restore(settings, request.backup.get(), request.force, request.steps);
         long millis;
-        try {
+        try (StagedOm om = new StagedOm(directories.metadata(), "restore")) {
+            millis = om.restore(settings, request);
             setScmAsideUnless(keptScm);
             if (keptScm.isEmpty()) {
-                restore.scm();
+                new Restore(settings, request.backup.get(), request.force, request.steps).scm();
             }
             aside.om();
-            millis = restore.om(request.untilMillis);
+            om.moveIntoPlace();
         } catch (OzoneException e) {
             say.accept("The other peers have changed nothing. Repeat the command on all peers." + aside.describe());
             throw e;
         }
-        stage = new RestoreStage(Step.RESTORED, keptScm, stage.backupMillis());
+        stage = new RestoreStage(Step.RESTORED, keptScm, stage.backupMillis(), stage.until());
         awaitAll(step -> step == Step.DONE);
         stage = stage.at(Step.DONE);
         // The others exit when they have seen this stage.
@@ -184,7 +186,7 @@ public final class NodeRestore {
         aside.om();
         stage = stage.at(Step.DONE);
         await(restorer, Step.DONE);
-        return restorer + " has restored the backup.";
+        return restorer + " has restored the backup. Read its output, which lists what the restore has undone.";
     }
 
     private RestoreStage await(String restorer, Step step) {
@@ -217,14 +219,20 @@ public final class NodeRestore {
     }
 
     private Optional<RestoreStage> stageOf(Answer answer) {
-        return answer instanceof Report report && report.peers().equals(peers) ? report.restore() : Optional.empty();
+        return answer instanceof Report report && report.peers().equals(peers)
+                ? report.restore().filter(other -> other.until().equals(request.until))
+                : Optional.empty();
     }
 
     private String explain(Answer answer) {
         if (answer instanceof Report report) {
-            return report.restore().isEmpty()
-                    ? ", whose node must be stopped first"
-                    : report.peers().equals(peers) ? "" : ", which has --peers " + report.peers();
+            if (report.restore().isEmpty()) {
+                return ", whose node must be stopped first";
+            }
+            if (!report.peers().equals(peers)) {
+                return ", which has --peers " + report.peers();
+            }
+            return stageOf(answer).isPresent() ? "" : ", which has another --until";
         }
         return ", which " + ((Silence) answer).reason();
     }

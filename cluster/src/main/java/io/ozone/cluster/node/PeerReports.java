@@ -35,7 +35,7 @@ record PeerReports(ClusterSecret secret, int port) {
     private static final int TIMEOUT_MILLIS = 2_000;
     private static final int LARGEST_REPORT_BYTES = 8 << 10;
 
-    /** The lines of a report are: the sender, its peers, whether it is empty, the members, a restore's stage, and the HMAC. */
+    /** The lines are the sender, its peers, whether it is empty, the members, a restore's stage and the HMAC. */
     ConsoleResponse answer(HttpConsole.Query query, String self, Report report) {
         String challenge = query.parameter("challenge").orElse("");
         if (!isSame(query.parameter("proof").orElse(""), proof(QUESTION, challenge, ""))) {

@@ -12,8 +12,9 @@ import java.util.UUID;
  *
  * @param scmGroup that of its own SCM, if that is complete; with RESTORED, the group that the peers keep
  * @param backupMillis the end of the backup that it can read; 0 = it can read none
+ * @param until the wanted time, as the operator wrote it; empty = the newest state
  */
-record RestoreStage(Step step, Optional<UUID> scmGroup, long backupMillis) {
+record RestoreStage(Step step, Optional<UUID> scmGroup, long backupMillis, String until) {
     private static final String NONE = "-";
 
     enum Step {
@@ -26,11 +27,12 @@ record RestoreStage(Step step, Optional<UUID> scmGroup, long backupMillis) {
     }
 
     static RestoreStage parse(String text) {
-        String[] words = text.split(" ", -1);
+        String[] words = text.split(" ", 4);
         return new RestoreStage(
                 Step.valueOf(words[0]),
                 Optional.of(words[1]).filter(word -> !word.equals(NONE)).map(UUID::fromString),
-                Long.parseLong(words[2]));
+                Long.parseLong(words[2]),
+                words[3]);
     }
 
     /** The peer with the newest backup; of several, the first. */
@@ -55,11 +57,11 @@ record RestoreStage(Step step, Optional<UUID> scmGroup, long backupMillis) {
     }
 
     RestoreStage at(Step next) {
-        return new RestoreStage(next, scmGroup, backupMillis);
+        return new RestoreStage(next, scmGroup, backupMillis, until);
     }
 
     @Override
     public String toString() {
-        return step + " " + scmGroup.map(UUID::toString).orElse(NONE) + " " + backupMillis;
+        return step + " " + scmGroup.map(UUID::toString).orElse(NONE) + " " + backupMillis + " " + until;
     }
 }

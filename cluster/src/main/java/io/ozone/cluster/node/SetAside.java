@@ -38,7 +38,7 @@ final class SetAside {
                 : "";
     }
 
-    /** The directory with the VERSION file sorts first and moves last, so a daemon never takes a rest for a new start. */
+    /** The directory with the VERSION file moves last, so a daemon never takes a rest for a new start. */
     private void move(String names) {
         try {
             List<Path> found = StoreFiles.children(metadata).stream()

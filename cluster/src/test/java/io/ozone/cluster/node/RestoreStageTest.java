@@ -5,15 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class RestoreStageTest {
     private static final UUID OLD = new UUID(0, 1);
     private static final UUID RESTORED = new UUID(0, 2);
 
-    private static RestoreStage ready(UUID scmGroup, long backupMillis) {
-        return RestoreStage.parse(
-                new RestoreStage(RestoreStage.Step.READY, Optional.ofNullable(scmGroup), backupMillis).toString());
+    private static RestoreStage ready(@Nullable UUID scmGroup, long backupMillis) {
+        return RestoreStage.parse(new RestoreStage(
+                        RestoreStage.Step.READY, Optional.ofNullable(scmGroup), backupMillis, "2026-05-01 13:00")
+                .toString());
     }
 
     @Test
@@ -30,7 +32,7 @@ class RestoreStageTest {
         assertThat(keptOf(RESTORED, null, OLD)).isEmpty();
     }
 
-    private static Optional<UUID> keptOf(UUID a, UUID b, UUID c) {
+    private static Optional<UUID> keptOf(@Nullable UUID a, @Nullable UUID b, @Nullable UUID c) {
         return RestoreStage.keptScmGroup(Map.of("a", ready(a, 1), "b", ready(b, 1), "c", ready(c, 1)));
     }
 }

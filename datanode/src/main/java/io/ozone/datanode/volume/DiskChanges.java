@@ -74,7 +74,7 @@ public final class DiskChanges {
                         opened.stream().noneMatch(volume -> volume.storageId().equals(id)))
                 .toList();
         if (missing.isEmpty() && !unusable.isEmpty()) {
-            missing = List.of("unknown-" + DiskList.nameOf(root));
+            missing = List.of(DiskPlace.STAND_IN + DiskList.nameOf(root));
         }
         return new DiskPlace(
                 root,
@@ -105,7 +105,7 @@ public final class DiskChanges {
                 }
             });
         } catch (OzoneException e) {
-            return Optional.of(e.getMessage());
+            return Optional.of(String.valueOf(e.getMessage()));
         }
     }
 

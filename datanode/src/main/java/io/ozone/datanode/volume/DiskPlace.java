@@ -20,6 +20,12 @@ public record DiskPlace(
         List<String> lostIds,
         List<String> failedPaths,
         boolean retired) {
+    static final String STAND_IN = "unknown-";
+
+    boolean mayHaveLost(String storageId) {
+        return lostIds.stream().anyMatch(id -> id.equals(storageId) || id.startsWith(STAND_IN));
+    }
+
     public boolean hasLostDisk() {
         return !lostIds.isEmpty();
     }

@@ -31,7 +31,7 @@ final class NewDiskCheck {
         boolean formatted = !Files.notExists(Volume.versionFile(root));
         if (!formatted) {
             requireMounted(root);
-        } else if (place.hasLostDisk()) {
+        } else if (place.hasLostDisk() && mayBeLostDisk(place)) {
             throw ErrorCode.INVALID_STATE.failure(
                     "%s still has the old disk, or can't be read. If the old disk works again, restart the node."
                             + " Otherwise unmount it with 'umount -l', and mount a new, empty disk there",
@@ -51,6 +51,15 @@ final class NewDiskCheck {
             return id.isPresent() && (source.known().inventory().items().containsKey(id.get()) || hasReplicas(root));
         } catch (IOException e) {
             throw ErrorCode.IO_ERROR.failure("%s can't be read: %s", root, IoReason.of(e));
+        }
+    }
+
+    /** An attempt that failed may have formatted the new disk. */
+    private static boolean mayBeLostDisk(DiskPlace place) {
+        try {
+            return Volume.findStorageId(place.root()).map(place::mayHaveLost).orElse(true);
+        } catch (OzoneException e) {
+            return true;
         }
     }
 
@@ -77,7 +86,7 @@ final class NewDiskCheck {
 
     private void requireOwnPlace(Path root, Optional<String> id) {
         for (Volume other : volumes.opened()) {
-            if (id.equals(Optional.of(other.storageId()))) {
+            if (!other.isFailed() && id.equals(Optional.of(other.storageId()))) {
                 throw ErrorCode.INVALID_STATE.failure(
                         "%s has the disk of %s, or a copy of it. A datanode uses each disk once", root, other.root());
             }

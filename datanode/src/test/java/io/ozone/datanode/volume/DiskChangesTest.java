@@ -114,6 +114,21 @@ class DiskChangesTest {
     }
 
     @Test
+    void anAttemptThatFormattedTheNewDiskIsRepeatedAndTheOldDiskReturnsElsewhere() throws IOException {
+        start("a", "b");
+        volumes.working().get(1).fail("broken");
+        Files.move(directory.resolve("b"), directory.resolve("old"));
+        changes.open(at("b")).abandon();
+
+        add("b");
+        assertThat(changes.checkAddition(at("old"))).isTrue();
+        changes.addAtNextStart(at("old"));
+
+        start("a", "b");
+        assertDisks(3, 0);
+    }
+
+    @Test
     void aRetiredDirectoryIsNotFormattedButMayHoldADiskThatHasMoved() throws IOException {
         start("a", "b", "c");
         move("b", "old");

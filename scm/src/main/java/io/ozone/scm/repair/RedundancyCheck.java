@@ -101,13 +101,13 @@ public final class RedundancyCheck {
                     .build();
         }
 
-        /** A datanode that is away may still serve, so what depends on it is not broken already. */
+        /** Repair counts on a datanode until it is dead, so what depends on it is not reported as lost before. */
         private boolean runs(String uuid) {
-            return nodes.healthy(uuid);
+            return !nodes.isDead(uuid);
         }
 
         private boolean stays(String uuid) {
-            return runs(uuid) && !away.contains(uuid) && !leaving.contains(uuid);
+            return nodes.healthy(uuid) && !away.contains(uuid) && !leaving.contains(uuid);
         }
 
         private long leavingOf(Collection<String> uuids) {
@@ -164,7 +164,7 @@ public final class RedundancyCheck {
             }
         }
 
-        /** The latest acknowledged writes are only on a majority of a pipeline, so even one pipeline limits the count. */
+        /** The latest acknowledged writes are only on a majority, so even one pipeline limits the count. */
         private void checkPipelines(List<String> usable) {
             int majority = PIPELINE_SIZE / 2 + 1;
             List<List<String>> all = pipelines()

@@ -7,6 +7,7 @@ import io.ozone.kv.Reader;
 import io.ozone.scm.packed.ContainerIds;
 import io.ozone.scm.packed.PackedRows;
 import io.ozone.wire.ContainerState;
+import io.ozone.wire.Replication;
 import io.ozone.wire.scm.ContainerRow;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /**
  * The leader's copy of all container rows, as bytes: there are tens of millions. A row is never removed, so a copy that
@@ -41,8 +42,8 @@ public final class ContainerRows {
     /** Those of them that have one replica. */
     private final ContainerIds single = new ContainerIds();
 
-    private final AtomicInteger highestFactor = new AtomicInteger(1);
-    private final AtomicInteger lowestSpare = new AtomicInteger(Integer.MAX_VALUE);
+    /** The containers that are not deleted. */
+    private final Map<Replication, ContainerIds> byScheme = new ConcurrentHashMap<>();
 
     public Optional<ContainerRow> get(long id) {
         return Optional.ofNullable(rows.get(id)).map(CODEC::decode);
@@ -75,12 +76,23 @@ public final class ContainerRows {
 
     /** Copies that the container with the most of them has; 1 = there is none. */
     public int highestFactor() {
-        return highestFactor.get();
+        return schemes().mapToInt(Replication::getFactor).max().orElse(1);
     }
 
     /** The replicas that any complete container can lose, apart from those that have only one. */
     public int lowestSpare() {
-        return lowestSpare.get();
+        return schemes()
+                .filter(scheme -> scheme.getFactor() > 1)
+                .mapToInt(scheme ->
+                        scheme.getFactor() - Math.max(1, scheme.getCode().getData()))
+                .min()
+                .orElse(Integer.MAX_VALUE);
+    }
+
+    private Stream<Replication> schemes() {
+        return byScheme.entrySet().stream()
+                .filter(entry -> !entry.getValue().isEmpty())
+                .map(Map.Entry::getKey);
     }
 
     Set<Long> writable(String pipelineId) {
@@ -162,16 +174,11 @@ public final class ContainerRows {
         if (Schemes.isStriped(row.getReplication())) {
             striped.update(id, key -> isFilled);
         }
-        int factor = row.getReplication().getFactor();
-        if (factor == 1) {
+        if (row.getReplication().getFactor() == 1) {
             single.update(id, key -> isFilled);
         }
-        int spare = factor - Math.max(1, row.getReplication().getCode().getData());
-        if (factor > 1 && spare < lowestSpare.get()) {
-            lowestSpare.accumulateAndGet(spare, Math::min);
-        }
-        if (factor > highestFactor.get()) {
-            highestFactor.accumulateAndGet(factor, Math::max);
-        }
+        boolean exists = state != ContainerState.CONTAINER_DELETING && state != ContainerState.CONTAINER_DELETED;
+        byScheme.computeIfAbsent(row.getReplication(), scheme -> new ContainerIds())
+                .update(id, key -> exists);
     }
 }

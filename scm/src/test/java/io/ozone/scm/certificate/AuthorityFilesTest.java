@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ozone.common.settings.Settings;
+import io.ozone.common.time.VirtualClock;
 import io.ozone.common.tls.Credentials;
 import io.ozone.common.tls.Pem;
 import io.ozone.common.tls.Role;
 import io.ozone.common.tls.Trust;
-import io.ozone.scm.VirtualClock;
 import io.ozone.server.security.OwnCertificate;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ozone.common.erasure.Schemes;
+import io.ozone.common.time.VirtualClock;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.Reader;
 import io.ozone.scm.DirectLog;
-import io.ozone.scm.VirtualClock;
 import io.ozone.scm.node.Nodes;
 import io.ozone.scm.state.BlockSpace;
 import io.ozone.scm.state.ScmLog;

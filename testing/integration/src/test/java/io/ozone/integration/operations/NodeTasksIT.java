@@ -155,11 +155,15 @@ final class NodeTasksIT {
         try (S3Load load = new S3Load(hosts, List.of(one))) {
             load.awaitProgress();
             load.endWithoutErrors();
+            awaitBackup();
             Instant good = awaitBackup();
             succeed(one, "ozone sh volume create mistake");
             awaitBackup();
 
             Stream.of(one, two).forEach(NamedHost::stop);
+            launch(printed("restoring.md", RESTORE) + " --dry-run", one);
+            one.awaitEnd();
+            assertThat(one.output()).contains("The backup begins at");
             String restore = printed("restoring.md", RESTORE).replace("1h", good.toString());
             Stream.of(one, two).forEach(peer -> launch(restore, peer));
             one.awaitOutput("host3, whose node must be stopped first");

@@ -1,0 +1,59 @@
+package io.ozone.cluster.node;
+
+import io.ozone.backup.Restore;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.IoReason;
+import io.ozone.common.settings.Settings;
+import io.ozone.raft.storage.StoreFiles;
+import io.ozone.server.DurableFiles;
+import io.ozone.server.ServerSettings;
+import io.ozone.server.security.ServerSecurity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** An OM that is restored beside the node's own, so that a restore that fails or refuses has changed nothing. */
+final class StagedOm implements AutoCloseable {
+    private final Path metadata;
+    private final Path directory;
+
+    /** Deletes what an interrupted command with the same purpose has left. */
+    StagedOm(Path metadata, String purpose) {
+        this.metadata = metadata;
+        // A node ignores names with this ending.
+        this.directory = metadata.resolve(purpose + ".tmp");
+        close();
+    }
+
+    /** Returns the time of the restored state, in milliseconds. */
+    long restore(Settings node, NodeRestore.Request request) {
+        Settings staged = node.with(ServerSettings.METADATA_DIRS.name(), directory.toString());
+        return new Restore(staged, request.backup().get(), request.force(), request.steps()).om(request.untilMillis());
+    }
+
+    /** The directory with the VERSION file moves last. Keys that the node still has are at least as new. */
+    void moveIntoPlace() {
+        try {
+            Path keys = directory.resolve(ServerSecurity.SEALING_KEYS);
+            if (Files.exists(keys) && Files.notExists(metadata.resolve(ServerSecurity.SEALING_KEYS))) {
+                DurableFiles.replaceSecret(metadata.resolve(ServerSecurity.SEALING_KEYS), Files.readAllBytes(keys));
+            }
+            for (String name : List.of("om.db", "om")) {
+                Files.move(directory.resolve(name), metadata.resolve(name));
+                DurableFiles.syncDirectory(metadata);
+            }
+        } catch (IOException e) {
+            throw ErrorCode.IO_ERROR.failure("The restored OM can't be moved to %s: %s", metadata, IoReason.of(e));
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            StoreFiles.delete(directory);
+        } catch (IOException e) {
+            throw ErrorCode.IO_ERROR.failure("%s can't be deleted: %s", directory, IoReason.of(e));
+        }
+    }
+}
