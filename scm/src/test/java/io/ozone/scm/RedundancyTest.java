@@ -6,6 +6,7 @@ import io.ozone.common.erasure.Schemes;
 import io.ozone.common.settings.Settings;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.BlockLocation;
+import io.ozone.wire.scm.ChangePipelinesRequest;
 import io.ozone.wire.scm.Harm;
 import io.ozone.wire.scm.Redundancy;
 import io.ozone.wire.scm.RedundancyRequest;
@@ -38,7 +39,7 @@ class RedundancyTest {
         scm = new SimulatedScm(directory.resolve("scm.db"), settings, datanodes, new Random(1));
         scm.live(SHORT);
         BlockLocation block = scm.awaitBlock(Schemes.parse(scheme));
-        written = block.getBlock().getId();
+        written = block.getBlock().getId().toBuilder().setLocalId(1).build();
         long container = written.getContainerId();
         assertThat(scm.cluster.write(block.getPipeline(), container, 1, 1000)).isTrue();
         scm.live(SHORT);
@@ -101,6 +102,8 @@ class RedundancyTest {
         start(5, "rs-3-2");
         assertThat(ask(List.of(), List.of()).getNeededDatanodes()).isEqualTo(5);
 
+        scm.changePipelines(ChangePipelinesRequest.Action.CLOSE);
+        scm.live(Duration.ofMinutes(1));
         scm.delete(List.of(written), 1000L);
         scm.live(Duration.ofMinutes(30));
 

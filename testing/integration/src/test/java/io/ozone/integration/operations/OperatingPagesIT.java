@@ -1,0 +1,206 @@
+package io.ozone.integration.operations;
+
+import static java.util.Map.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.ozone.harness.Repository;
+import io.ozone.harness.cluster.Machines;
+import io.ozone.harness.network.NamespaceNetwork;
+import io.ozone.harness.network.Network;
+import io.ozone.harness.process.Shell;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+
+/**
+ * Runs the {@code ozone} and {@code curl} lines of the operating pages in a shell, as they are printed. A new line runs
+ * by itself and must succeed, unless a table below says otherwise. The tables' keys match any part of a line.
+ */
+@Tag("soak")
+@Timeout(1200)
+@ResourceLock(Network.INTERFACES)
+final class OperatingPagesIT {
+    private static final Path PAGES = Repository.resolve("docs/operating");
+    private static final List<String> HOSTS = List.of("host1 om1", "host2", "host3", "host4", "host5");
+    private static final Pattern COMMAND = Pattern.compile("(.*&& |eval \"\\$\\(|[A-Z_]+=\\S+ )?(ozone|curl) .*");
+    private static final String START =
+            "ozone --daemon start node --peers host1,host2,host3 --data-dir /disk1/ozone,/disk2/ozone";
+
+    private static final String LOGIN = """
+            export OZONE_LOG_DIR=/data/logs OZONE_PID_DIR=/data/run HOME=/data TOKEN=3f1c9a7e5b2d8046
+            export OZONE_NODE_OPTS='-Xmx512m -XX:TieredStopAtLevel=1'
+            export OZONE_SITE_OZONE_OM_DB_CHECKPOINT_TOKEN=$TOKEN
+            cd /data
+            """;
+
+    private static final String SECRETS = """
+            export OZONE_CLUSTER_SECRET=4b8e1f60c92d7a35e0f4b61d8c27a9e3 OZONE_BACKUP_KEY=9d2c7b1e40a85f63d1c09e7b2a64f835
+            export OZONE_S3_ACCESS_KEY=admin OZONE_S3_SECRET_KEY=6a1d0c5e7b3f92481c0d
+            systemctl() { ozone --daemon stop node && %s && until ozone status; do :; done; }
+            """.formatted(START);
+
+    /** These lines need another cluster, or a failure first. The value is the test that runs them. */
+    private static final Map<String, String> ELSEWHERE = Map.ofEntries(
+            entry("^ozone node .*(--restore|--backup-to|host4)|restore confirm|remove host3", "NodeTasksIT"),
+            entry("^ozone node .*--host host5", "NodeIT"),
+            entry("^ozone node .*--tls-only", "OneAddressIT"),
+            entry("admin disk replace", "DiskCommandsIT"),
+            entry("genconf|--init|--bootstrap|start (scm|datanode|s3g|recon)", "OperationsGuideIT"),
+            entry("-id cluster1|scm decommission", "OperationsGuideIT"),
+            entry("o3://west|=west", "OmServicesIT"),
+            entry("--workers|--hosts|--hostnames", "LauncherIT"),
+            entry("--negotiate", "ConsoleLoginsTest"));
+
+    /** What the reader puts in the place of a placeholder or an example's value. */
+    private static final Map<String, String> VALUES = Map.ofEntries(
+            entry("DIR(?=.*containers)", "/disk1/ozone/metadata/scm.db"),
+            entry("(?<!_)DIR(?!.*containers)", "/disk1/ozone/metadata/om.db"),
+            entry("LOG_DIR/current/log_inprogress_0", "$(find /disk1/ozone/metadata/om -name 'log_inprogress_*')"),
+            entry("(OM_)?HOST", "host1"),
+            entry("BUCKET/KEY", "photos/2026/a"),
+            entry("host7", "host4"),
+            entry("--until 1h", "--until 1s"),
+            entry("-u admin", "-f -u admin:$(cat /disk1/ozone/metadata/recon-password)"));
+
+    /** Scripts around the lines that need a preparation, or don't end by themselves. */
+    private static final Map<String, String> SCRIPTS = Map.ofEntries(
+            entry("--watch|--keep 7d", "timeout 15 %s || [ $? = 124 ]"),
+            entry("backup open", "%s >open.out 2>&1 & echo $! >open.pid"),
+            entry(
+                    "127.0.0.1:9864",
+                    "until grep -q 9864 open.out; do sleep 1; done\n%s\ncmp key1.bin file\nkill $(<open.pid)"),
+            entry("datanode status decommission", "%s && ozone admin datanode recommission host5"),
+            entry("may-stop && ozone --daemon stop", "%s && systemctl"),
+            entry("^ozone --daemon start node", "ozone --daemon stop node && %s && until ozone status; do :; done"));
+
+    /** The cluster lacks what these lines name, so they must refuse with this text. */
+    private static final Map<String, String> REFUSALS = Map.ofEntries();
+
+    /** Other lines need the nodes that these take away. */
+    private static final Pattern LAST = Pattern.compile("node remove|cert revoke");
+
+    @TempDir
+    Path directory;
+
+    private Machines machines;
+
+    @BeforeEach
+    void requireNamespaces() {
+        Optional<String> unavailable = NamespaceNetwork.unavailable();
+        assumeTrue(unavailable.isEmpty(), () -> "skipped, for " + unavailable.orElseThrow());
+    }
+
+    @AfterEach
+    void switchOff() throws Exception {
+        if (machines != null) {
+            machines.close();
+        }
+    }
+
+    @Test
+    void separateDaemonsStartOnOneMachine() throws Exception {
+        machines = Machines.boot(directory, List.of("host1"), "/opt/ozone", LOGIN + "cd /opt/ozone");
+        String section = Files.readString(PAGES.resolve("deployment.md")).split("\n## ", -1)[1];
+
+        for (String line : commands(section)) {
+            machines.get("host1").run(line.replace("genconf", "genconf --data-dir /data/ozone"));
+        }
+
+        assertThat(machines.get("host1").tryRun("ozone status").output()).contains("OM leader", "SCM leader");
+    }
+
+    @Test
+    void nodesTakeAllOtherCommands() throws Exception {
+        startNodes();
+        List<String> lines = new ArrayList<>();
+        try (Stream<Path> pages = Files.list(PAGES)) {
+            for (Path page : pages.sorted().toList()) {
+                lines.addAll(commands(Files.readString(page)));
+            }
+        }
+        Stream.of(ELSEWHERE, VALUES, SCRIPTS, REFUSALS)
+                .flatMap(table -> table.keySet().stream())
+                .forEach(key ->
+                        assertThat(lines).as(key).anyMatch(Pattern.compile(key).asPredicate()));
+
+        List<String> failures = lines.stream()
+                .distinct()
+                .filter(line -> lookUp(ELSEWHERE, line).isEmpty())
+                .sorted(Comparator.comparing(line -> LAST.matcher(line).find()))
+                .flatMap(line -> findFailure(line).stream())
+                .toList();
+
+        assertThat(failures).isEmpty();
+    }
+
+    private void startNodes() throws Exception {
+        machines = Machines.boot(directory, HOSTS, "/opt/ozone", LOGIN + SECRETS);
+        Path backup = Files.createDirectories(directory.resolve("backup"));
+        machines.onEach(machines.names(), """
+                for disk in disk1 disk2 disk3; do
+                  mkdir -p /data/$disk/ozone /$disk && mount --bind /data/$disk /$disk
+                done
+                ln -s %s /backup && %s --host $(hostname)
+                """.formatted(backup, START));
+        machines.get("host1").run("""
+                set -e
+                until ozone status; do :; done
+                echo content >file && echo 0c4e7a1b9d3f5268e1a7 >alice.secret
+                ozone sh volume create vol1 && ozone sh bucket create vol1/bucket1
+                ozone sh bucket create s3v/photos
+                ozone sh key put vol1/bucket1/key1 file && ozone sh key put s3v/photos/2026/a file
+                ozone iam user create alice && ozone iam role create ci --trust-user alice
+                ozone s3 createkey && ozone s3 createkey NAME
+                ozone backup --once --to /backup/ozone
+                """);
+    }
+
+    private Optional<String> findFailure(String printed) {
+        String line = printed;
+        for (Map.Entry<String, String> value : VALUES.entrySet()) {
+            line = line.replaceAll(value.getKey(), java.util.regex.Matcher.quoteReplacement(value.getValue()));
+        }
+        Shell.Result result = machines.get("host1")
+                .tryRun("set -e\n" + lookUp(SCRIPTS, printed).orElse("%s").formatted(line));
+        System.out.println("RAN " + java.time.LocalTime.now() + " " + line + " -> " + result.status() + "\n"
+                + result.output().lines().limit(14).collect(java.util.stream.Collectors.joining("\n")));
+        boolean isExpected = lookUp(REFUSALS, printed)
+                .map(refusal -> !result.succeeded() && result.output().contains(refusal))
+                .orElse(result.succeeded());
+        return isExpected ? Optional.empty() : Optional.of("%n%s%n%s".formatted(line, result));
+    }
+
+    private static Optional<String> lookUp(Map<String, String> table, String line) {
+        return table.entrySet().stream()
+                .filter(row -> Pattern.compile(row.getKey()).matcher(line).find())
+                .map(Map.Entry::getValue)
+                .findAny();
+    }
+
+    /** The commands of the code blocks, each on one line and without its comment. */
+    private static List<String> commands(String page) {
+        List<String> commands = new ArrayList<>();
+        String[] parts = page.replaceAll("\\\\\n +", "").split("```", -1);
+        for (int i = 1; i < parts.length; i += 2) {
+            parts[i].lines()
+                    .map(line -> line.replaceFirst(" +# .*", "").strip())
+                    .filter(line -> COMMAND.matcher(line).matches())
+                    .forEach(commands::add);
+        }
+        return commands;
+    }
+}
