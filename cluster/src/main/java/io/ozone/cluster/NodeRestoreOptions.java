@@ -7,6 +7,7 @@ import io.ozone.cluster.node.NodeRestore;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.text.PrintableText;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
@@ -36,6 +37,9 @@ final class NodeRestoreOptions {
     @Option(names = "--dry-run", description = "With --restore: check the backup, and change nothing.")
     private boolean dryRun;
 
+    @Option(names = "--work-dir", paramLabel = "DIR", description = "With --dry-run: " + WorkDirectory.HELP)
+    private Optional<Path> work = Optional.empty();
+
     boolean isGiven() {
         if (from.isEmpty() && (until.isPresent() || force || dryRun)) {
             throw ErrorCode.INVALID_ARGUMENT.failure("--until, --force and --dry-run need --restore");
@@ -55,9 +59,15 @@ final class NodeRestoreOptions {
                             force,
                             steps),
                     line -> say.accept(PrintableText.of(line)));
-            String result = dryRun ? restore.describe() : restore.run();
+            String result = dryRun ? describe(restore) : restore.run();
             steps.close();
             say.accept(result);
+        }
+    }
+
+    private String describe(NodeRestore restore) {
+        try (WorkDirectory directory = new WorkDirectory(work.orElse(null))) {
+            return restore.describe(directory.path());
         }
     }
 }

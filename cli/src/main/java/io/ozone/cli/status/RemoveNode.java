@@ -99,12 +99,13 @@ final class RemoveNode extends WatchAction {
         if (!plan.membersFirst()) {
             leaveGroups(cluster, channels);
         }
+        // An earlier run may have been forced.
         output().done(
                         "%s is removed. %s Turn its node off for good.%s"
                                 .formatted(
                                         host,
-                                        force
-                                                ? "Keep its disks until 'ozone status' shows no problem."
+                                        force || plan.datanodes().isEmpty()
+                                                ? "Keep its disks until 'ozone backup check' lists no key with missing blocks."
                                                 : "Its disks are no longer needed.",
                                         plan.groups().isEmpty()
                                                 ? ""

@@ -47,8 +47,11 @@ record StopCheck(List<String> passing, List<String> lasting) {
         List<GroupWatch.Member> others = group.members().stream()
                 .filter(member -> !machine.is(group.hostOf(member)))
                 .toList();
-        // A member that has no vote yet, as after the loss of its disks, will get one.
-        if (others.size() < majority) {
+        // A member that runs without a vote, as after the loss of its disks, will get one.
+        long joining = others.stream()
+                .filter(member -> member.state() == GroupWatch.State.OUTSIDE)
+                .count();
+        if (group.size() - group.votersOn(machine::is).size() + joining < majority) {
             lasting.add("the %s group has no majority".formatted(group.name()));
             return;
         }

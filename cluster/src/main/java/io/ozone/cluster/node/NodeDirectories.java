@@ -49,9 +49,7 @@ public record NodeDirectories(Path metadata, List<Path> data) {
         if (data.isEmpty() || data.stream().distinct().count() < data.size()) {
             throw ErrorCode.INVALID_ARGUMENT.failure("--data-dir must name each disk once, but it names %s", data);
         }
-        // A retired disk may not answer.
-        List<Path> used = inUse(data, ownMetadata).stream()
-                .filter(data::contains)
+        List<Path> used = withoutRetired(data, ownMetadata)
                 .map(directory -> directory.resolve(METADATA))
                 .filter(directory -> hasFiles(directory, OF_NO_CLUSTER))
                 .toList();
@@ -74,9 +72,17 @@ public record NodeDirectories(Path metadata, List<Path> data) {
     public static List<Path> withMetadata(List<Path> data, Optional<Path> ownMetadata) {
         return Stream.concat(
                         ownMetadata.stream().filter(directory -> hasFiles(directory, OF_NO_CLUSTER)),
-                        inUse(data, ownMetadata).stream()
+                        withoutRetired(data, ownMetadata)
                                 .filter(directory -> hasFiles(directory.resolve(METADATA), OF_NO_CLUSTER)))
                 .toList();
+    }
+
+    /** A retired disk may not answer, and an added one has no metadata. */
+    private static Stream<Path> withoutRetired(List<Path> given, Optional<Path> ownMetadata) {
+        List<Path> used = inUse(given, ownMetadata).stream()
+                .map(NodeDirectories::absolute)
+                .toList();
+        return given.stream().filter(directory -> used.contains(absolute(directory)));
     }
 
     /** The data directories after {@code ozone admin disk}. Accepts that some disks are not mounted yet. */

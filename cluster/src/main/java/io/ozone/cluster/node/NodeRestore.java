@@ -18,6 +18,7 @@ import io.ozone.server.Metrics;
 import io.ozone.server.OpenParts;
 import io.ozone.server.ServerSettings;
 import io.ozone.server.console.HttpConsole;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,15 +108,17 @@ public final class NodeRestore {
     }
 
     /** Restores OM into a temporary directory, and says what a restore would do. The node may run meanwhile. */
-    public String describe() {
-        try (StagedOm om = new StagedOm(directories.metadata(), "check")) {
-            return "The backup has the state of %s. %s would set its OM aside in %s. It has %s. SCM is restored too if most peers have none."
-                    .formatted(
-                            Instant.ofEpochMilli(om.restore(settings, request)),
-                            self,
-                            directories.metadata(),
-                            stage.scmGroup().isPresent() ? "its SCM" : "no SCM");
+    public String describe(Path temporary) {
+        String backup = "";
+        if (stage.backupMillis() > 0) {
+            try (StagedOm om = new StagedOm(temporary)) {
+                backup = "The backup has the state of %s. "
+                        .formatted(Instant.ofEpochMilli(om.restore(settings, request)));
+            }
         }
+        return "%s%s would set its OM aside in %s. It has %s. SCM is restored too if most peers have none."
+                .formatted(
+                        backup, self, directories.metadata(), stage.scmGroup().isPresent() ? "its SCM" : "no SCM");
     }
 
     /** Returns the sentence for the operator when all peers are done. */
@@ -151,7 +154,7 @@ public final class NodeRestore {
 
     private String restore(Optional<UUID> keptScm) {
         long millis;
-        try (StagedOm om = new StagedOm(directories.metadata(), "restore")) {
+        try (StagedOm om = new StagedOm(directories.metadata())) {
             millis = om.restore(settings, request);
             setScmAsideUnless(keptScm);
             if (keptScm.isEmpty()) {

@@ -18,11 +18,11 @@ final class StagedOm implements AutoCloseable {
     private final Path metadata;
     private final Path directory;
 
-    /** Deletes what an interrupted command with the same purpose has left. */
-    StagedOm(Path metadata, String purpose) {
+    /** Deletes what an interrupted restore has left. */
+    StagedOm(Path metadata) {
         this.metadata = metadata;
         // A node ignores names with this ending.
-        this.directory = metadata.resolve(purpose + ".tmp");
+        this.directory = metadata.resolve("restore.tmp");
         close();
     }
 

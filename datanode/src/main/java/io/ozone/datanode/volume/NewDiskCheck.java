@@ -84,9 +84,18 @@ final class NewDiskCheck {
         }
     }
 
+    /** Whether a failed disk is no longer at its directory, so that the next start finds it only once. */
+    private static boolean hasLeft(Volume volume) {
+        try {
+            return volume.isFailed() && !Volume.findStorageId(volume.root()).equals(Optional.of(volume.storageId()));
+        } catch (OzoneException e) {
+            return false;
+        }
+    }
+
     private void requireOwnPlace(Path root, Optional<String> id) {
         for (Volume other : volumes.opened()) {
-            if (!other.isFailed() && id.equals(Optional.of(other.storageId()))) {
+            if (id.equals(Optional.of(other.storageId())) && !hasLeft(other)) {
                 throw ErrorCode.INVALID_STATE.failure(
                         "%s has the disk of %s, or a copy of it. A datanode uses each disk once", root, other.root());
             }

@@ -201,6 +201,8 @@ class DiskChangesTest {
         assertThatThrownBy(() -> add("unmounted/ozone")).hasMessageContaining("is not mounted");
         assertThatThrownBy(() -> add("typo/ozone")).hasMessageContaining("can write or create");
         assertThatThrownBy(() -> add("b")).hasMessageContaining("still has the old disk");
+        Files.createSymbolicLink(directory.resolve("failed"), directory.resolve("b"));
+        assertThatThrownBy(() -> add("failed")).hasMessageContaining("uses each disk once");
         assertThatThrownBy(() -> add("link")).hasMessageContaining("uses each disk once");
         assertThatThrownBy(() -> add("a/inner")).hasMessageContaining("is inside the disk");
         Files.createDirectories(directory.resolve("written/hdds/CID-" + NODE + "/current/containerDir0/1"));
