@@ -326,12 +326,16 @@ abstract class DaemonCommand implements Callable<Integer> {
                 : (directory != null ? directory : Settings.defaultDirectory()).resolve(Settings.SITE_FILE);
     }
 
+    /** A client may use the settings of the node on its machine. A daemon must not take that node's directories. */
+    boolean isClient() {
+        return spec.qualifiedName().startsWith("ozone backup");
+    }
+
     private Settings settings() {
         if (siteFile != null) {
             return Settings.loadFile(siteFile, overrides);
         }
-        if (directory == null && spec.qualifiedName().startsWith("ozone backup")) {
-            // A backup is a client of its cluster. Any other daemon must not take a node's directories by mistake.
+        if (directory == null && isClient()) {
             return LocalNode.settings(overrides);
         }
         return Settings.load(directory != null ? directory : Settings.defaultDirectory(), overrides);

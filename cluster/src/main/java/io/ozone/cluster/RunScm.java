@@ -125,6 +125,11 @@ final class RunScm extends DaemonCommand {
     }
 
     @Override
+    boolean isClient() {
+        return joinSecret;
+    }
+
+    @Override
     boolean printsResult() {
         return generate || joinSecret;
     }

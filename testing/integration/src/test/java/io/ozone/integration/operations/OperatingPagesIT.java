@@ -4,6 +4,7 @@ import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.common.collect.Iterables;
 import io.ozone.harness.Repository;
 import io.ozone.harness.cluster.Machines;
 import io.ozone.harness.network.NamespaceNetwork;
@@ -16,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -73,6 +75,7 @@ final class OperatingPagesIT {
             entry("(OM_)?HOST", "host1"),
             entry("BUCKET/KEY", "photos/2026/a"),
             entry("host7", "host4"),
+            entry(" 7[, ]12$", " 7000"),
             entry("--until 1h", "--until 1s"),
             entry("-u admin", "-f -u admin:$(cat /disk1/ozone/metadata/recon-password)"));
 
@@ -88,10 +91,11 @@ final class OperatingPagesIT {
             entry("^ozone --daemon start node", "ozone --daemon stop node && %s && until ozone status; do :; done"));
 
     /** The cluster lacks what these lines name, so they must refuse with this text. */
-    private static final Map<String, String> REFUSALS = Map.ofEntries();
+    private static final Map<String, String> REFUSALS =
+            Map.of("1041 1042", "No datanode reports container 1041", " 7[, ]12$", "7000");
 
     /** Other lines need the nodes that these take away. */
-    private static final Pattern LAST = Pattern.compile("node remove|cert revoke");
+    private static final List<String> LAST = List.of("ozone admin node remove", "ozone admin cert revoke");
 
     @TempDir
     Path directory;
@@ -140,7 +144,7 @@ final class OperatingPagesIT {
         List<String> failures = lines.stream()
                 .distinct()
                 .filter(line -> lookUp(ELSEWHERE, line).isEmpty())
-                .sorted(Comparator.comparing(line -> LAST.matcher(line).find()))
+                .sorted(Comparator.comparing(line -> Iterables.indexOf(LAST, line::startsWith)))
                 .flatMap(line -> findFailure(line).stream())
                 .toList();
 
@@ -172,12 +176,10 @@ final class OperatingPagesIT {
     private Optional<String> findFailure(String printed) {
         String line = printed;
         for (Map.Entry<String, String> value : VALUES.entrySet()) {
-            line = line.replaceAll(value.getKey(), java.util.regex.Matcher.quoteReplacement(value.getValue()));
+            line = line.replaceAll(value.getKey(), Matcher.quoteReplacement(value.getValue()));
         }
         Shell.Result result = machines.get("host1")
                 .tryRun("set -e\n" + lookUp(SCRIPTS, printed).orElse("%s").formatted(line));
-        System.out.println("RAN " + java.time.LocalTime.now() + " " + line + " -> " + result.status() + "\n"
-                + result.output().lines().limit(14).collect(java.util.stream.Collectors.joining("\n")));
         boolean isExpected = lookUp(REFUSALS, printed)
                 .map(refusal -> !result.succeeded() && result.output().contains(refusal))
                 .orElse(result.succeeded());
