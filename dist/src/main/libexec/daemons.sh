@@ -204,6 +204,7 @@ await_up() {
     if line=$(grep -m 1 -e '^[a-z0-9]* waits for ' "$out"); then
       show_disk_warnings "$out"
       printf '%s; it runs as process %s; log: %s\n' "$line" "$pid" "$log"
+      printf 'Its further progress appears in %s\n' "$out"
       return
     fi
     if [ "$SECONDS" -ge "$end" ]; then

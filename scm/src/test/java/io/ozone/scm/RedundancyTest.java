@@ -8,6 +8,7 @@ import io.ozone.wire.BlockId;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.scm.ChangePipelinesRequest;
 import io.ozone.wire.scm.Harm;
+import io.ozone.wire.scm.OperationalState;
 import io.ozone.wire.scm.Redundancy;
 import io.ozone.wire.scm.RedundancyRequest;
 import io.ozone.wire.scm.StopPermit;
@@ -108,6 +109,22 @@ class RedundancyTest {
         scm.live(Duration.ofMinutes(30));
 
         assertThat(ask(List.of(), List.of()).getNeededDatanodes()).isLessThan(5);
+    }
+
+    @Test
+    void repairWaitsAfterARestartOnlyForDatanodesThatMayReturn() {
+        start(5, "THREE");
+        scm.setState(scm.datanode(0), OperationalState.DECOMMISSIONING);
+        scm.live(Duration.ofMinutes(10));
+        scm.datanode(0).alive = false;
+        scm.restart();
+        scm.live(SHORT);
+        assertThat(scm.repairs().getWaiting()).isFalse();
+
+        scm.datanode(1).alive = false;
+        scm.restart();
+        scm.live(SHORT);
+        assertThat(scm.repairs().getWaiting()).isTrue();
     }
 
     @Test

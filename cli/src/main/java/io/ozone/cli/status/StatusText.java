@@ -115,6 +115,10 @@ record StatusText(ClusterStatus status, PrintStream out, Output tables) {
         if (repair.getLacking() == 0) {
             return "none is running";
         }
+        if (repair.getWaiting()) {
+            return Problem.count(repair.getLacking(), "container")
+                    + " to repair; SCM has just started, and waits for datanodes to register";
+        }
         String time = repair.getEstimatedMillis() > 0
                 ? "about " + Ages.of(Duration.ofMillis(repair.getEstimatedMillis())) + " left"
                 : "the time left is not known yet";

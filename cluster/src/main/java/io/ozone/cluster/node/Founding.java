@@ -140,7 +140,7 @@ final class Founding {
             return Optional.of(decision.awaited());
         }
         return !groups.isEmpty() && groups.stream().allMatch(List::isEmpty)
-                ? Optional.of("SCM's leader, before it creates the missing directories " + missing)
+                ? Optional.of("SCM's leader; it then creates " + missing)
                 : Optional.empty();
     }
 }

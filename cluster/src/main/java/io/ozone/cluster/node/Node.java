@@ -163,6 +163,8 @@ public final class Node implements AutoCloseable {
 
         if (isPeer) {
             startScm(settings, self, reports);
+        } else {
+            progress.explainWith(() -> Optional.of("at --peers " + peers));
         }
         CompletableFuture<Void> om = CompletableFuture.runAsync(isPeer ? () -> startOm(settings) : () -> {}, threads);
         CompletableFuture<Void> datanode = CompletableFuture.runAsync(() -> startDatanode(settings), threads);

@@ -176,7 +176,7 @@ public final class Rpc {
             return "no reason is known";
         }
         if (CLOSED.matcher(reason).find()) {
-            return "it closed the connection. It may have ended; if it uses TLS, set ozone.security.enabled here, too";
+            return "it closed the connection. It may have ended; if it uses TLS, set ozone.security.enabled here, too, or name a file from 'ozone sh token get' in OZONE_TOKEN_FILE";
         }
         // Netty names the system call: "finishConnect(..) failed with error(-111): Connection refused".
         return reason.replaceFirst("^\\w+\\(\\.\\.\\) failed[^:]*: ", "");

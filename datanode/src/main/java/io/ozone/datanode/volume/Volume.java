@@ -432,6 +432,12 @@ public final class Volume implements AutoCloseable {
                     .setReason("It is being emptied; 'ozone admin disk retire " + root + "' finishes that")
                     .build();
         }
+        if (!now.answered) {
+            return report.addAllUnusedReplicas(unusedReplicas)
+                    .setReadOnly(true)
+                    .setReason("It does not answer, and counts as failed if that lasts")
+                    .build();
+        }
         boolean full = free() < guard.hardLimit(now.capacity);
         return report.setSlow(slow)
                 .addAllUnusedReplicas(unusedReplicas)

@@ -205,7 +205,14 @@ final class VolumeOpening {
         failures.forEach((root, failure) -> reasons.put(root.toString(), failure.getMessage()));
         unused.forEach((root, reason) -> reasons.putIfAbsent(root.toString(), reason));
         for (String path : new LinkedHashSet<>(missing)) {
-            String reason = reasons.getOrDefault(path, "The disk that was at " + path + " is missing");
+            String reason = reasons.getOrDefault(
+                    path,
+                    "The disk that was at " + path + " is missing"
+                            + (opened.stream()
+                                            .anyMatch(other ->
+                                                    other.root().toString().equals(path))
+                                    ? ", and another disk of this node is mounted there; check /etc/fstab"
+                                    : ""));
             reasons.put(path, reason + ". " + KnownDisks.nextStep(path));
         }
         List<VolumeReport> reports = new ArrayList<>();

@@ -166,7 +166,7 @@ public final class Problems {
                 what,
                 "Recon has no current view of " + what,
                 reason,
-                "Mend the problems above first. Recon catches up by itself; until then this list may lack something",
+                "Recon catches up by itself once OM and SCM answer; until then this list may be incomplete",
                 "groups");
     }
 }

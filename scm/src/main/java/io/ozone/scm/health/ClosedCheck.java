@@ -86,9 +86,9 @@ final class ClosedCheck {
                     ? underReplicated(row, replicas, counted, sources, missing - closing)
                     : new Verdict(
                             ContainerHealth.CONTAINER_UNDER_REPLICATED,
-                            "it has " + counted.size() + " of " + factor + " copies, and datanodes close " + closing
-                                    + " more",
-                            "SCM waits for them",
+                            "it has " + counted.size() + " of " + factor + " copies, and " + closing
+                                    + " more that are still open",
+                            "SCM waits until they are closed",
                             counted,
                             0,
                             sources,
@@ -149,8 +149,8 @@ final class ClosedCheck {
         return new Verdict(
                 ContainerHealth.CONTAINER_UNDER_REPLICATED,
                 "it has " + counted.size() + " of " + factor + " copies"
-                        + (others.isEmpty() ? "" : ", besides " + useless(row, others)),
-                sources.isEmpty() ? "Start a datanode that has a replica" : "SCM has it copied",
+                        + (others.isEmpty() ? "" : "; not counted: " + useless(row, others)),
+                sources.isEmpty() ? "Start a datanode that has a replica" : "SCM makes the missing copies",
                 counted,
                 missing,
                 sources,

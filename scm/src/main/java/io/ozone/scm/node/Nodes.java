@@ -298,9 +298,13 @@ public final class Nodes {
                                 node -> health(node) != NodeHealth.HEALTHY && now - node.heartbeatNanos < RETURN_NANOS);
     }
 
-    /** Whether every known datanode has registered since this SCM started, or another one has at its address. */
+    /**
+     * Whether every known datanode has registered since this SCM started, or another one has at its address. A
+     * decommissioned datanode is not expected back.
+     */
     public boolean allRegistered() {
         return rows.get().values().stream()
+                .filter(row -> row.getState() != OperationalState.DECOMMISSIONED)
                 .map(NodeRow::getDatanode)
                 .allMatch(known -> nodes.containsKey(known.getUuid()) || isAddressTaken(known));
     }

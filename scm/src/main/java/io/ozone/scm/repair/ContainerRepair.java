@@ -81,7 +81,7 @@ public final class ContainerRepair {
     /** Empty while nothing is being copied. */
     private volatile Optional<Begin> begin = Optional.empty();
     /** Whether this run begins repairs. */
-    private boolean repairing;
+    private volatile boolean repairing;
 
     private volatile boolean startOver = true;
 
@@ -327,6 +327,7 @@ public final class ContainerRepair {
                 .setLacking(lacking)
                 .setEstimatedMillis(estimateMillis(lacking))
                 .setRunning(!stopped)
+                .setWaiting(!stopped && !repairing)
                 .setQueued(Math.max(0, findings.count() - copies.count()))
                 .setCopying(copies.count())
                 .setDeleting(removals.count())

@@ -1,5 +1,6 @@
 package io.ozone.server.status;
 
+import com.google.common.collect.Maps;
 import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.ListenableFuture;
 import io.grpc.Channel;
@@ -10,6 +11,7 @@ import io.ozone.common.rpc.Rpc;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -25,22 +27,32 @@ record Answers<T>(Map<String, T> replies, Map<String, OzoneException> failures) 
 
     private static final long POLL_MILLIS = 100;
 
-    /** Asks all daemons at the same time. */
+    /**
+     * Asks all daemons at the same time.
+     *
+     * @param silent failures by address. These daemons are not waited for again, and this call adds to them
+     */
     static <T> Answers<T> of(
-            Channels channels, Map<String, String> addresses, BiFunction<Channel, Duration, ListenableFuture<T>> ask)
+            Channels channels,
+            Map<String, String> addresses,
+            Map<String, OzoneException> silent,
+            BiFunction<Channel, Duration, ListenableFuture<T>> ask)
             throws InterruptedException {
         AtomicLong endNanos = new AtomicLong(System.nanoTime() + 2 * TIMEOUT.toNanos());
         Map<String, ListenableFuture<T>> calls = new HashMap<>();
-        addresses.forEach((key, address) -> calls.put(
-                key,
-                Futures.transform(
-                        ask.apply(channels.to(address), TIMEOUT),
-                        reply -> {
-                            endNanos.set(System.nanoTime() + GRACE.toNanos());
-                            return reply;
-                        },
-                        Runnable::run)));
+        Maps.filterValues(addresses, address -> !silent.containsKey(address))
+                .forEach((key, address) -> calls.put(
+                        key,
+                        Futures.transform(
+                                ask.apply(channels.to(address), TIMEOUT),
+                                reply -> {
+                                    endNanos.set(System.nanoTime() + GRACE.toNanos());
+                                    return reply;
+                                },
+                                Runnable::run)));
         Answers<T> answers = new Answers<>(new HashMap<>(), new HashMap<>());
+        addresses.forEach((key, address) ->
+                Optional.ofNullable(silent.get(address)).ifPresent(failure -> answers.failures.put(key, failure)));
         for (Map.Entry<String, ListenableFuture<T>> call : calls.entrySet()) {
             String address = addresses.getOrDefault(call.getKey(), "");
             try {
@@ -52,6 +64,11 @@ record Answers<T>(Map<String, T> replies, Map<String, OzoneException> failures) 
                 answers.failures.put(call.getKey(), ErrorCode.TIMEOUT.failure("%s did not answer in time", address));
             }
         }
+        answers.failures.forEach((key, failure) -> {
+            if (failure.code() == ErrorCode.TIMEOUT || failure.code() == ErrorCode.UNREACHABLE) {
+                silent.put(addresses.getOrDefault(key, ""), failure);
+            }
+        });
         return answers;
     }
 

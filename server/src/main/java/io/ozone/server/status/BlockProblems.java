@@ -137,7 +137,8 @@ final class BlockProblems {
                 state,
                 Problem.count(some.getCount(), "container") + " " + how,
                 "Container %d%s: %s"
-                        .formatted(first.getContainerId(), some.getCount() > 1 ? ", for one" : "", first.getReason()),
+                        .formatted(
+                                first.getContainerId(), some.getCount() > 1 ? ", for example" : "", first.getReason()),
                 nextStep,
                 some.getCount() == 1 ? "container?id=" + first.getContainerId() : "containers?state=" + state));
     }

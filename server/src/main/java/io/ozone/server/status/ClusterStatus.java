@@ -65,7 +65,9 @@ public record ClusterStatus(ClusterView view, List<Problem> problems, boolean ha
             remarks.add("Plain HTTP ports are open, so secrets and objects can travel unencrypted."
                     + " 'ozone node --tls-only' closes these ports");
         }
-        if (view.backups().isEmpty() && view.oms().leader().isPresent()) {
+        if (view.backups().isEmpty()
+                && view.oms().leader().isPresent()
+                && problems.stream().noneMatch(problem -> problem.kind() == Problem.Kind.STATE_UNKNOWN)) {
             remarks.add("Backups, restores and the read-only switch are not checked; only administrators see them");
         }
         if (!hasNamespace && view.scm().isPresent()) {

@@ -26,7 +26,9 @@ import io.ozone.wire.scm.ScmOverview;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -52,6 +54,9 @@ public final class ClusterWatch {
     /** What a leader has failed to tell at the last look. */
     private final List<Problem> gaps = new ArrayList<>();
 
+    /** By address. A machine without power costs seconds at each question, so a status asks it once. */
+    private final Map<String, OzoneException> silent = new HashMap<>();
+
     public ClusterWatch(Settings settings, Channels channels, Clock clock) {
         this.channels = channels;
         this.clock = clock;
@@ -65,6 +70,7 @@ public final class ClusterWatch {
 
     /** The view's groups change with the next look. */
     public ClusterView look() throws InterruptedException {
+        silent.clear();
         return look(Marks.NONE);
     }
 
@@ -91,7 +97,7 @@ public final class ClusterWatch {
         Optional<ScmOverview> overview = askLeader(
                 scms, "datanodes and containers", channel -> scm(channel).getOverview(request));
         List<DatanodeInfo> known = overview.isPresent() ? overview.get().getDatanodesList() : askFollowers();
-        datanodes.refresh(channels, known);
+        datanodes.refresh(channels, known, silent);
         DatanodeWatch.Seen seen = datanodes.seen();
         Optional<BackupStatus> backups = askLeader(
                 oms,
@@ -160,12 +166,12 @@ public final class ClusterWatch {
     /** An election takes a few seconds, and is no outage to report. */
     private void refresh(GroupWatch group) throws InterruptedException {
         long start = clock.nanos();
-        group.refresh(channels);
+        group.refresh(channels, silent);
         while (group.leader().isEmpty()
                 && group.answering() > group.size() / 2
                 && clock.nanos() - start < ELECTION.toNanos()) {
             TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-            group.refresh(channels);
+            group.refresh(channels, silent);
         }
     }
 
@@ -214,19 +220,28 @@ public final class ClusterWatch {
 
     private Optional<List<Problem>> askRecon(ClusterView view) {
         // Recon's findings about containers are outdated while no SCM leads.
-        return recon.get().filter(address -> view.scm().isPresent()).flatMap(address -> {
-            try {
-                return Optional.of(ReconGrpc.newBlockingStub(channels.to(address))
-                        .withDeadlineAfter(RECON_TIMEOUT)
-                        .listNamespaceProblems(NamespaceProblemsRequest.getDefaultInstance())
-                        .getProblemsList()
-                        .stream()
-                        .map(Problem::of)
-                        .toList());
-            } catch (StatusRuntimeException e) {
-                return Optional.empty();
-            }
-        });
+        return recon.get()
+                .filter(address -> view.scm().isPresent() && !isOnSilentNode(address, view))
+                .flatMap(address -> {
+                    try {
+                        return Optional.of(ReconGrpc.newBlockingStub(channels.to(address))
+                                .withDeadlineAfter(RECON_TIMEOUT)
+                                .listNamespaceProblems(NamespaceProblemsRequest.getDefaultInstance())
+                                .getProblemsList()
+                                .stream()
+                                .map(Problem::of)
+                                .toList());
+                    } catch (StatusRuntimeException e) {
+                        return Optional.empty();
+                    }
+                });
+    }
+
+    private static boolean isOnSilentNode(String address, ClusterView view) {
+        String host = Units.parseAddress(address, "", 0).getHostString();
+        return view.deployment() == Deployment.NODES
+                && view.presentDatanodes().stream()
+                        .anyMatch(info -> info.getDatanode().getHost().equals(host) && view.isSilent(info));
     }
 
     private static ScmAdminBlockingStub scm(Channel channel) {

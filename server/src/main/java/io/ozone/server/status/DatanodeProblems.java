@@ -15,6 +15,8 @@ import java.util.Set;
 
 /** Problems of datanodes and their disks. On a node, a silent datanode stands for all daemons of its machine. */
 final class DatanodeProblems {
+    private static final int FEWEST_PEERS = 3;
+
     private final List<Problem> found = new ArrayList<>();
     private final Set<String> silentNodes = new HashSet<>();
     private final ClusterView view;
@@ -76,10 +78,7 @@ final class DatanodeProblems {
         String nextStep = "On " + host + ", " + view.deployment().start("datanode");
         if (hasNodes) {
             silentNodes.add(host);
-            boolean isPeer = view.groups().stream()
-                    .anyMatch(group -> !group.votersOn(host).isEmpty());
-            nextStep += ". If it is lost, %srun 'ozone admin node remove %s'"
-                    .formatted(isPeer ? "start another peer and " : "", host);
+            nextStep += ". If it is lost, " + adviceForLost(host);
         } else if (isDead) {
             nextStep += ". If it is lost, run 'ozone admin datanode decommission " + uuid + "'";
         }
@@ -90,6 +89,23 @@ final class DatanodeProblems {
                 silence(node),
                 nextStep,
                 "datanodes"));
+    }
+
+    private String adviceForLost(String host) {
+        String remove = "run 'ozone admin node remove " + host + "'";
+        if (view.groups().stream().anyMatch(GroupWatch::lacksMajority)) {
+            return "wait for the other peers. If most of them are lost, see docs/operating/restoring.md";
+        }
+        GroupWatch scms = view.scms();
+        List<String> others = scms.members().stream()
+                .map(scms::hostOf)
+                .filter(other -> !other.equals(host))
+                .sorted()
+                .toList();
+        return scms.votersOn(host).isEmpty() || others.size() >= FEWEST_PEERS
+                ? remove
+                : "start another machine with 'ozone node --peers %s,NEW_HOST ...', and then %s"
+                        .formatted(String.join(",", others), remove);
     }
 
     /** A missing leader or a failed disk makes nodes unready too, and is a problem of its own. */
@@ -132,6 +148,14 @@ final class DatanodeProblems {
                     title + " has failed",
                     detail,
                     adviceFor(disk, path, node.getDatanode().getHost()),
+                    "datanodes"));
+        } else if (disk.getReadOnly() && disk.getReason().startsWith("It does not answer")) {
+            found.add(new Problem(
+                    Kind.DISK_IMPAIRED,
+                    subject,
+                    title + " does not answer",
+                    detail,
+                    "Check that it is mounted",
                     "datanodes"));
         } else if (disk.getReadOnly()) {
             found.add(new Problem(

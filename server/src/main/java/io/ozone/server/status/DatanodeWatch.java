@@ -1,6 +1,7 @@
 package io.ozone.server.status;
 
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.settings.Units;
 import io.ozone.wire.datanode.DatanodeState;
@@ -37,6 +38,12 @@ public final class DatanodeWatch {
     }
 
     public void refresh(Channels channels, List<DatanodeInfo> datanodes) throws InterruptedException {
+        refresh(channels, datanodes, new HashMap<>());
+    }
+
+    /** @param skipped see {@link Answers#of} */
+    void refresh(Channels channels, List<DatanodeInfo> datanodes, Map<String, OzoneException> skipped)
+            throws InterruptedException {
         Map<String, String> addresses = datanodes.stream()
                 .filter(info -> info.getHealth() != NodeHealth.DEAD)
                 .map(DatanodeInfo::getDatanode)
@@ -46,6 +53,7 @@ public final class DatanodeWatch {
         Answers<DatanodeState> answers = Answers.of(
                 channels,
                 addresses,
+                skipped,
                 (channel, time) -> DatanodeStatesGrpc.newFutureStub(channel)
                         .withDeadlineAfter(time)
                         .getDatanodeState(DatanodeStateRequest.getDefaultInstance()));

@@ -21,7 +21,7 @@ final class GroupProblems {
     /** @param silentNodes hosts that have a problem of their own, which explains why their members don't answer */
     static List<Problem> of(GroupWatch group, Deployment deployment, Set<String> silentNodes) {
         List<Member> members = group.members();
-        if (members.isEmpty() || members.stream().anyMatch(member -> member.state() == State.LEADER)) {
+        if (members.isEmpty() || (group.leader().isPresent() && !group.lacksMajority())) {
             return members.stream()
                     .filter(member ->
                             member.state() != State.UNREACHABLE || !silentNodes.contains(group.hostOf(member)))
@@ -47,7 +47,9 @@ final class GroupProblems {
         return List.of(new Problem(
                 Kind.NO_LEADER,
                 group.name(),
-                "No " + group.name() + " leads",
+                group.leader().isPresent()
+                        ? "Most " + group.name() + "s do not answer"
+                        : "No " + group.name() + " leads",
                 silent.isEmpty() ? "All members answer, and none is elected" : silent,
                 silent.isEmpty()
                         ? "If it lasts, check the network between the members"

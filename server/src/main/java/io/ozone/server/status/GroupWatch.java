@@ -16,6 +16,7 @@ import io.ozone.wire.raft.GroupStatus;
 import io.ozone.wire.raft.RaftAdminGrpc;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -151,6 +152,14 @@ public final class GroupWatch {
         return members.stream().filter(Member::answers).count();
     }
 
+    /** A leader keeps its role for some seconds after it has lost its majority. */
+    boolean lacksMajority() {
+        return members.stream()
+                        .filter(member -> member.answers() || member.state() == State.UNLISTED)
+                        .count()
+                <= size() / 2;
+    }
+
     /** How many more machines may fail; negative when the group has no majority. */
     int spare(Predicate<Member> counts) {
         List<Long> onHosts = members.stream()
@@ -206,10 +215,16 @@ public final class GroupWatch {
     }
 
     public void refresh(Channels channels) throws InterruptedException {
+        refresh(channels, new HashMap<>());
+    }
+
+    /** @param silent see {@link Answers#of} */
+    void refresh(Channels channels, Map<String, OzoneException> silent) throws InterruptedException {
         Map<String, String> listed = addresses.get();
         Answers<GroupStatus> answers = Answers.of(
                 channels,
                 listed,
+                silent,
                 (channel, time) -> RaftAdminGrpc.newFutureStub(channel)
                         .withDeadlineAfter(time)
                         .getGroup(GroupRequest.getDefaultInstance()));

@@ -92,16 +92,23 @@ class GroupProblemsTest {
         GroupStatus alone = status("om1", 5).toBuilder().removePeers(1).build();
         group.update(LISTED, Map.of("om1", with(alone, "uuid", "host2:9894")), Map.of("om2", "refused"));
 
-        assertThat(problems())
-                .singleElement()
-                .extracting(Problem::detail)
-                .asString()
-                .contains("1 of 2 members");
+        assertThat(group.members()).extracting(GroupWatch.Member::id).containsExactly("om1", "om2");
+        assertThat(group.size()).isEqualTo(2);
+    }
+
+    @Test
+    void aLeaderWithoutAMajorityIsAnOutage() {
+        group.update(LISTED, Map.of("om1", status("om1", 5)), Map.of("om2", "refused"));
+
+        assertThat(problems()).extracting(Problem::kind).containsExactly(Problem.Kind.NO_LEADER);
     }
 
     @Test
     void aNodesOperatorIsNotToldToStartASingleDaemon() {
-        group.update(LISTED, Map.of("om1", status("om1", 5)), Map.of("om2", "refused"));
+        group.update(
+                Map.of("om1", "host1:9862", "om2", "host2:9862", "om3", "host3:9862"),
+                Map.of("om1", with(status("om1", 5), "om3", "host3:9872"), "om3", status("om3", 5)),
+                Map.of("om2", "refused"));
 
         assertThat(GroupProblems.of(group, Deployment.NODES, Set.of()).get(0).nextStep())
                 .contains("On host2", "start the node")
