@@ -84,6 +84,9 @@ public final class ErrorReport implements IExecutionExceptionHandler, IParameter
     public static String line(OzoneException error) {
         String hint = error.code() == ErrorCode.UNREACHABLE && !(error instanceof DatanodeException)
                 ? " - is the cluster running? 'ozone local' starts one here; --config, -D or the address name another"
+                        + (String.valueOf(error.getMessage()).startsWith("OM ")
+                                ? ". Of nodes, only the peers run OM"
+                                : "")
                 : "";
         return error.code() + ": " + error.getMessage() + hint;
     }

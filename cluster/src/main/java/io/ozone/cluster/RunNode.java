@@ -153,6 +153,7 @@ final class RunNode extends DaemonCommand {
         node.diskWarnings().forEach(this::warn);
         return new Running(node, addresses.s3().get(0), () -> {
             greet(addresses, shared, options, node.groups());
+            node.peersWarning().ifPresent(this::warn);
             node.startRecon(addresses);
             backupTo.ifPresent(any -> node.startBackup(addresses, () -> RunBackup.open(settings, false)));
         });

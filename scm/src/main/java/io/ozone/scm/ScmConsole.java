@@ -27,6 +27,7 @@ import io.ozone.wire.scm.VolumeReport;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
@@ -61,9 +62,12 @@ final class ScmConsole {
     /** Followers know the hosts too, so commands find the datanodes while the group has no leader. */
     private ConsoleResponse hosts() {
         return ConsoleResponse.text(nodes.describe().stream()
-                .filter(node -> node.getHealth() != NodeHealth.DEAD
-                        || node.getOperationalState() != OperationalState.DECOMMISSIONED)
-                .map(node -> node.getDatanode().getHost() + "\n")
+                .filter(node -> node.getOperationalState() != OperationalState.DECOMMISSIONED)
+                // A machine that has joined anew leaves its former datanode in the list.
+                .map(node -> Map.entry(
+                        node.getDatanode().getHost(), node.getDatanode().getDataPort()))
+                .distinct()
+                .map(address -> address.getKey() + "\n")
                 .collect(Collectors.joining()));
     }
 

@@ -6,15 +6,14 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.signin.ClientCredentials;
 import io.ozone.common.text.PrintableText;
+import io.ozone.wire.Datanode;
 import io.ozone.wire.datanode.DiskState;
-import io.ozone.wire.scm.DatanodeInfo;
 import io.ozone.wire.scm.ListDatanodesRequest;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -57,12 +56,19 @@ abstract class DiskAction extends ScmAction {
 
     @Override
     final void run(Calls scm) throws InterruptedException {
-        List<DatanodeInfo> all = scm.call(stub -> stub.listDatanodes(ListDatanodesRequest.getDefaultInstance()))
-                .getDatanodesList();
+        String name = host == null ? ownHost() : host;
+        Supplier<Optional<Datanode>> chosen = () -> DiskCalls.choose(
+                scm.call(stub -> stub.listDatanodes(ListDatanodesRequest.getDefaultInstance()))
+                        .getDatanodesList(),
+                name);
+        String absence = "the datanode of %s to report to SCM. It must run, with at least one disk".formatted(name);
+        await(() -> chosen.get().isPresent() ? Optional.empty() : Optional.of(absence));
+        Datanode datanode =
+                chosen.get().orElseThrow(() -> ErrorCode.NOT_READY.failure("Still waiting for %s", absence));
         String path =
                 host == null ? Path.of(directory).toAbsolutePath().normalize().toString() : directory;
         try (Channels channels = new Channels(ClientCredentials.of(settings()))) {
-            DiskCalls disk = new DiskCalls(channels, DiskCalls.choose(all, host == null ? ownHost() : host), path);
+            DiskCalls disk = new DiskCalls(channels, datanode, path);
             String result = run(scm, disk);
             Map<String, Object> fields = new LinkedHashMap<>();
             fields.put("datanode", disk.datanode().getUuid());
@@ -117,7 +123,7 @@ abstract class DiskAction extends ScmAction {
     final DiskState describeSettled(DiskCalls disk) throws InterruptedException {
         await(() -> Optional.of(disk.describe().getFailing())
                 .filter(reason -> !reason.isEmpty())
-                .map(reason -> "the datanode to take the disk out of use: " + reason));
+                .map(reason -> "the datanode to take the disk out of use, within a minute: " + reason));
         return disk.describe();
     }
 

@@ -15,6 +15,7 @@ import io.ozone.wire.scm.DatanodeInfo;
 import io.ozone.wire.scm.NodeHealth;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -26,8 +27,11 @@ record DiskCalls(Channels channels, Datanode datanode, String directory) {
     /** A datanode gives a disk a minute to open. */
     private static final Duration DEADLINE = Duration.ofSeconds(90);
 
-    /** @param name a host name, host:port or UUID */
-    static Datanode choose(List<DatanodeInfo> all, String name) {
+    /**
+     * @param name a host name, host:port or UUID
+     * @return empty while the datanode does not report to SCM
+     */
+    static Optional<Datanode> choose(List<DatanodeInfo> all, String name) {
         List<DatanodeInfo> named = all.stream()
                 .filter(info -> Stream.of(
                                 info.getDatanode().getHost(),
@@ -43,17 +47,13 @@ record DiskCalls(Channels channels, Datanode datanode, String directory) {
         List<DatanodeInfo> running = named.stream()
                 .filter(info -> info.getHealth() == NodeHealth.HEALTHY)
                 .toList();
-        if (running.isEmpty()) {
-            throw ErrorCode.NOT_READY.failure(
-                    "The datanode of %s does not report to SCM. Start it, and mount at least one of its disks", name);
-        }
         if (running.size() > 1) {
             throw ErrorCode.INVALID_ARGUMENT.failure(
                     "%s has several datanodes. Add one of these as HOST: %s",
                     name,
                     running.stream().map(info -> Wire.host(info.getDatanode())).toList());
         }
-        return running.get(0).getDatanode();
+        return running.stream().findAny().map(DatanodeInfo::getDatanode);
     }
 
     DiskState describe() {

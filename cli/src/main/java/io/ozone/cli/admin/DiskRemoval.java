@@ -162,7 +162,7 @@ abstract class DiskRemoval extends DiskAction {
     /** What the operator may do with the old disk. */
     final String fate() {
         return acceptLoss.isEmpty()
-                ? "The old disk is no longer needed. Take it out of /etc/fstab."
+                ? "The old disk is no longer needed."
                 : "Keep the old disk until 'ozone admin container report' shows no loss.";
     }
 }

@@ -48,6 +48,6 @@ final class DiskReplace extends DiskRemoval {
         }
         progress("The new disk is in use.");
         releaseLost(scm, disk, added);
-        return "%s is replaced. %s".formatted(disk, fate());
+        return "%s is replaced. Check that /etc/fstab mounts the new disk there. %s".formatted(disk, fate());
     }
 }

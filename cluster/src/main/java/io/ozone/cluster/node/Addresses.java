@@ -44,7 +44,9 @@ public record Addresses(
         InetSocketAddress pages = NodeSettings.advertised(
                 settings,
                 ReconSettings.HTTP_ADDRESS,
-                settings.get(ReconEndpoint.ADDRESS).getHostString());
+                settings.follow(latest -> latest.get(ReconEndpoint.ADDRESS))
+                        .get()
+                        .getHostString());
         return pages.getHostString().equals(HttpConsole.OFF)
                 ? List.of()
                 : HttpListeners.urls(settings, ReconSettings.HTTP_ADDRESS.name(), pages);

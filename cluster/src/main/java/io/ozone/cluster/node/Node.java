@@ -289,6 +289,19 @@ public final class Node implements AutoCloseable {
         return peers.without(self).stream().collect(Collectors.toMap(peer -> peer, reports::ask));
     }
 
+    /** Says which hosts in {@code --peers} are no members of the groups. */
+    public Optional<String> peersWarning() {
+        Peers known = current.get();
+        List<String> others =
+                peers.hosts().stream().filter(peer -> !known.has(peer)).toList();
+        return others.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        ("--peers names %s, but the cluster's peers are %s. Correct --peers, unless %1$s will join:"
+                                        + " a node that loses its disks knows only that list")
+                                .formatted(String.join(",", others), known));
+    }
+
     /** A group without a leader, or one that this node has not joined yet, may have an outdated list. */
     private List<String> memberHosts() {
         return groups.stream()

@@ -219,7 +219,7 @@ public final class DiskChanges {
             if (DiskList.absolute(directory).startsWith(root)) {
                 throw ErrorCode.INVALID_STATE.failure(
                         "%s also holds %s, without which the node can't run. To change this disk, replace the node as"
-                                + " docs/operating/nodes.md describes",
+                                + " docs/operating/changing-nodes.md describes",
                         root, directory);
             }
         }
@@ -291,7 +291,7 @@ public final class DiskChanges {
         if (!Files.exists(identity)) {
             throw ErrorCode.INVALID_STATE.failure(
                     "%s is gone, so the disk with the node's metadata is lost or not mounted. Mount it and restart, or"
-                            + " replace the node as docs/operating/nodes.md describes",
+                            + " replace the node as docs/operating/changing-nodes.md describes",
                     identity);
         }
     }

@@ -59,7 +59,9 @@ public final class Founding {
             if (size == 1) {
                 throw ErrorCode.CONFIGURATION.failure("This OM has no namespace, but %s", advice);
             }
-            return Optional.of("an OM with the service's log: " + advice);
+            return Optional.of(
+                    "an OM with the service's log, which takes up to a minute after a restore. If this lasts: "
+                            + advice);
         }
         // The absent OM may have served under another service id, or before SCM recorded services.
         if (running < size && reply.getClusterInUse()) {

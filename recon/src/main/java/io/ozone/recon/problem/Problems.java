@@ -91,6 +91,8 @@ public final class Problems {
                 backups(),
                 Marks.NONE,
                 status.asOfMillis());
+        // Before the namespace is read: that can take long, and another thread changes the groups.
+        Set<Problem> known = Set.copyOf(ClusterProblems.of(view));
         List<Problem> found = new ArrayList<>(ClusterProblems.of(
                 view,
                 id -> isCurrent(now) ? namespace.tryRead(rows -> rows.inContainer(id)) : Optional.empty(),
@@ -99,7 +101,6 @@ public final class Problems {
                         .flatMap(CapacityHistory.Forecast::fullAtMillis)));
         NamespaceProblems.ofVanished(scm.vanished()).ifPresent(found::add);
         addNamespace(found, now);
-        Set<Problem> known = Set.copyOf(ClusterProblems.of(view));
         // An outdated verdict on containers must not replace the current one of the status.
         ofNamespace = status.obstacle().isEmpty()
                 ? found.stream().filter(problem -> !known.contains(problem)).toList()

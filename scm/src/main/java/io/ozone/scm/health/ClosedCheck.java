@@ -255,6 +255,6 @@ final class ClosedCheck {
         if (replica.state() != ContainerState.CONTAINER_CLOSED) {
             return replica.isWritable() ? "is not closed yet" : "may lack blocks";
         }
-        return replica.serves() ? "lacks blocks" : "leaves";
+        return replica.serves() ? "lacks blocks" : "is out of service";
     }
 }

@@ -30,6 +30,7 @@ import io.ozone.wire.datanode.DatanodeCopiesGrpc;
 import io.ozone.wire.datanode.DatanodeDataGrpc;
 import io.ozone.wire.datanode.DatanodeDisksGrpc;
 import io.ozone.wire.datanode.DatanodePipelinesGrpc;
+import io.ozone.wire.datanode.DatanodeStatesGrpc;
 import io.ozone.wire.datanode.LaneGrpc;
 import io.ozone.wire.om.OmBackupsGrpc;
 import io.ozone.wire.om.OzoneManagerGrpc;
@@ -111,6 +112,7 @@ class AccessTest {
             new DatanodeDataGrpc.DatanodeDataImplBase() {},
             new DatanodeCopiesGrpc.DatanodeCopiesImplBase() {},
             new DatanodeDisksGrpc.DatanodeDisksImplBase() {},
+            new DatanodeStatesGrpc.DatanodeStatesImplBase() {},
             new LaneGrpc.LaneImplBase() {},
             new DatanodePipelinesGrpc.DatanodePipelinesImplBase() {},
             new LogFeedGrpc.LogFeedImplBase() {},

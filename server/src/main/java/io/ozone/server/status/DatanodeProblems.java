@@ -78,7 +78,13 @@ final class DatanodeProblems {
         String nextStep = "On " + host + ", " + view.deployment().start("datanode");
         if (hasNodes) {
             silentNodes.add(host);
-            nextStep += ". If it is lost, " + adviceForLost(host);
+            if (runsMember(host)) {
+                nextStep = "The node runs, and may be starting or stopping. If this lasts, read its log";
+            } else if (node.getOperationalState() == OperationalState.DECOMMISSIONING) {
+                nextStep = "It is being removed. If 'ozone admin node remove " + host + "' has ended early, repeat it";
+            } else {
+                nextStep += ". If it is lost, " + adviceForLost(host);
+            }
         } else if (isDead) {
             nextStep += ". If it is lost, run 'ozone admin datanode decommission " + uuid + "'";
         }
@@ -89,6 +95,13 @@ final class DatanodeProblems {
                 silence(node),
                 nextStep,
                 "datanodes"));
+    }
+
+    private boolean runsMember(String host) {
+        return view.groups().stream()
+                .anyMatch(group -> group.members().stream()
+                        .anyMatch(member ->
+                                member.answers() && group.hostOf(member).equals(host)));
     }
 
     private String adviceForLost(String host) {
@@ -110,9 +123,9 @@ final class DatanodeProblems {
 
     /** A missing leader or a failed disk makes nodes unready too, and is a problem of its own. */
     private void unready(DatanodeInfo node) {
-        boolean isExplained =
-                view.groups().stream().anyMatch(group -> group.leader().isEmpty())
-                        || node.getReport().getVolumesList().stream().allMatch(VolumeReport::getFailed);
+        boolean isExplained = view.groups().stream()
+                        .anyMatch(group -> group.leader().isEmpty())
+                || node.getReport().getVolumesList().stream().anyMatch(disk -> disk.getFailed() || disk.getReadOnly());
         view.findAbsence(node)
                 .filter(reason -> !isExplained)
                 .ifPresent(reason -> found.add(new Problem(

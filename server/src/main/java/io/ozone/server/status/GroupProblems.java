@@ -118,11 +118,12 @@ final class GroupProblems {
                         unlisted.nextStep()));
             }
             case OUTSIDE ->
-                Optional.of(behind(
-                        name,
-                        "is no member of its group",
-                        "It waits to be added, or was removed",
-                        "Read /ready at its console. If it was removed, stop it and take it out of the settings"));
+                Optional.of(
+                        behind(
+                                name,
+                                "is no member of its group",
+                                "It waits to be added, or was removed",
+                                "A new or restored member joins by itself; /ready at its console says what it waits for. If it was removed, stop it and take it out of the settings"));
             case FOLLOWER ->
                 lag.filter(text -> member.millisBehind() >= LAG.toMillis())
                         .map(

@@ -560,7 +560,7 @@ final class ConsoleIT {
         user.click("Console");
         user.sees("A bucket holds objects");
         user.click("Cluster");
-        user.sees("Recon does not answer", "Survives", "1 up", "Traffic of this gateway");
+        user.sees("Survives", "1 up", "Recon does not answer", "Traffic of this gateway");
         user.click("Sign out");
         user.sees("Sign in", "Secret key");
     }

@@ -142,6 +142,8 @@ final class NodeTasksIT {
             two.stop();
             load.readBack(five);
             start(START, two);
+            two.awaitOutput("--peers names host1,host3, but the cluster's peers are host2,host4,host5");
+            succeed(two, "ozone admin reload");
             four.stop();
             load.readBack(two);
             load.writeAgain(two);
