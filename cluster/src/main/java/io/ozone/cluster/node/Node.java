@@ -164,7 +164,8 @@ public final class Node implements AutoCloseable {
         if (isPeer) {
             startScm(settings, self, reports);
         } else {
-            progress.explainWith(() -> Optional.of("at --peers " + peers));
+            progress.explainWith(
+                    () -> Optional.of("if this lasts, check that --peers " + peers + " names running peers"));
         }
         CompletableFuture<Void> om = CompletableFuture.runAsync(isPeer ? () -> startOm(settings) : () -> {}, threads);
         CompletableFuture<Void> datanode = CompletableFuture.runAsync(() -> startDatanode(settings), threads);

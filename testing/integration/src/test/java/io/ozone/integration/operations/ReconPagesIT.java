@@ -114,7 +114,7 @@ final class ReconPagesIT {
                     "backup",
                     "at risk",
                     "A disk of datanode " + datanode.host().address(),
-                    "Next: Mount the disk again",
+                    "Next: If the disk can return, mount it",
                     "at risk",
                     "OM " + follower.host().name() + " lags by",
                     "Next: Stop no other OM",
