@@ -61,13 +61,16 @@ final class ScmConsole {
 
     /** Followers know the hosts too, so commands find the datanodes while the group has no leader. */
     private ConsoleResponse hosts() {
-        return ConsoleResponse.text(nodes.describe().stream()
-                .filter(node -> node.getOperationalState() != OperationalState.DECOMMISSIONED)
-                // A machine that has joined anew leaves its former datanode in the list.
-                .map(node -> Map.entry(
-                        node.getDatanode().getHost(), node.getDatanode().getDataPort()))
-                .distinct()
-                .map(address -> address.getKey() + "\n")
+        // A machine that has joined anew leaves its former datanode in the list.
+        Map<Map.Entry<String, Integer>, Boolean> removed = nodes.describe().stream()
+                .collect(Collectors.toMap(
+                        node -> Map.entry(
+                                node.getDatanode().getHost(), node.getDatanode().getDataPort()),
+                        node -> node.getOperationalState() == OperationalState.DECOMMISSIONED,
+                        Boolean::logicalAnd));
+        return ConsoleResponse.text(removed.entrySet().stream()
+                .map(node -> node.getKey().getKey() + (node.getValue() ? " removed\n" : "\n"))
+                .sorted()
                 .collect(Collectors.joining()));
     }
 

@@ -27,6 +27,7 @@ import picocli.CommandLine.Parameters;
 @NullMarked
 abstract class DiskAction extends ScmAction {
     private static final long POLL_MILLIS = 500;
+    private static final long REGISTRATION_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     @Parameters(index = "0", paramLabel = "DIR", description = "The disk's directory, as in --data-dir.")
@@ -61,10 +62,15 @@ abstract class DiskAction extends ScmAction {
                 scm.call(stub -> stub.listDatanodes(ListDatanodesRequest.getDefaultInstance()))
                         .getDatanodesList(),
                 name);
-        String absence = "the datanode of %s to report to SCM. It must run, with at least one disk".formatted(name);
-        await(() -> chosen.get().isPresent() ? Optional.empty() : Optional.of(absence));
-        Datanode datanode =
-                chosen.get().orElseThrow(() -> ErrorCode.NOT_READY.failure("Still waiting for %s", absence));
+        // A new leader of SCM needs a heartbeat to learn of the datanode.
+        await(() -> Optional.of("the datanode of " + name + " to report to SCM")
+                .filter(any -> !dryRun
+                        && System.nanoTime() - startNanos < REGISTRATION_NANOS
+                        && chosen.get().isEmpty()));
+        Datanode datanode = chosen.get()
+                .orElseThrow(() -> ErrorCode.NOT_READY.failure(
+                        "The datanode of %s does not report to SCM. Start it, and mount at least one of its disks",
+                        name));
         String path =
                 host == null ? Path.of(directory).toAbsolutePath().normalize().toString() : directory;
         try (Channels channels = new Channels(ClientCredentials.of(settings()))) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -21,6 +22,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class ClusterConsoles {
+    private static final String REMOVED = " removed";
     private static final int DATANODE_PORT = 9882;
     private static final Map<String, String> PREFIXES = Map.of(
             "om", "ozone.om",
@@ -77,10 +79,14 @@ final class ClusterConsoles {
             gaps.add("No SCM has listed the datanodes, so only the hosts in the settings were tried; name other hosts"
                     + " as arguments");
         }
+        // Only the leader knows which datanodes are removed. Such a datanode may still run, but need not.
+        Set<String> lines =
+                lists.values().values().stream().flatMap(List::stream).collect(Collectors.toSet());
         for (List<String> hosts : lists.values().values()) {
             Set<String> seen = new HashSet<>();
-            for (String host : hosts) {
-                addHost(host, true);
+            for (String line : hosts) {
+                String host = line.replace(REMOVED, "");
+                addHost(host, !lines.contains(host + REMOVED));
                 String gap = host + " has several datanodes, but only one port was tried; name the others as HOST:PORT";
                 if (!seen.add(host) && !gaps.contains(gap)) {
                     gaps.add(gap);

@@ -101,11 +101,11 @@ final class RemoveNode extends WatchAction {
         }
         // An earlier run may have been forced.
         output().done(
-                        "%s is removed. %s Turn its node off for good.%s"
+                        "%s is removed. Turn its node off for good. %s%s"
                                 .formatted(
                                         host,
                                         force || plan.datanodes().isEmpty()
-                                                ? "Keep its disks until 'ozone backup check' lists no key with missing blocks."
+                                                ? "Then keep its disks until 'ozone backup check' lists no key with missing blocks."
                                                 : "Its disks are no longer needed.",
                                         plan.groups().isEmpty()
                                                 ? ""

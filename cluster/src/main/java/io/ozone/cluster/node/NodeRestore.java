@@ -109,16 +109,19 @@ public final class NodeRestore {
 
     /** Restores OM into a temporary directory, and says what a restore would do. The node may run meanwhile. */
     public String describe(Path temporary) {
-        String backup = "";
-        if (stage.backupMillis() > 0) {
-            try (StagedOm om = new StagedOm(temporary)) {
-                backup = "The backup has the state of %s. "
-                        .formatted(Instant.ofEpochMilli(om.restore(settings, request)));
-            }
+        if (stage.backupMillis() == 0) {
+            throw ErrorCode.CONFIGURATION.failure(
+                    "This peer can't check the backup. Correct that, or check on a peer that can read it");
         }
-        return "%s%s would set its OM aside in %s. It has %s. SCM is restored too if most peers have none."
-                .formatted(
-                        backup, self, directories.metadata(), stage.scmGroup().isPresent() ? "its SCM" : "no SCM");
+        try (StagedOm om = new StagedOm(temporary)) {
+            return ("The backup has the state of %s. %s would set its OM aside in %s. It has %s. SCM is restored too if most"
+                            + " peers have none.")
+                    .formatted(
+                            Instant.ofEpochMilli(om.restore(settings, request)),
+                            self,
+                            directories.metadata(),
+                            stage.scmGroup().isPresent() ? "its SCM" : "no SCM");
+        }
     }
 
     /** Returns the sentence for the operator when all peers are done. */

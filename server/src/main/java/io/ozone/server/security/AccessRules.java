@@ -28,7 +28,8 @@ final class AccessRules {
             // A node that is no peer has only the certificates of its gateway and its datanode.
             Map.entry("ozone.scm.ScmAdmin/PermitStop", Set.of(Party.ADMINISTRATORS, Party.GATEWAYS)),
             Map.entry("ozone.om.OmBackups/GetBackupStatus", Set.of(Party.ADMINISTRATORS, Party.GATEWAYS)),
-            Map.entry("ozone.datanode.DatanodeStates", Set.of(Party.USERS, Party.RECON)),
+            // A datanode accepts no tokens of users.
+            Map.entry("ozone.datanode.DatanodeStates", Set.of(Party.OM, Party.SCM, Party.GATEWAYS, Party.RECON)),
             Map.entry("ozone.scm.ScmAdmin/GetScmInfo", Set.of(Party.USERS)),
             Map.entry("ozone.scm.ScmAdmin/ListPipelines", Set.of(Party.USERS)),
             Map.entry("ozone.scm.ScmAdmin/ListContainers", Set.of(Party.USERS, Party.RECON)),
@@ -43,7 +44,7 @@ final class AccessRules {
             Map.entry("ozone.security.ScmSecurity/GetKeys", Set.of(Party.MEMBERS)),
             Map.entry("ozone.datanode.DatanodeData", Set.of(Party.BLOCK_TOKEN)),
             Map.entry("ozone.datanode.DatanodeData/Echo", Set.of(Party.MEMBERS)),
-            Map.entry("ozone.datanode.DatanodeDisks", Set.of(Party.ADMINISTRATORS)),
+            Map.entry("ozone.datanode.DatanodeDisks", Set.of(Party.OM, Party.SCM)),
             Map.entry("ozone.datanode.Lane", Set.of(Party.ANYONE)),
             Map.entry("ozone.datanode.DatanodePipelines", Set.of(Party.DATANODES)),
             Map.entry("ozone.datanode.DatanodeCopies", Set.of(Party.DATANODES)),

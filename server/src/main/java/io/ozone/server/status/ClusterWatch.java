@@ -171,6 +171,8 @@ public final class ClusterWatch {
                 && group.answering() > group.size() / 2
                 && clock.nanos() - start < ELECTION.toNanos()) {
             TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+            // The leader may only have been slow.
+            silent.clear();
             group.refresh(channels, silent);
         }
     }

@@ -57,6 +57,13 @@ public final class DatanodeWatch {
                 (channel, time) -> DatanodeStatesGrpc.newFutureStub(channel)
                         .withDeadlineAfter(time)
                         .getDatanodeState(DatanodeStateRequest.getDefaultInstance()));
+        if (answers.replies().isEmpty()
+                && answers.failures().values().stream()
+                        .anyMatch(failure -> failure.code() == ErrorCode.PERMISSION_DENIED)) {
+            // A caller that is refused must not report an outage.
+            throw ErrorCode.PERMISSION_DENIED.failure(
+                    "Datanodes tell their state only to daemons. Run this command on a node, as its user or as root, and without a token");
+        }
         Map<String, DatanodeState> states = new HashMap<>();
         Map<String, String> silent = new HashMap<>();
         answers.replies().forEach((uuid, state) -> {
