@@ -49,6 +49,10 @@ abstract class ClusterAction extends Action {
         return settings().get(CliSettings.REQUEST_TIMEOUT);
     }
 
+    Duration leaderWait() {
+        return timeout();
+    }
+
     final List<Endpoint> scms() {
         return scm == null ? Endpoints.scm(settings()) : Endpoints.scmAt(scm);
     }
@@ -75,7 +79,7 @@ abstract class ClusterAction extends Action {
                         name,
                         channels,
                         group.stream().map(Endpoint::address).toList(),
-                        RetryPolicy.growing(timeout(), timeout()),
+                        RetryPolicy.growing(leaderWait(), timeout()),
                         (waited, reason) -> {})
                 .call(call);
     }

@@ -2,6 +2,7 @@ package io.ozone.cli.upgrade;
 
 import static io.ozone.cli.Word.word;
 
+import io.ozone.cli.CliSettings;
 import io.ozone.cli.Group;
 import io.ozone.common.rpc.Channels;
 import io.ozone.wire.om.BackupStatus;
@@ -11,6 +12,7 @@ import io.ozone.wire.om.OmBackupsGrpc.OmBackupsBlockingStub;
 import io.ozone.wire.scm.AdoptContainersReply;
 import io.ozone.wire.scm.AdoptContainersRequest;
 import io.ozone.wire.scm.RestoreStatusRequest;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -64,10 +66,19 @@ public abstract class RestoreCommand extends ClusterAction {
     }
 
     @Command(
-            description = "Accept the restored state of OM and SCM. Writes, deletions and repair resume.",
+            description =
+                    "Accept the restored state of OM and SCM. Writes, deletions and repair resume. The command waits up to two minutes for daemons that are starting.",
             footerHeading = "%nExample:%n",
             footer = "  ozone admin restore confirm")
     static final class Confirm extends RestoreCommand {
+        /** The command follows a start of all peers, and a restored OM first waits for its predecessors to stop. */
+        private static final Duration START = Duration.ofMinutes(2);
+
+        @Override
+        Duration leaderWait() {
+            return settings().isSet(CliSettings.REQUEST_TIMEOUT) ? timeout() : START;
+        }
+
         @Override
         void run(Channels channels) {
             boolean om = restoredOm(channels) > 0;

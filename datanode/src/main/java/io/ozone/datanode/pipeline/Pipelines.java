@@ -260,11 +260,11 @@ public final class Pipelines implements AutoCloseable {
     /** By the id of each running pipeline. */
     public Map<String, Long> appliedIndexes() {
         Map<String, Long> indexes = new HashMap<>();
-        for (String id : stateMachines.keySet()) {
-            division(id)
-                    .filter(Pipelines::runs)
-                    .ifPresent(division -> indexes.put(id, division.getInfo().getLastAppliedIndex()));
-        }
+        // Ratis' own figure throws an exception while a group starts.
+        stateMachines.forEach((id, stateMachine) -> division(id)
+                .filter(Pipelines::runs)
+                .map(any -> stateMachine.getLastAppliedTermIndex())
+                .ifPresent(applied -> indexes.put(id, applied.getIndex())));
         return indexes;
     }
 

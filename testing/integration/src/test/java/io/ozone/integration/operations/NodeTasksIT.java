@@ -192,9 +192,7 @@ final class NodeTasksIT {
             Stream.of(one, two, three).forEach(NamedHost::awaitEnd);
             assertThat(one.output()).contains("OM and SCM are restored");
             Stream.of(one, two, three).forEach(peer -> launch(withBackup, peer));
-            hosts.await(
-                    "the confirmation",
-                    () -> run(one, "ozone admin restore confirm").exitCode() == 0);
+            succeed(three, "ozone admin restore confirm");
             Stream.of(one, two, three).forEach(peer -> peer.awaitOk(9854, "/ready"));
             load.readBack(two);
             load.writeAgain(two);
