@@ -192,7 +192,7 @@ public final class NodeRestore {
         aside.om();
         stage = stage.at(Step.DONE);
         await(restorer, Step.DONE);
-        return restorer + " has restored the backup. Read its output, which lists what the restore has undone.";
+        return restorer + " has restored the backup. Read its output for changes that you must repeat.";
     }
 
     private RestoreStage await(String restorer, Step step) {
