@@ -69,6 +69,7 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
     private final StoredMembership membership;
     private final SilentPeers silentPeers = new SilentPeers();
     private final CacheEviction eviction = new CacheEviction();
+    private volatile boolean refusedToLead;
     private volatile LogMarker marker;
     private volatile Runnable beforePurge = () -> {};
     private volatile Runnable afterCommands = () -> {};
@@ -344,6 +345,10 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
     @Override
     public void notifyNotLeader(Collection<TransactionContext> pending) {
         leaderEvents.lost();
+        if (refusedToLead) {
+            // After this call, Ratis would append the first entry of the term that it has not begun.
+            throw new IllegalStateException("This peer has refused to lead");
+        }
     }
 
     @Override
@@ -356,6 +361,7 @@ final class StoreStateMachine<C extends MessageLite, R extends MessageLite> exte
         try {
             membership.requireMayLead(division().getRaftConf());
         } catch (OzoneException e) {
+            refusedToLead = true;
             shutdown.fail("beginning to lead failed", e);
             // Keeps Ratis from committing an entry that the real leader would have to replace.
             throw e;
