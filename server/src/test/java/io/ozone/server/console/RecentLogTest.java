@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import io.ozone.common.error.ErrorCode;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,6 +58,22 @@ class RecentLogTest {
         context.getLogger("io.ozone.datanode.Example").warn("Pipeline {} stops: {}", pipeline, "token of " + key);
 
         assertThat(log.text()).contains("Pipeline " + pipeline + " stops: <text>\n");
+    }
+
+    @Test
+    void aLineKeepsPathsAndNullAndOnlyTheClassOfAnExceptionAmongItsArguments() {
+        om.info("{} at {} for {}", new IOException(key), Path.of("7.block"), null);
+
+        assertThat(log.text()).endsWith(" - java.io.IOException at 7.block for null\n");
+    }
+
+    @Test
+    void causesThatFormACircleEndAfterFive() {
+        IOException first = new IOException();
+        first.initCause(new IllegalStateException(first));
+        om.error("Failed", first);
+
+        assertThat(log.text().lines()).filteredOn(line -> line.startsWith("  Caused by")).hasSize(4);
     }
 
     @Test

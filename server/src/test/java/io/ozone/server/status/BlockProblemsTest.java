@@ -10,6 +10,7 @@ import io.ozone.wire.scm.NodeHealth;
 import io.ozone.wire.scm.OperationalState;
 import io.ozone.wire.scm.ReplicationManagerReply;
 import io.ozone.wire.scm.ScmOverview;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,32 @@ class BlockProblemsTest {
         scm.getSafeModeBuilder().setOn(true);
 
         assertThat(kinds(Optional.of(3L))).containsExactly(Problem.Kind.SAFE_MODE);
+    }
+
+    @Test
+    void aContainerIsAsBadAsWhatRemainsOfItsCopies() {
+        Map<ContainerHealth, List<Problem.Kind>> verdicts = Map.of(
+                ContainerHealth.CONTAINER_UNHEALTHY, List.of(Problem.Kind.CONTAINERS_LOST),
+                ContainerHealth.CONTAINER_UNDER_REPLICATED, List.of(Problem.Kind.COPIES_MISSING),
+                ContainerHealth.CONTAINER_QUASI_CLOSED_STUCK, List.of(Problem.Kind.COPIES_MISSING),
+                ContainerHealth.CONTAINER_MIS_REPLICATED, List.of(Problem.Kind.CONTAINERS_UNSETTLED),
+                ContainerHealth.CONTAINER_OVER_REPLICATED, List.of());
+
+        verdicts.forEach((health, expected) -> {
+            scm.getContainersBuilder().getClassesBuilder(0).setHealth(health);
+            assertThat(kinds(Optional.empty())).as(health.name()).isEqualTo(expected);
+        });
+    }
+
+    @Test
+    void aDeletionIsSlowAfterAnHour() {
+        scm.clearContainers().addDeletionsBuilder().setName("queued").setOldestMillis(1);
+        long hourLater = 1 + Duration.ofHours(1).toMillis();
+
+        assertThat(BlockProblems.of(scm.build(), id -> Optional.empty(), hourLater)).isEmpty();
+        assertThat(BlockProblems.of(scm.build(), id -> Optional.empty(), hourLater + 1))
+                .extracting(Problem::kind)
+                .containsExactly(Problem.Kind.DELETION_SLOW);
     }
 
     @Test
