@@ -130,7 +130,7 @@ public final class BugReportCommand extends ConsolesAction {
         List<String> options = new ArrayList<>();
         for (String name : List.of("--conf", "--config", "-D")) {
             Objects.requireNonNull(spec.findOption(name))
-                    .stringValues()
+                    .originalStringValues()
                     .forEach(value -> options.addAll(List.of(name, value)));
         }
         return options;

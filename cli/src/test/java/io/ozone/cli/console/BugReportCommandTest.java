@@ -80,6 +80,15 @@ class BugReportCommandTest {
     }
 
     @Test
+    void theStatusGetsTheSettingsOfTheCommandLine() throws IOException {
+        String file = SecuritySettings.TOKEN_FILE.name() + "=" + report.resolveSibling("token-of-bob");
+
+        assertThat(cluster.run("bug-report", "-o", report.toString(), "-D", file)).as(cluster.err()).isZero();
+
+        assertThat(cluster.err()).containsPattern("The report lacks the status: .*token-of-bob");
+    }
+
+    @Test
     void theStacksOfADaemonWithoutMetricsAreKept() throws IOException {
         cluster.om2.serve("GET /report?part=metrics", 500, "stuck");
 
