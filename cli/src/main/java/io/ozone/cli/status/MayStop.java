@@ -133,7 +133,8 @@ final class MayStop extends WatchAction {
         } finally {
             if (!mayStop && !dryRun) {
                 // The host that this one waits for may need a restart itself.
-                Optional<String> unused = askPermit(cluster, first, request(host).setRelease(true));
+                Optional<String> unused =
+                        askPermit(cluster, first, request(host).setRelease(true));
             }
         }
     }

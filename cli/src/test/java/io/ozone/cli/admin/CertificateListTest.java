@@ -26,8 +26,9 @@ class CertificateListTest {
     @Test
     void certificatesAreSortedByRoleNameAndExpiry() {
         assertThat(list("--json").values())
-                .map(row -> row.path("serial").asString() + " " + row.path("state").asString() + " "
-                        + row.path("daysLeft").asLong())
+                .map(row ->
+                        row.path("serial").asString() + " " + row.path("state").asString() + " "
+                                + row.path("daysLeft").asLong())
                 .containsExactly("d1 EXPIRED 0", "d2 VALID 30", "d3 REVOKED 5", "o1 VALID 10", "r1 VALID 900");
     }
 
@@ -57,7 +58,8 @@ class CertificateListTest {
     void aClusterWithoutSecurityHasNoCertificates() {
         Shell shell = new Shell();
 
-        assertThat(shell.run("admin", "cert", "list", "-D", "ozone.security.enabled=false")).isEqualTo(2);
+        assertThat(shell.run("admin", "cert", "list", "-D", "ozone.security.enabled=false"))
+                .isEqualTo(2);
         assertThat(shell.err()).contains("The cluster has no certificates");
     }
 

@@ -85,7 +85,9 @@ class DiskAddTest {
 
     @Test
     void jsonNamesTheDatanodeThatWasChosenByItsUuid() {
-        assertThat(cluster.run("add /disk2 OWN --json --dry-run")).as(cluster.err()).isZero();
+        assertThat(cluster.run("add /disk2 OWN --json --dry-run"))
+                .as(cluster.err())
+                .isZero();
 
         JsonNode result = JsonMapper.shared().readTree(cluster.out());
         assertThat(result.path("datanode").asString()).isEqualTo("own");

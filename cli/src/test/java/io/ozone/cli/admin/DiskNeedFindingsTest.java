@@ -62,7 +62,10 @@ class DiskNeedFindingsTest {
     @Test
     void aRefusalNamesTenContainersAndExplainsTheFirst() {
         List<ContainerFinding> findings = LongStream.rangeClosed(1, 11)
-                .mapToObj(id -> missing(id).setReason("no replica").setNextStep("Start host4").build())
+                .mapToObj(id -> missing(id)
+                        .setReason("no replica")
+                        .setNextStep("Start host4")
+                        .build())
                 .toList();
 
         assertThat(DiskNeed.describe(findings.subList(0, 1), 0)).isEqualTo("container 1 (no replica. Start host4)");

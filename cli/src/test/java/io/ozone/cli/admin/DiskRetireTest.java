@@ -65,7 +65,9 @@ class DiskRetireTest {
 
         assertThat(cluster.run("retire /disk2")).as(cluster.err()).isZero();
         assertThat(cluster.err()).contains("Waiting for the disk to close");
-        assertThat(cluster.out()).contains("Do not pull its disk: that also holds /disk1.").doesNotContain("Unmount");
+        assertThat(cluster.out())
+                .contains("Do not pull its disk: that also holds /disk1.")
+                .doesNotContain("Unmount");
     }
 
     @Test
@@ -76,7 +78,9 @@ class DiskRetireTest {
         assertThat(cluster.err()).contains("unused replicas of the containers 4. ", "with --accept-loss 4,9");
         assertThat(cluster.changes).containsExactly("drain");
 
-        assertThat(cluster.run("retire /disk2 --accept-loss 4,9")).as(cluster.err()).isZero();
+        assertThat(cluster.run("retire /disk2 --accept-loss 4,9"))
+                .as(cluster.err())
+                .isZero();
         assertThat(cluster.out()).contains("Keep the old disk until").doesNotContain("no longer needed");
     }
 

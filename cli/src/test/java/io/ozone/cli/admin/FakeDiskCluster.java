@@ -142,9 +142,12 @@ final class FakeDiskCluster implements AutoCloseable {
     private final class Scm extends ScmAdminGrpc.ScmAdminImplBase {
         @Override
         public void listDatanodes(ListDatanodesRequest request, StreamObserver<ListDatanodesReply> observer) {
-            answer(Call.LIST, observer, () -> ListDatanodesReply.newBuilder()
-                    .addAllDatanodes(overview.build().getDatanodesList())
-                    .build());
+            answer(
+                    Call.LIST,
+                    observer,
+                    () -> ListDatanodesReply.newBuilder()
+                            .addAllDatanodes(overview.build().getDatanodesList())
+                            .build());
         }
 
         @Override

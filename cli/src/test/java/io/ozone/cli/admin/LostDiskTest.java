@@ -31,8 +31,9 @@ class LostDiskTest {
     void theNewDiskIsUsedFirstAndTheOldOneIsGivenUpAfterTheRepair() {
         cluster.loseDisk();
         cluster.addContainer(7, ContainerHealth.CONTAINER_UNDER_REPLICATED, 1);
-        cluster.after(Call.ADD, () -> cluster.addContainer(
-                8, ContainerHealth.CONTAINER_MISSING, FakeDiskCluster.HEARTBEAT_MILLIS + 1));
+        cluster.after(
+                Call.ADD,
+                () -> cluster.addContainer(8, ContainerHealth.CONTAINER_MISSING, FakeDiskCluster.HEARTBEAT_MILLIS + 1));
         cluster.after(Call.OVERVIEW, () -> {});
         cluster.after(Call.OVERVIEW, () -> {
             cluster.overview.getContainersBuilder().removeClasses(0);
@@ -68,7 +69,9 @@ class LostDiskTest {
         cluster.loseDisk();
         cluster.addContainer(7, ContainerHealth.CONTAINER_MISSING, 1);
 
-        assertThat(cluster.run("retire /disk2 --accept-loss 7")).as(cluster.err()).isZero();
+        assertThat(cluster.run("retire /disk2 --accept-loss 7"))
+                .as(cluster.err())
+                .isZero();
 
         assertThat(cluster.changes).containsExactly("release [old] beside '', losing [7]");
         assertThat(cluster.out()).contains(DISK + " is retired.", "Keep the old disk until");

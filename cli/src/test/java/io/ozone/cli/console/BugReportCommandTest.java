@@ -42,7 +42,9 @@ class BugReportCommandTest {
 
     @Test
     void theReportHasTheFilesOfEachDaemonAndOneLogForEachProcess() throws IOException {
-        assertThat(cluster.run("bug-report", "-o", report.toString())).as(cluster.err()).isZero();
+        assertThat(cluster.run("bug-report", "-o", report.toString()))
+                .as(cluster.err())
+                .isZero();
 
         assertThat(cluster.out()).contains("Wrote " + report + " with 3 of 3 daemons.");
         assertThat(Files.getPosixFilePermissions(report)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
@@ -60,7 +62,10 @@ class BugReportCommandTest {
                         "127.0.0.1/process-bbbbbbbb/log.txt",
                         "127.0.0.1/process-bbbbbbbb/stacks.txt")
                 .containsEntry("127.0.0.1/process-bbbbbbbb/log.txt", "log of bbbbbbbb\n");
-        assertThat(contents().path("logAndStacks").path("scm at " + cluster.scm.address()).asString())
+        assertThat(contents()
+                        .path("logAndStacks")
+                        .path("scm at " + cluster.scm.address())
+                        .asString())
                 .isEqualTo("127.0.0.1/process-aaaaaaaa/");
     }
 
@@ -69,11 +74,16 @@ class BugReportCommandTest {
         cluster.om2.serve("GET /report", 403, "alice is no administrator");
         cluster.settings.put("some.password", "hunter2");
 
-        assertThat(cluster.run("bug-report", "-o", report.toString())).as(cluster.err()).isZero();
+        assertThat(cluster.run("bug-report", "-o", report.toString()))
+                .as(cluster.err())
+                .isZero();
 
         assertThat(cluster.out()).contains("alice is no administrator", "with 2 of 3 daemons.");
         assertThat(cluster.err()).containsPattern("The report lacks the status: .*token-of-alice");
-        assertThat(contents().path("failed").path("om at " + cluster.om2.address()).asString())
+        assertThat(contents()
+                        .path("failed")
+                        .path("om at " + cluster.om2.address())
+                        .asString())
                 .isEqualTo("PERMISSION_DENIED");
         assertThat(contents().has("statusError")).isTrue();
         assertThat(String.join("", files().values())).doesNotContain("alice", "hunter2");
@@ -83,7 +93,9 @@ class BugReportCommandTest {
     void theStatusGetsTheSettingsOfTheCommandLine() throws IOException {
         String file = SecuritySettings.TOKEN_FILE.name() + "=" + report.resolveSibling("token-of-bob");
 
-        assertThat(cluster.run("bug-report", "-o", report.toString(), "-D", file)).as(cluster.err()).isZero();
+        assertThat(cluster.run("bug-report", "-o", report.toString(), "-D", file))
+                .as(cluster.err())
+                .isZero();
 
         assertThat(cluster.err()).containsPattern("The report lacks the status: .*token-of-bob");
     }
@@ -92,7 +104,9 @@ class BugReportCommandTest {
     void theStacksOfADaemonWithoutMetricsAreKept() throws IOException {
         cluster.om2.serve("GET /report?part=metrics", 500, "stuck");
 
-        assertThat(cluster.run("bug-report", "-o", report.toString())).as(cluster.err()).isZero();
+        assertThat(cluster.run("bug-report", "-o", report.toString()))
+                .as(cluster.err())
+                .isZero();
 
         assertThat(cluster.out()).contains("om at " + cluster.om2.address() + " is missing or incomplete");
         assertThat(files()).containsEntry("127.0.0.1/process-bbbbbbbb/stacks.txt", "stacks of bbbbbbbb\n");
@@ -110,7 +124,9 @@ class BugReportCommandTest {
 
     @Test
     void aDryRunShowsWhoAnswersAndWritesNoFile() throws IOException {
-        assertThat(cluster.run("bug-report", "--dry-run", "-o", report.toString())).as(cluster.err()).isZero();
+        assertThat(cluster.run("bug-report", "--dry-run", "-o", report.toString()))
+                .as(cluster.err())
+                .isZero();
 
         assertThat(cluster.out()).contains("scm at " + cluster.scm.address() + " answers", "Would write " + report);
         assertThat(report).doesNotExist();
@@ -118,7 +134,8 @@ class BugReportCommandTest {
 
     @Test
     void theCommandFailsWhenNoDaemonAnswers() throws IOException {
-        assertThat(cluster.run("bug-report", "--dry-run", cluster.stoppedAddress())).isEqualTo(1);
+        assertThat(cluster.run("bug-report", "--dry-run", cluster.stoppedAddress()))
+                .isEqualTo(1);
 
         assertThat(cluster.out()).containsPattern("ozone-report-\\d{8}-\\d{6}\\.zip with 0 of 1 daemons");
         assertThat(cluster.err()).contains("No daemon has answered");

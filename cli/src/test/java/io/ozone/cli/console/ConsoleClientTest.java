@@ -44,7 +44,9 @@ class ConsoleClientTest {
 
         assertThatThrownBy(() -> client().send("GET", "/report?part=log"))
                 .hasMessageContaining(message)
-                .isInstanceOfSatisfying(OzoneException.class, failure -> assertThat(failure.code()).isEqualTo(code));
+                .isInstanceOfSatisfying(
+                        OzoneException.class,
+                        failure -> assertThat(failure.code()).isEqualTo(code));
     }
 
     @Test

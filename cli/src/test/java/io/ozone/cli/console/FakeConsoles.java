@@ -50,7 +50,8 @@ final class FakeConsoles implements AutoCloseable {
 
     /** Runs {@code ozone admin}, and returns the exit code. */
     int run(String... command) throws IOException {
-        Files.writeString(configuration.resolve(Settings.SITE_FILE), Settings.of(settings).toSiteFile());
+        Files.writeString(
+                configuration.resolve(Settings.SITE_FILE), Settings.of(settings).toSiteFile());
         List<String> words = new ArrayList<>(List.of("admin"));
         words.addAll(List.of(command));
         words.addAll(List.of("--config", configuration.toString()));

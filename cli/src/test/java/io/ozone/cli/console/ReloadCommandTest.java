@@ -70,7 +70,9 @@ class ReloadCommandTest {
 
     @Test
     void aNamedConsoleIsTheOnlyOneCalled() throws IOException {
-        assertThat(cluster.run("reload", "--json", cluster.om1.address())).as(cluster.err()).isZero();
+        assertThat(cluster.run("reload", "--json", cluster.om1.address()))
+                .as(cluster.err())
+                .isZero();
 
         assertThat(cluster.requests()).containsExactly(CHECK, APPLY);
         JsonNode process = JsonMapper.shared().readTree(cluster.out()).at("/processes/0");
@@ -132,7 +134,9 @@ class ReloadCommandTest {
     void newWebhooksOnOnlySomeOmsGetAWarning() throws IOException {
         answer(webhooks("audit"), webhooks("audit"), CHECK, APPLY);
 
-        assertThat(cluster.run("reload", cluster.om1.address())).as(cluster.err()).isZero();
+        assertThat(cluster.run("reload", cluster.om1.address()))
+                .as(cluster.err())
+                .isZero();
         assertThat(cluster.err()).contains("Warning: Not all OMs were reached");
     }
 
@@ -142,7 +146,9 @@ class ReloadCommandTest {
         Outcome set = new Outcome(List.of(), List.of(), Map.of(BANDWIDTH, "20MB"), Map.of(), List.of());
         answer(set, set, CHECK + "&" + query, APPLY + "?" + query);
 
-        assertThat(cluster.run("reload", "--set", BANDWIDTH + "=20MB")).as(cluster.err()).isZero();
+        assertThat(cluster.run("reload", "--set", BANDWIDTH + "=20MB"))
+                .as(cluster.err())
+                .isZero();
 
         assertThat(cluster.out()).contains(BANDWIDTH + "=20MB lasts only until the restart");
         assertThat(cluster.om2.requests).containsExactly(CHECK + "&" + query, APPLY + "?" + query);
@@ -153,7 +159,9 @@ class ReloadCommandTest {
         String query = "name=" + BANDWIDTH + "&value=";
         answer(UNCHANGED, UNCHANGED, CHECK + "&" + query, APPLY + "?" + query);
 
-        assertThat(cluster.run("reload", "--set", BANDWIDTH + "=")).as(cluster.err()).isZero();
+        assertThat(cluster.run("reload", "--set", BANDWIDTH + "="))
+                .as(cluster.err())
+                .isZero();
         assertThat(cluster.om2.requests).contains(APPLY + "?" + query);
     }
 

@@ -61,7 +61,10 @@ class CreateKeyTest {
         assertThat(s3(line)).as(shell.err()).isZero();
 
         assertThat(received)
-                .containsExactly(CreateEncryptionKeyCommand.newBuilder().setName(name).setRotate(rotate).build());
+                .containsExactly(CreateEncryptionKeyCommand.newBuilder()
+                        .setName(name)
+                        .setRotate(rotate)
+                        .build());
         assertThat(shell.out().lines()).containsExactly(answer);
     }
 

@@ -265,12 +265,15 @@ final class FakeCluster implements AutoCloseable {
 
         @Override
         public void getDatanodeState(DatanodeStateRequest request, StreamObserver<DatanodeState> observer) {
-            answer(node, observer, () -> DatanodeState.newBuilder()
-                    .setUuid(node.datanode.getDatanode().getUuid())
-                    .setRelease("0.4.0")
-                    .setInNode(state.runsNodes)
-                    .setObstacle(node.obstacle)
-                    .build());
+            answer(
+                    node,
+                    observer,
+                    () -> DatanodeState.newBuilder()
+                            .setUuid(node.datanode.getDatanode().getUuid())
+                            .setRelease("0.4.0")
+                            .setInNode(state.runsNodes)
+                            .setObstacle(node.obstacle)
+                            .build());
         }
     }
 
@@ -306,7 +309,9 @@ final class FakeCluster implements AutoCloseable {
                         .formatted(FakeGroup.id(node.host), verb, request.getHost(), request.getDatanodesList()));
                 state.afterPermit.accept(state);
                 boolean refuses = !request.getRelease() && !node.refusals.isEmpty();
-                return StopPermit.newBuilder().setRefusal(refuses ? node.refusals.remove() : "").build();
+                return StopPermit.newBuilder()
+                        .setRefusal(refuses ? node.refusals.remove() : "")
+                        .build();
             });
         }
 

@@ -50,6 +50,9 @@ final class FakeGroup {
     }
 
     private GroupPeer peer(String host) {
-        return GroupPeer.newBuilder().setId(id(host)).setRaftAddress(address(host)).build();
+        return GroupPeer.newBuilder()
+                .setId(id(host))
+                .setRaftAddress(address(host))
+                .build();
     }
 }

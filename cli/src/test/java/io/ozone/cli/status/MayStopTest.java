@@ -29,7 +29,9 @@ class MayStopTest {
         cluster.start(3, 0);
         cluster.lead("127.0.0.2");
 
-        assertThat(mayStop("-D hdds.datanode.hostname=127.0.0.3")).as(shell.err()).isZero();
+        assertThat(mayStop("-D hdds.datanode.hostname=127.0.0.3"))
+                .as(shell.err())
+                .isZero();
 
         assertThat(shell.out().lines()).containsExactly("127.0.0.3 may stop now.");
         assertThat(shell.err()).isEmpty();
@@ -82,7 +84,8 @@ class MayStopTest {
     @Test
     void anAcceptedOutageDoesNotSkipHarmThatPasses() {
         cluster.start(1, 0);
-        cluster.set(state -> state.overview.setSafeMode(SafeModeStatus.newBuilder().setOn(true)));
+        cluster.set(
+                state -> state.overview.setSafeMode(SafeModeStatus.newBuilder().setOn(true)));
 
         assertThat(mayStop("127.0.0.1 --accept-outage --timeout 1ms")).isEqualTo(8);
 
@@ -135,8 +138,9 @@ class MayStopTest {
     @Test
     void thePermitIsGivenBackWhenTheLookAfterItFindsLastingHarm() {
         cluster.start(1, 1);
-        cluster.set(state -> state.afterPermit = later ->
-                later.redundancy.clearHarms().addHarms(Harm.newBuilder().setText("keys would be away").setLasting(true)));
+        cluster.set(state -> state.afterPermit = later -> later.redundancy
+                .clearHarms()
+                .addHarms(Harm.newBuilder().setText("keys would be away").setLasting(true)));
 
         assertThat(mayStop("127.0.0.2")).isEqualTo(5);
 

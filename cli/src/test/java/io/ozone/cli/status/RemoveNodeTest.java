@@ -31,7 +31,9 @@ class RemoveNodeTest {
     void aNodeThatIsNoPeerOnlyHasItsDataCopied() {
         cluster.start(1, 3);
 
-        assertThat(remove("127.0.0.4 -D hdds.datanode.hostname=127.0.0.4")).as(shell.err()).isZero();
+        assertThat(remove("127.0.0.4 -D hdds.datanode.hostname=127.0.0.4"))
+                .as(shell.err())
+                .isZero();
 
         assertThat(cluster.requests()).containsExactly("DECOMMISSIONING [dn4]", "copied [dn4]");
         assertThat(shell.out().lines())
@@ -42,7 +44,9 @@ class RemoveNodeTest {
     void aRunningPeerHandsOverItsDataAndBothLeadershipsBeforeItLeavesAGroup() {
         cluster.start(4, 0);
 
-        assertThat(remove("127.0.0.1 -D hdds.datanode.hostname=127.0.0.2")).as(shell.err()).isZero();
+        assertThat(remove("127.0.0.1 -D hdds.datanode.hostname=127.0.0.2"))
+                .as(shell.err())
+                .isZero();
 
         assertThat(cluster.requests())
                 .containsExactly(
@@ -75,8 +79,10 @@ class RemoveNodeTest {
         cluster.set(state -> {
             switch (doubt) {
                 case "lost container" -> state.addContainer(ContainerHealth.CONTAINER_MISSING);
-                case "unreachable data" -> state.redundancy.addHarms(Harm.newBuilder().setText("reads fail"));
-                default -> state.overview.setSafeMode(SafeModeStatus.newBuilder().setOn(true));
+                case "unreachable data" ->
+                    state.redundancy.addHarms(Harm.newBuilder().setText("reads fail"));
+                default ->
+                    state.overview.setSafeMode(SafeModeStatus.newBuilder().setOn(true));
             }
         });
 
@@ -154,7 +160,8 @@ class RemoveNodeTest {
     @Test
     void aPeerThatIsReturnedToServiceMeanwhileStaysInItsGroups() {
         cluster.start(4, 0);
-        cluster.set(state -> state.departures.add(departure(OperationalState.IN_SERVICE).build()));
+        cluster.set(state ->
+                state.departures.add(departure(OperationalState.IN_SERVICE).build()));
 
         assertThat(remove("127.0.0.4")).isEqualTo(1);
 

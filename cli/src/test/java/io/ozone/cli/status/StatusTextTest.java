@@ -72,7 +72,9 @@ class StatusTextTest {
     void aClusterOfMoreThanThirtyNodesShowsOnlyThoseThatNeedAttention() {
         IntStream.rangeClosed(1, 28).forEach(number -> addNode("fine" + number));
         addNode("dead").setHealth(NodeHealth.DEAD);
-        addNode("damaged").getReportBuilder().addVolumes(VolumeReport.newBuilder().setFailed(true));
+        addNode("damaged")
+                .getReportBuilder()
+                .addVolumes(VolumeReport.newBuilder().setFailed(true));
         assertThat(print()).filteredOn(line -> line.startsWith("fine")).hasSize(28);
 
         addNode("fine29");
@@ -103,7 +105,8 @@ class StatusTextTest {
         return scm.addDatanodesBuilder()
                 .setDatanode(Datanode.newBuilder().setUuid(host).setHost(host))
                 .setHealth(NodeHealth.HEALTHY)
-                .setReport(NodeReport.newBuilder().addVolumes(VolumeReport.newBuilder().setUsed(1).setRemaining(2)));
+                .setReport(NodeReport.newBuilder()
+                        .addVolumes(VolumeReport.newBuilder().setUsed(1).setRemaining(2)));
     }
 
     private List<String> print() {
@@ -123,11 +126,18 @@ class StatusTextTest {
         var command = new Action() {
             @Override
             protected void run() {
-                new StatusText(new ClusterStatus(view, problems, true), terminal().out(), output()).print();
+                new StatusText(
+                                new ClusterStatus(view, problems, true),
+                                terminal().out(),
+                                output())
+                        .print();
             }
         };
         command.attach(new Terminal(InputStream.nullInputStream(), out, out, false));
         command.run();
-        return bytes.toString(StandardCharsets.UTF_8).lines().map(line -> line.replaceAll(" +", " ")).toList();
+        return bytes.toString(StandardCharsets.UTF_8)
+                .lines()
+                .map(line -> line.replaceAll(" +", " "))
+                .toList();
     }
 }

@@ -73,7 +73,9 @@ class RecentLogTest {
         first.initCause(new IllegalStateException(first));
         om.error("Failed", first);
 
-        assertThat(log.text().lines()).filteredOn(line -> line.startsWith("  Caused by")).hasSize(4);
+        assertThat(log.text().lines())
+                .filteredOn(line -> line.startsWith("  Caused by"))
+                .hasSize(4);
     }
 
     @Test

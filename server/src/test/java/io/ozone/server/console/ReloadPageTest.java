@@ -16,8 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ReloadPageTest {
-    private static final Setting<Integer> SPEED =
-            Setting.integer("ozone.test.speed", 1, 1, 100, "A speed.").reloadable().settable();
+    private static final Setting<Integer> SPEED = Setting.integer("ozone.test.speed", 1, 1, 100, "A speed.")
+            .reloadable()
+            .settable();
 
     private final Map<String, String> site = new HashMap<>(Map.of(SPEED.name(), "10"));
     private Settings settings;

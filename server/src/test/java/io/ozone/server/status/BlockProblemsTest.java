@@ -71,7 +71,8 @@ class BlockProblemsTest {
         scm.clearContainers().addDeletionsBuilder().setName("queued").setOldestMillis(1);
         long hourLater = 1 + Duration.ofHours(1).toMillis();
 
-        assertThat(BlockProblems.of(scm.build(), id -> Optional.empty(), hourLater)).isEmpty();
+        assertThat(BlockProblems.of(scm.build(), id -> Optional.empty(), hourLater))
+                .isEmpty();
         assertThat(BlockProblems.of(scm.build(), id -> Optional.empty(), hourLater + 1))
                 .extracting(Problem::kind)
                 .containsExactly(Problem.Kind.DELETION_SLOW);

@@ -56,7 +56,9 @@ class ClusterWatchTest {
         assertThat(cluster.problems())
                 .extracting(Problem::title, Problem::detail)
                 .containsExactly(tuple("No OM leads", "All members answer, and none is elected"));
-        assertThat(cluster.asked(":9862/group")).as("questions of a second each").isEqualTo(9);
+        assertThat(cluster.asked(":9862/group"))
+                .as("questions of a second each")
+                .isEqualTo(9);
     }
 
     @Test
@@ -167,7 +169,11 @@ class ClusterWatchTest {
     @Test
     void aDatanodeLagsOnlyInAPipelineWhoseMembersShareALog() throws Exception {
         cluster.overview.addPipelinesBuilder().setId("replicated");
-        cluster.overview.addPipelinesBuilder().setId("coded").getReplicationBuilder().setType(ReplicationType.EC);
+        cluster.overview
+                .addPipelinesBuilder()
+                .setId("coded")
+                .getReplicationBuilder()
+                .setType(ReplicationType.EC);
         cluster.state("host1").putAppliedIndexes("replicated", 9).putAppliedIndexes("coded", 9);
         cluster.state("host2").putAppliedIndexes("replicated", 9).putAppliedIndexes("coded", 1);
         cluster.state("host3").putAppliedIndexes("replicated", 8);

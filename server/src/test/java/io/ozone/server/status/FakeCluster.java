@@ -41,6 +41,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -169,7 +170,7 @@ final class FakeCluster implements AfterEachCallback {
 
     /** What the host's first datanode says itself. */
     DatanodeState.Builder state(String host) {
-        return states.get(host + ":9859");
+        return Objects.requireNonNull(states.get(host + ":9859"));
     }
 
     /** @param part of the questions, which read "HOST:PORT/TOPIC" */
