@@ -120,23 +120,17 @@ final class MayStop extends WatchAction {
         first.datanodes().stream()
                 .filter(info -> machine.is(info.getDatanode().getHost()) && !first.isSilent(info))
                 .forEach(info -> request.addDatanodes(info.getDatanode().getUuid()));
-        boolean mayStop = false;
-        try {
-            reason = askPermit(cluster, first, request);
-            if (reason.isPresent()) {
-                queued = Optional.of(first);
-            } else if (!dryRun) {
-                reason = check(cluster, cluster.lookAtProgress(), machine);
-            }
-            mayStop = reason.isEmpty();
-            return reason;
-        } finally {
-            if (!mayStop && !dryRun) {
-                // The host that this one waits for may need a restart itself.
-                Optional<String> unused =
-                        askPermit(cluster, first, request(host).setRelease(true));
-            }
+        reason = askPermit(cluster, first, request);
+        if (reason.isPresent()) {
+            queued = Optional.of(first);
+        } else if (!dryRun) {
+            reason = check(cluster, cluster.lookAtProgress(), machine);
         }
+        if (reason.isPresent() && !dryRun) {
+            // The host that this one waits for may need a restart itself.
+            Optional<String> unused = askPermit(cluster, first, request(host).setRelease(true));
+        }
+        return reason;
     }
 
     private static StopRequest.Builder request(String host) {

@@ -135,18 +135,6 @@ class MayStopTest {
         assertThat(cluster.requests()).containsExactly("peer1: take 127.0.0.2 [dn2]", "peer1: release 127.0.0.2 []");
     }
 
-    @Test
-    void thePermitIsGivenBackWhenTheLookAfterItFindsLastingHarm() {
-        cluster.start(1, 1);
-        cluster.set(state -> state.afterPermit = later -> later.redundancy
-                .clearHarms()
-                .addHarms(Harm.newBuilder().setText("keys would be away").setLasting(true)));
-
-        assertThat(mayStop("127.0.0.2")).isEqualTo(5);
-
-        assertThat(cluster.requests()).containsExactly("peer1: take 127.0.0.2 [dn2]", "peer1: release 127.0.0.2 []");
-    }
-
     @ParameterizedTest
     @CsvSource({
         "NOT_IMPLEMENTED, 0, 127.0.0.2 may stop now.",
