@@ -149,12 +149,29 @@ class RedundancyTest {
         assertThat(refusal("a", false)).isEmpty();
     }
 
+    @Test
+    void aCommandGivesBackOnlyItsOwnPermit() {
+        start(3, "THREE");
+        assertThat(refusal(request("a", "first"))).isEmpty();
+        assertThat(refusal(request("a", "second"))).isEmpty();
+
+        refusal(request("a", "second").setRelease(true));
+        assertThat(refusal("b", false)).startsWith("a was allowed");
+
+        refusal(request("a", "first").setRelease(true));
+        assertThat(refusal("b", false)).isEmpty();
+    }
+
+    private StopRequest.Builder request(String host, String id) {
+        return StopRequest.newBuilder().setHost(host).setId(id).addDatanodes(holders.get(0));
+    }
+
     private String refusal(String host, boolean dryRun) {
-        StopRequest request = StopRequest.newBuilder()
-                .setHost(host)
-                .addDatanodes(holders.get(0))
-                .setDryRun(dryRun)
-                .build();
+        return refusal(request(host, host).setDryRun(dryRun));
+    }
+
+    private String refusal(StopRequest.Builder builder) {
+        StopRequest request = builder.build();
         return SimulatedScm.<StopPermit>call(
                         observer -> scm.components().adminService.permitStop(request, observer))
                 .getRefusal();

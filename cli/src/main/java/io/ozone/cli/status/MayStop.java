@@ -1,5 +1,6 @@
 package io.ozone.cli.status;
 
+import java.util.UUID;
 import io.ozone.cli.DurationText;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -63,8 +64,8 @@ final class MayStop extends WatchAction {
     @Option(names = "--dry-run", description = "Answer at once, and let no other host wait.")
     private boolean dryRun;
 
-    /** The view of the last attempt, if only the permit of another host was in its way. */
-    private Optional<ClusterView> queued = Optional.empty();
+    /** The SCMs of the last attempt, if only the permit of another host was in its way. */
+    private Optional<List<GroupWatch.Member>> queued = Optional.empty();
 
     private List<String> accepted = List.of();
 
@@ -104,7 +105,7 @@ final class MayStop extends WatchAction {
     private Optional<String> attempt(ClusterWatch cluster, String host) throws InterruptedException {
         // All hosts of a large cluster may wait at once, so they look at the others only when it is their turn.
         Optional<String> taken =
-                queued.flatMap(view -> askPermit(cluster, view, request(host).setDryRun(true)));
+                queued.flatMap(scms -> askPermit(cluster, scms, request(host).setDryRun(true)));
         if (taken.filter(reason -> reason.startsWith(TAKEN)).isPresent()) {
             return taken;
         }
@@ -120,21 +121,42 @@ final class MayStop extends WatchAction {
         first.datanodes().stream()
                 .filter(info -> machine.is(info.getDatanode().getHost()) && !first.isSilent(info))
                 .forEach(info -> request.addDatanodes(info.getDatanode().getUuid()));
-        reason = askPermit(cluster, first, request);
-        if (reason.isPresent()) {
-            queued = Optional.of(first);
-        } else if (!dryRun) {
-            reason = check(cluster, cluster.lookAtProgress(), machine);
+        // The leader comes first, so that it alone decides between hosts that ask at the same time.
+        List<GroupWatch.Member> scms = first.scms().members().stream()
+                .filter(GroupWatch.Member::answers)
+                .sorted(Comparator.comparing(GroupWatch.Member::state))
+                .toList();
+        boolean isYes = false;
+        try {
+            reason = askPermit(cluster, scms, request);
+            if (reason.isPresent()) {
+                queued = Optional.of(scms);
+            } else if (!dryRun) {
+                reason = check(cluster, cluster.lookAtProgress(), machine);
+            }
+            isYes = reason.isEmpty();
+            return reason;
+        } finally {
+            if (!isYes && !dryRun) {
+                release(cluster, scms, request.clearDatanodes().setRelease(true).build());
+            }
         }
-        if (reason.isPresent() && !dryRun) {
-            // The host that this one waits for may need a restart itself.
-            Optional<String> unused = askPermit(cluster, first, request(host).setRelease(true));
-        }
-        return reason;
     }
 
+    /** With an id of its own, a release that arrives late can't end the permit of a later attempt. */
     private static StopRequest.Builder request(String host) {
-        return StopRequest.newBuilder().setHost(host);
+        return StopRequest.newBuilder().setHost(host).setId(UUID.randomUUID().toString());
+    }
+
+    /** The host that this one waits for may need a restart itself. */
+    private static void release(ClusterWatch cluster, List<GroupWatch.Member> scms, StopRequest request) {
+        for (GroupWatch.Member scm : scms) {
+            try {
+                cluster.callScm(scm, stub -> stub.permitStop(request));
+            } catch (OzoneException e) {
+                // The permit expires by itself.
+            }
+        }
     }
 
     private Optional<String> check(ClusterWatch cluster, ClusterView view, Machine machine) {
@@ -152,12 +174,8 @@ final class MayStop extends WatchAction {
         return cluster.callScm(stub -> stub.getRedundancy(request));
     }
 
-    /** The leader comes first, so that it alone decides between hosts that ask at the same time. */
-    private static Optional<String> askPermit(ClusterWatch cluster, ClusterView view, StopRequest.Builder request) {
-        List<GroupWatch.Member> scms = view.scms().members().stream()
-                .filter(GroupWatch.Member::answers)
-                .sorted(Comparator.comparing(GroupWatch.Member::state))
-                .toList();
+    private static Optional<String> askPermit(
+            ClusterWatch cluster, List<GroupWatch.Member> scms, StopRequest.Builder request) {
         for (GroupWatch.Member scm : scms) {
             try {
                 String refusal = cluster.callScm(scm, stub -> stub.permitStop(request.build()))

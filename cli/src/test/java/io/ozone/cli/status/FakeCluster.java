@@ -94,6 +94,9 @@ final class FakeCluster implements AutoCloseable {
         /** The answers of its SCM to the next requests for a permit. After them, it gives the permit. */
         final Queue<String> refusals = new ArrayDeque<>();
 
+        /** The ids of the permits that its SCM holds. */
+        final List<String> permits = new ArrayList<>();
+
         Optional<ErrorCode> permitFailure = Optional.empty();
         /** A node that is down keeps its ports, so that no server of another test can take them. */
         Optional<ErrorCode> failure = Optional.empty();
@@ -309,6 +312,11 @@ final class FakeCluster implements AutoCloseable {
                         .formatted(FakeGroup.id(node.host), verb, request.getHost(), request.getDatanodesList()));
                 state.afterPermit.accept(state);
                 boolean refuses = !request.getRelease() && !node.refusals.isEmpty();
+                if (request.getRelease()) {
+                    node.permits.remove(request.getId());
+                } else if (!refuses && !request.getDryRun()) {
+                    node.permits.add(request.getId());
+                }
                 return StopPermit.newBuilder()
                         .setRefusal(refuses ? node.refusals.remove() : "")
                         .build();

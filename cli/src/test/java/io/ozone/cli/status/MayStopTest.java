@@ -1,5 +1,6 @@
 package io.ozone.cli.status;
 
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.cli.Shell;
@@ -133,6 +134,34 @@ class MayStopTest {
 
         assertThat(shell.err()).contains("writes would wait");
         assertThat(cluster.requests()).containsExactly("peer1: take 127.0.0.2 [dn2]", "peer1: release 127.0.0.2 []");
+    }
+
+    @Test
+    void aSecondCommandThatFailsLeavesThePermitOfTheFirst() {
+        cluster.start(1, 1);
+        assertThat(mayStop("127.0.0.2")).as(shell.err()).isZero();
+        List<String> first = new ArrayList<>();
+        cluster.set("127.0.0.1", node -> first.addAll(node.permits));
+        cluster.set(state -> state.afterPermit = later -> later.redundancy
+                .clearHarms()
+                .addHarms(Harm.newBuilder().setText("reads would fail").setLasting(true)));
+
+        assertThat(mayStop("127.0.0.2")).isEqualTo(5);
+
+        assertThat(first).hasSize(1).doesNotContain("");
+        cluster.set("127.0.0.1", node -> assertThat(node.permits).isEqualTo(first));
+    }
+
+    @Test
+    void anScmThatFailsDoesNotKeepThePermitFromGoingBackToTheOthers() {
+        cluster.start(3, 0);
+        cluster.set("127.0.0.2", node -> node.permitFailure = Optional.of(ErrorCode.BUSY));
+
+        assertThat(mayStop("127.0.0.2 --timeout 1ms")).isEqualTo(8);
+
+        assertThat(cluster.requests())
+                .containsExactly(
+                        "peer1: take 127.0.0.2 [dn2]", "peer1: release 127.0.0.2 []", "peer3: release 127.0.0.2 []");
     }
 
     @ParameterizedTest

@@ -1,5 +1,6 @@
 package io.ozone.scm.node;
 
+import java.util.HashMap;
 import io.ozone.common.time.Clock;
 import io.ozone.server.console.Ages;
 import io.ozone.wire.scm.StopPermit;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
  * Lets one host at a time stop. A host that was told "yes" looks healthy until it has stopped, so a second host would
  * get the same answer. Once it has stopped, callers see that by themselves.
  *
- * <p>The permit is only in memory. Callers ask every SCM, because the stopping host may be the leader.
+ * <p>Permits are only in memory. Callers ask every SCM, because the stopping host may be the leader.
  */
 @NullMarked
 public final class StopPermits {
@@ -22,10 +23,11 @@ public final class StopPermits {
     private final Nodes nodes;
     private final Clock clock;
 
-    private String holder = "";
-    private long grantedNanos;
-    /** Of the holder's datanodes, by UUID. */
-    private Map<String, Long> processes = Map.of();
+    /** By id. All are for the same host. */
+    private final Map<String, Permit> permits = new HashMap<>();
+
+    /** @param processes of the host's datanodes, by UUID */
+    private record Permit(String host, long grantedNanos, Map<String, Long> processes) {}
 
     public StopPermits(Nodes nodes, Clock clock) {
         this.nodes = nodes;
@@ -34,28 +36,31 @@ public final class StopPermits {
 
     public synchronized StopPermit request(StopRequest request) {
         if (request.getRelease()) {
-            holder = holder.equals(request.getHost()) ? "" : holder;
+            permits.remove(request.getId());
             return StopPermit.getDefaultInstance();
         }
-        Duration age = Duration.ofNanos(clock.nanos() - grantedNanos);
-        if (!holder.isEmpty() && !holder.equals(request.getHost()) && age.compareTo(LIFETIME) < 0 && !isBack()) {
-            return StopPermit.newBuilder()
-                    .setRefusal("%s was allowed to stop first, and is not back; that permit expires in at most %s"
-                            .formatted(holder, Ages.of(LIFETIME)))
-                    .build();
+        permits.values().removeIf(this::hasEnded);
+        for (Permit permit : permits.values()) {
+            if (!permit.host().equals(request.getHost())) {
+                return StopPermit.newBuilder()
+                        .setRefusal("%s was allowed to stop first, and is not back; that permit expires in at most %s"
+                                .formatted(permit.host(), Ages.of(LIFETIME)))
+                        .build();
+            }
         }
         if (!request.getDryRun()) {
-            holder = request.getHost();
-            grantedNanos = clock.nanos();
-            processes = request.getDatanodesList().stream()
+            Map<String, Long> processes = request.getDatanodesList().stream()
                     .distinct()
                     .collect(Collectors.toMap(uuid -> uuid, nodes::process));
+            permits.put(request.getId(), new Permit(request.getHost(), clock.nanos(), processes));
         }
         return StopPermit.getDefaultInstance();
     }
 
-    private boolean isBack() {
-        return !processes.isEmpty()
-                && processes.entrySet().stream().allMatch(known -> nodes.process(known.getKey()) != known.getValue());
+    private boolean hasEnded(Permit permit) {
+        boolean isBack = !permit.processes().isEmpty()
+                && permit.processes().entrySet().stream()
+                        .allMatch(known -> nodes.process(known.getKey()) != known.getValue());
+        return isBack || clock.nanos() - permit.grantedNanos() >= LIFETIME.toNanos();
     }
 }
