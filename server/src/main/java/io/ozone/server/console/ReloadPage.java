@@ -21,7 +21,7 @@ final class ReloadPage implements HttpConsole.Page {
     }
 
     static boolean isDryRun(HttpConsole.Query query) {
-        return query.parameter("dryRun").isPresent();
+        return query.parameters().containsKey("dryRun");
     }
 
     @Override

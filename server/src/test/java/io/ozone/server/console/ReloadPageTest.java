@@ -32,6 +32,7 @@ class ReloadPageTest {
     @Test
     void aDryRunChangesNothingAndAReloadAppliesTheNewValue() {
         assertThat(ask("POST", Map.of("dryRun", "true"), false).status()).isEqualTo(200);
+        assertThat(ask("POST", Map.of("dryRun", ""), false).status()).isEqualTo(200);
         assertThat(speed()).isEqualTo(10);
 
         assertThat(ask("POST", Map.of(), false).status()).isEqualTo(200);
