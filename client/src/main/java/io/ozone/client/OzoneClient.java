@@ -2,6 +2,7 @@ package io.ozone.client;
 
 import io.ozone.client.datanode.Datanodes;
 import io.ozone.common.erasure.Schemes;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.login.DelegationToken;
 import io.ozone.common.login.UserLogin;
 import io.ozone.common.peers.KnownPeers;
@@ -71,6 +72,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -193,7 +195,11 @@ public final class OzoneClient implements AutoCloseable {
         WaitNotices notices = new WaitNotices(waiting);
         Channels channels = new Channels(credentials);
         RetryPolicy retries = retryPolicy(settings, ClientSettings.OM_TIMEOUT);
-        LeaderCalls peers = new LeaderCalls("OM", channels, omAddresses, retries, notices::waiting);
+        BiConsumer<Duration, OzoneException> onFailure = (waited, reason) -> {
+            omAddresses.askNode(channels::to);
+            notices.waiting(waited, reason);
+        };
+        LeaderCalls peers = new LeaderCalls("OM", channels, omAddresses, retries, onFailure);
         // These calls work around a datanode's failure. Users see that failure, so the calls report no waits.
         RetryPolicy fewRetries = retryPolicy(settings, ClientSettings.ALLOCATE_TIMEOUT);
         LeaderCalls briefPeers = new LeaderCalls("OM", channels, omAddresses, fewRetries, (waited, reason) -> {});
@@ -205,7 +211,7 @@ public final class OzoneClient implements AutoCloseable {
                 Collections.rotate(rotated, distance);
                 return rotated;
             });
-            anyPeer = Optional.of(new LeaderCalls("OM", channels, shuffled, retries, notices::waiting));
+            anyPeer = Optional.of(new LeaderCalls("OM", channels, shuffled, retries, onFailure));
         }
         OmCalls om = new OmCalls(peers, briefPeers, anyPeer, user, new SecureRandom());
         UserLogin login = credentials == null ? null : credentials.login().orElse(null);

@@ -5,6 +5,7 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.Lanes;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.FreePort;
+import io.ozone.common.settings.OmEndpoints;
 import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.common.settings.Setting;
 import io.ozone.common.settings.Settings;
@@ -84,6 +85,8 @@ public final class DatanodeServer implements AutoCloseable {
     /** Why the node that runs this datanode does not serve; null = it is a separate daemon. */
     private volatile @Nullable Supplier<Optional<String>> node;
 
+    private volatile Supplier<List<String>> omsOfNode = List::of;
+
     private boolean closed;
 
     private DatanodeServer(Settings settings) {
@@ -115,7 +118,7 @@ public final class DatanodeServer implements AutoCloseable {
                                 ? List.of(new BlockTokenCheck(security.keys(), clock), metrics.calls(), audit, tracing)
                                 : List.of(metrics.calls(), audit, tracing)),
                 new Listeners.Served(exports, List.of(metrics.calls(), audit)),
-                new StateService(this::state),
+                new StateService(this::state, () -> omsOfNode.get()),
                 new DiskService(identity.uuid(), () -> storage().disks),
                 security,
                 metrics);
@@ -238,6 +241,7 @@ public final class DatanodeServer implements AutoCloseable {
     /** @param unreadiness why the node does not serve; empty when it does */
     public void runInNode(Supplier<Optional<String>> unreadiness) {
         node = unreadiness;
+        omsOfNode = settings.follow(OmEndpoints::named);
     }
 
     private DatanodeState state() {

@@ -3,13 +3,16 @@ package io.ozone.common.peers;
 import com.google.common.util.concurrent.Futures;
 import io.grpc.Channel;
 import io.ozone.common.time.Clock;
+import io.ozone.wire.datanode.DatanodeStatesGrpc;
+import io.ozone.wire.datanode.FindOmsRequest;
 import io.ozone.wire.raft.GroupRequest;
-import io.ozone.wire.raft.GroupStatus;
 import io.ozone.wire.raft.RaftAdminGrpc;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -18,8 +21,14 @@ public final class KnownPeers {
     private static final long REFRESH_NANOS = Duration.ofMinutes(1).toNanos();
     private static final long TIMEOUT_SECONDS = 10;
 
+    private static final String OM_PORT = ":9862";
+    private static final String DATANODE_PORT = ":9859";
+
     private final Supplier<List<String>> listed;
     private final boolean discovers;
+    /** False while a question to the node is open. */
+    private final AtomicBoolean mayAskNode = new AtomicBoolean();
+
     private final Clock clock;
     private final AtomicLong dueNanos;
     private volatile List<String> discovered = List.of();
@@ -46,6 +55,17 @@ public final class KnownPeers {
         return new KnownPeers(addresses, addresses.get().size() == 1, clock);
     }
 
+    /**
+     * As {@link #discovering}, for OMs. The single address may also be that of a node without an OM. Only for callers
+     * who know their cluster's root certificate, so that a node of another cluster can't lead them to its own OMs.
+     */
+    public static KnownPeers discoveringAtAnyNode(List<String> oms, Clock clock) {
+        List<String> given = List.copyOf(oms);
+        KnownPeers peers = discovering(() -> given, clock);
+        peers.mayAskNode.set(peers.discovers && given.get(0).endsWith(OM_PORT));
+        return peers;
+    }
+
     public List<String> addresses() {
         List<String> found = discovered;
         return found.isEmpty() ? listed.get() : found;
@@ -65,19 +85,36 @@ public final class KnownPeers {
                                     .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                                     .getGroup(GroupRequest.getDefaultInstance()),
                             Runnable::run),
-                    this::learn,
+                    group -> group.getEndpointsCount() > 1 && learn(group.getEndpointsList()),
                     Runnable::run);
         }
     }
 
-    /** The given address stays, because it may be the only name that resolves on this host. */
-    private boolean learn(GroupStatus group) {
-        boolean hasOthers = group.getEndpointsCount() > 1;
-        if (hasOthers) {
-            discovered = Stream.concat(listed.get().stream(), group.getEndpointsList().stream())
-                    .distinct()
-                    .toList();
+    /**
+     * Call this after a failed attempt. Every node has a datanode, which knows the OMs. Nobody waits for its answer.
+     *
+     * @param channels by host:port
+     */
+    public void askNode(Function<String, Channel> channels) {
+        if (discovered.isEmpty() && mayAskNode.compareAndSet(true, false)) {
+            Futures.transform(
+                            Futures.submitAsync(
+                                    () -> DatanodeStatesGrpc.newFutureStub(channels.apply(
+                                                    listed.get().get(0).replaceFirst(OM_PORT + "$", DATANODE_PORT)))
+                                            .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                                            .findOms(FindOmsRequest.getDefaultInstance()),
+                                    Runnable::run),
+                            oms -> oms.getAddressesCount() > 0 && learn(oms.getAddressesList()),
+                            Runnable::run)
+                    .addListener(() -> mayAskNode.set(true), Runnable::run);
         }
-        return hasOthers;
+    }
+
+    /** The given address stays, because it may be the only name that resolves on this host. */
+    private boolean learn(List<String> members) {
+        discovered = Stream.concat(listed.get().stream(), members.stream())
+                .distinct()
+                .toList();
+        return true;
     }
 }

@@ -31,7 +31,8 @@ public final class Logins {
      * @param omAddresses host:port of the OMs; empty = those in the token
      */
     public static Credentials with(DelegationToken token, List<String> omAddresses) {
-        KnownPeers addresses = discovering(omAddresses.isEmpty() ? token.omAddresses() : omAddresses);
+        KnownPeers addresses = KnownPeers.discoveringAtAnyNode(
+                omAddresses.isEmpty() ? token.omAddresses() : omAddresses, Clock.SYSTEM);
         byte[] root = token.held().getRootFingerprint().toByteArray();
         return Credentials.knowing(root)
                 .withLogin(new UserLogin(() -> signIn(token, addresses, root), addresses, token.owner(), Clock.SYSTEM));
@@ -45,16 +46,12 @@ public final class Logins {
      * @throws io.ozone.common.error.OzoneException PERMISSION_DENIED when OM refuses
      */
     public static Credentials with(KerberosLogin kerberos, String principal, List<String> omAddresses) {
-        KnownPeers addresses = discovering(omAddresses);
+        List<String> given = List.copyOf(omAddresses);
+        KnownPeers addresses = KnownPeers.discovering(() -> given, Clock.SYSTEM);
         UserLogin login =
                 new UserLogin(new KerberosProof(kerberos, principal, addresses), addresses, null, Clock.SYSTEM);
         return Credentials.knowing(login.access().getRootFingerprint().toByteArray())
                 .withLogin(login);
-    }
-
-    private static KnownPeers discovering(List<String> omAddresses) {
-        List<String> given = List.copyOf(omAddresses);
-        return KnownPeers.discovering(() -> given, Clock.SYSTEM);
     }
 
     private static UserAccess signIn(DelegationToken token, KnownPeers addresses, byte[] root) {
@@ -74,7 +71,7 @@ public final class Logins {
                 channels,
                 KnownPeers.following(addresses::addresses),
                 RetryPolicy.growing(TIMEOUT, LONGEST_ATTEMPT),
-                (waited, reason) -> {});
+                (waited, reason) -> addresses.askNode(channels::to));
     }
 
     static LoginReply call(Channel channel, Duration time, LoginRequest request) {

@@ -28,6 +28,8 @@ final class AccessRules {
             // A node that is no peer has only the certificates of its gateway and its datanode.
             Map.entry("ozone.scm.ScmAdmin/PermitStop", Set.of(Party.ADMINISTRATORS, Party.GATEWAYS)),
             Map.entry("ozone.om.OmBackups/GetBackupStatus", Set.of(Party.ADMINISTRATORS, Party.GATEWAYS)),
+            // A client signs in at an OM, so it must find one first.
+            Map.entry("ozone.datanode.DatanodeStates/FindOms", Set.of(Party.ANYONE)),
             // A datanode accepts no tokens of users.
             Map.entry("ozone.datanode.DatanodeStates", Set.of(Party.OM, Party.SCM, Party.GATEWAYS, Party.RECON)),
             Map.entry("ozone.scm.ScmAdmin/GetScmInfo", Set.of(Party.USERS)),
