@@ -1,12 +1,12 @@
 package io.ozone.cli.status;
 
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ozone.cli.Shell;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.wire.scm.Harm;
 import io.ozone.wire.scm.SafeModeStatus;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;

@@ -1,11 +1,11 @@
 package io.ozone.scm.node;
 
-import java.util.HashMap;
 import io.ozone.common.time.Clock;
 import io.ozone.server.console.Ages;
 import io.ozone.wire.scm.StopPermit;
 import io.ozone.wire.scm.StopRequest;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;

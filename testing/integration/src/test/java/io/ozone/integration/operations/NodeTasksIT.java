@@ -37,7 +37,8 @@ import tools.jackson.databind.json.JsonMapper;
 final class NodeTasksIT {
     private static final String DISKS = " --data-dir /disk1/ozone,/disk2/ozone";
     private static final String START = "ozone node --peers host1,host2,host3" + DISKS;
-    private static final String RESTORE = START + " --restore /backup/ozone --until 1h";
+    private static final String RESTORE =
+            "ozone node --peers host1,host2,host3 --data-dir /disk1/ozone,/disk2/ozone --restore /backup/ozone --until 1h";
 
     @TempDir
     Path directory;
@@ -84,7 +85,6 @@ final class NodeTasksIT {
                             .exitCode())
                     .isZero();
 
-            printed("restarting.md", "ozone admin node may-stop && systemctl restart ozone-node");
             succeed(three, "ozone admin node may-stop");
             assertRefused(two, "host3 was allowed to stop first");
             three.stop();
@@ -123,7 +123,11 @@ final class NodeTasksIT {
             assertThat(early.exitCode()).isEqualTo(5);
 
             NamedHost four = hosts.add("host4");
-            start(printed("changing-nodes.md", "ozone node --peers host1,host2,host4" + DISKS), four);
+            start(
+                    printed(
+                            "changing-nodes.md",
+                            "ozone node --peers host1,host2,host4 --data-dir /disk1/ozone,/disk2/ozone"),
+                    four);
             succeed(one, printed("changing-nodes.md", "ozone admin node remove host3"));
             assertThat(succeed(one, "ozone admin node remove host3 --dry-run")).contains("removed already");
 

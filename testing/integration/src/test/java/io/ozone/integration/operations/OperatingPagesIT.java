@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.collect.Iterables;
-import io.ozone.harness.Repository;
 import io.ozone.harness.cluster.Machines;
 import io.ozone.harness.network.NamespaceNetwork;
 import io.ozone.harness.network.Network;
 import io.ozone.harness.process.Shell;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -29,16 +27,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Runs the {@code ozone} and {@code curl} lines of the operating pages in a shell, as they are printed. A new line runs
- * by itself and must succeed, unless a table below says otherwise. The tables' keys match any part of a line.
+ * Runs the commands of the operating pages in a shell, as they are printed, unless a scenario of {@link
+ * PrintedCommands} does. A new line runs by itself and must succeed, unless a table below says otherwise. The tables'
+ * keys match any part of a line.
  */
 @Tag("soak")
 @Timeout(1200)
 @ResourceLock(Network.INTERFACES)
 final class OperatingPagesIT {
-    private static final Path PAGES = Repository.resolve("docs/operating");
     private static final List<String> HOSTS = List.of("host1 om1", "host2", "host3", "host4", "host5");
-    private static final Pattern COMMAND = Pattern.compile("(.*&& |eval \"\\$\\(|[A-Z_]+=\\S+ )?(ozone|curl) .*");
     private static final String START =
             "ozone --daemon start node --peers host1,host2,host3 --data-dir /disk1/ozone,/disk2/ozone";
 
@@ -52,20 +49,7 @@ final class OperatingPagesIT {
     private static final String SECRETS = """
             export OZONE_CLUSTER_SECRET=4b8e1f60c92d7a35e0f4b61d8c27a9e3 OZONE_BACKUP_KEY=9d2c7b1e40a85f63d1c09e7b2a64f835
             export OZONE_S3_ACCESS_KEY=admin OZONE_S3_SECRET_KEY=6a1d0c5e7b3f92481c0d
-            systemctl() { ozone --daemon stop node && %s && until ozone status; do :; done; }
-            """.formatted(START);
-
-    /** These lines need another cluster, or a failure first. The value is the test that runs them. */
-    private static final Map<String, String> ELSEWHERE = Map.ofEntries(
-            entry("^ozone node .*(--restore|--backup-to|host4)|restore confirm|remove host3", "NodeTasksIT"),
-            entry("^ozone node .*--host host5", "NodeIT"),
-            entry("^ozone node .*--tls-only", "OneAddressIT"),
-            entry("admin disk replace", "DiskCommandsIT"),
-            entry("genconf|--init|--bootstrap|start (scm|datanode|s3g|recon)", "OperationsGuideIT"),
-            entry("-id cluster1|scm decommission", "OperationsGuideIT"),
-            entry("o3://west|=west", "OmServicesIT"),
-            entry("--workers|--hosts|--hostnames", "LauncherIT"),
-            entry("--negotiate", "ConsoleLoginsTest"));
+            """;
 
     /** What the reader puts in the place of a placeholder or an example's value. */
     private static final Map<String, String> VALUES = Map.ofEntries(
@@ -75,6 +59,7 @@ final class OperatingPagesIT {
             entry("(OM_)?HOST", "host1"),
             entry("BUCKET/KEY", "photos/2026/a"),
             entry("host7", "host4"),
+            entry("REQUEST_ID", "$(grep -ohm1 'request=[0-9A-F]*' logs/* | head -n 1 | cut -d= -f2 | grep .)"),
             entry(" 7[, ]12$", " 7000"),
             entry("--until 1h", "--until 1s"),
             entry("-u admin", "-f -u admin:$(cat /disk1/ozone/metadata/recon-password)"));
@@ -86,9 +71,7 @@ final class OperatingPagesIT {
             entry(
                     "127.0.0.1:9864",
                     "until grep -q 9864 open.out; do sleep 1; done\n%s\ncmp key1.bin file\nkill $(<open.pid)"),
-            entry("datanode status decommission", "%s && ozone admin datanode recommission host5"),
-            entry("may-stop && ozone --daemon stop", "%s && systemctl"),
-            entry("^ozone --daemon start node", "ozone --daemon stop node && %s && until ozone status; do :; done"));
+            entry("datanode status decommission", "%s && ozone admin datanode recommission host5"));
 
     /** The cluster lacks what these lines name, so they must refuse with this text. */
     private static final Map<String, String> REFUSALS =
@@ -116,34 +99,15 @@ final class OperatingPagesIT {
     }
 
     @Test
-    void separateDaemonsStartOnOneMachine() throws Exception {
-        machines = Machines.boot(directory, List.of("host1"), "/opt/ozone", LOGIN + "cd /opt/ozone");
-        String section = Files.readString(PAGES.resolve("deployment.md")).split("\n## ", -1)[1];
-
-        for (String line : commands(section)) {
-            machines.get("host1").run(line.replace("genconf", "genconf --data-dir /data/ozone"));
-        }
-
-        assertThat(machines.get("host1").tryRun("ozone status").output()).contains("OM leader", "SCM leader");
-    }
-
-    @Test
     void nodesTakeAllOtherCommands() throws Exception {
         startNodes();
-        List<String> lines = new ArrayList<>();
-        try (Stream<Path> pages = Files.list(PAGES)) {
-            for (Path page : pages.sorted().toList()) {
-                lines.addAll(commands(Files.readString(page)));
-            }
-        }
-        Stream.of(ELSEWHERE, VALUES, SCRIPTS, REFUSALS)
+        List<String> lines = PrintedCommands.withoutScenario();
+        Stream.of(VALUES, SCRIPTS, REFUSALS)
                 .flatMap(table -> table.keySet().stream())
                 .forEach(key ->
                         assertThat(lines).as(key).anyMatch(Pattern.compile(key).asPredicate()));
 
         List<String> failures = lines.stream()
-                .distinct()
-                .filter(line -> lookUp(ELSEWHERE, line).isEmpty())
                 .sorted(Comparator.comparing(line -> Iterables.indexOf(LAST, line::startsWith)))
                 .flatMap(line -> findFailure(line).stream())
                 .toList();
@@ -191,18 +155,5 @@ final class OperatingPagesIT {
                 .filter(row -> Pattern.compile(row.getKey()).matcher(line).find())
                 .map(Map.Entry::getValue)
                 .findAny();
-    }
-
-    /** The commands of the code blocks, each on one line and without its comment. */
-    private static List<String> commands(String page) {
-        List<String> commands = new ArrayList<>();
-        String[] parts = page.replaceAll("\\\\\n +", "").split("```", -1);
-        for (int i = 1; i < parts.length; i += 2) {
-            parts[i].lines()
-                    .map(line -> line.replaceFirst(" +# .*", "").strip())
-                    .filter(line -> COMMAND.matcher(line).matches())
-                    .forEach(commands::add);
-        }
-        return commands;
     }
 }

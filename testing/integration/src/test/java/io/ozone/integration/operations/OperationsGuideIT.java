@@ -140,6 +140,7 @@ final class OperationsGuideIT {
     private void handOver() {
         on("host3", "ozone admin om transfer -id cluster1 -n om2");
         awaitRole("om", "host2", "LEADER");
+        assertThat(on("host3", "ozone admin om roles -id cluster1")).contains(" LEADER ");
         String before = leader("scm");
         on("host2", "ozone admin scm transfer -r");
         await("another SCM leads")
