@@ -12,7 +12,7 @@ start_api_server() {
     --cert-dir certificates --token-auth-file tokens --service-cluster-ip-range 10.0.0.0/24 \
     --kubelet-preferred-address-types InternalIP --service-account-issuer test --service-account-key-file key \
     --service-account-signing-key-file key >api.log 2>&1 &
-  export KUBECONFIG=$PWD/config
+  export KUBECONFIG=$PWD/config KUBECACHEDIR=$PWD/cache
   {
     kubectl config set-cluster test --server "https://$1:6443" --tls-server-name kubernetes \
       --certificate-authority certificates/apiserver.crt

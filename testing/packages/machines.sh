@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Sourced by the trials that follow the manual on machines: containers that boot Debian with systemd, on a bridge that
-# leads nowhere else. They can't change the kernel's settings.
+# leads nowhere else. They see the kernel's settings read-only, but their root is the real one.
 # shellcheck source=testing/packages/common.sh
 . "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 
@@ -14,12 +14,12 @@ declare -A init=()
 
 # Prints this process's directory in each hierarchy of cgroups.
 own_cgroups() {
-  local controllers path
+  local controllers path mount
   while IFS=: read -r _ controllers path; do
     if [ -n "$controllers" ]; then
       echo "/sys/fs/cgroup/${controllers#name=}$path"
-    else
-      echo "$(findmnt --noheadings --first-only --types cgroup2 --output TARGET)$path"
+    elif mount=$(findmnt --noheadings --first-only --types cgroup2 --output TARGET); then
+      echo "$mount$path"
     fi
   done </proc/self/cgroup
 }

@@ -8,6 +8,7 @@ import io.ozone.wire.datanode.FindOmsRequest;
 import io.ozone.wire.raft.GroupRequest;
 import io.ozone.wire.raft.RaftAdminGrpc;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -26,16 +27,18 @@ public final class KnownPeers {
 
     private final Supplier<List<String>> listed;
     private final boolean discovers;
-    /** False while a question to the node is open. */
-    private final AtomicBoolean mayAskNode = new AtomicBoolean();
+    /** OMs of the caller's service, by which it knows a node of that service. Empty = it asks no node. */
+    private final List<String> familiar;
 
+    private final AtomicBoolean asksNode = new AtomicBoolean();
     private final Clock clock;
     private final AtomicLong dueNanos;
     private volatile List<String> discovered = List.of();
 
-    private KnownPeers(Supplier<List<String>> listed, boolean discovers, Clock clock) {
+    private KnownPeers(Supplier<List<String>> listed, boolean discovers, List<String> familiar, Clock clock) {
         this.listed = listed;
         this.discovers = discovers;
+        this.familiar = familiar;
         this.clock = clock;
         this.dueNanos = new AtomicLong(discovers ? clock.nanos() : 0);
     }
@@ -47,23 +50,25 @@ public final class KnownPeers {
 
     /** @param addresses is asked for each call, so it must be cheap */
     public static KnownPeers following(Supplier<List<String>> addresses) {
-        return new KnownPeers(addresses, false, Clock.SYSTEM);
+        return new KnownPeers(addresses, false, List.of(), Clock.SYSTEM);
     }
 
     /** A caller that was given a single address asks for the other members, so that it outlives that member. */
     public static KnownPeers discovering(Supplier<List<String>> addresses, Clock clock) {
-        return new KnownPeers(addresses, addresses.get().size() == 1, clock);
+        return new KnownPeers(addresses, addresses.get().size() == 1, List.of(), clock);
     }
 
     /**
-     * As {@link #discovering}, for OMs. The single address may also be that of a node without an OM. Only for callers
-     * who know their cluster's root certificate, so that a node of another cluster can't lead them to its own OMs.
+     * As {@link #discovering}, for OMs. The single address may also be that of a node without an OM.
+     *
+     * @param familiar the node's OMs must include one of these, because another OM service may share the node's host,
+     *     and all services of a cluster accept the same access tokens
      */
-    public static KnownPeers discoveringAtAnyNode(List<String> oms, Clock clock) {
+    public static KnownPeers discoveringAtAnyNode(List<String> oms, List<String> familiar, Clock clock) {
         List<String> given = List.copyOf(oms);
-        KnownPeers peers = discovering(() -> given, clock);
-        peers.mayAskNode.set(peers.discovers && given.get(0).endsWith(OM_PORT));
-        return peers;
+        boolean isSingle = given.size() == 1;
+        boolean mayBeNode = isSingle && given.get(0).endsWith(OM_PORT);
+        return new KnownPeers(() -> given, isSingle, mayBeNode ? List.copyOf(familiar) : List.of(), clock);
     }
 
     public List<String> addresses() {
@@ -96,7 +101,7 @@ public final class KnownPeers {
      * @param channels by host:port
      */
     public void askNode(Function<String, Channel> channels) {
-        if (discovered.isEmpty() && mayAskNode.compareAndSet(true, false)) {
+        if (!familiar.isEmpty() && discovered.isEmpty() && asksNode.compareAndSet(false, true)) {
             Futures.transform(
                             Futures.submitAsync(
                                     () -> DatanodeStatesGrpc.newFutureStub(channels.apply(
@@ -104,9 +109,10 @@ public final class KnownPeers {
                                             .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                                             .findOms(FindOmsRequest.getDefaultInstance()),
                                     Runnable::run),
-                            oms -> oms.getAddressesCount() > 0 && learn(oms.getAddressesList()),
+                            oms -> !Collections.disjoint(oms.getAddressesList(), familiar)
+                                    && learn(oms.getAddressesList()),
                             Runnable::run)
-                    .addListener(() -> mayAskNode.set(true), Runnable::run);
+                    .addListener(() -> asksNode.set(false), Runnable::run);
         }
     }
 

@@ -32,7 +32,7 @@ public final class Logins {
      */
     public static Credentials with(DelegationToken token, List<String> omAddresses) {
         KnownPeers addresses = KnownPeers.discoveringAtAnyNode(
-                omAddresses.isEmpty() ? token.omAddresses() : omAddresses, Clock.SYSTEM);
+                omAddresses.isEmpty() ? token.omAddresses() : omAddresses, token.omAddresses(), Clock.SYSTEM);
         byte[] root = token.held().getRootFingerprint().toByteArray();
         return Credentials.knowing(root)
                 .withLogin(new UserLogin(() -> signIn(token, addresses, root), addresses, token.owner(), Clock.SYSTEM));

@@ -53,7 +53,7 @@ final class KnownPeersTest {
 
     @Test
     void aNodeWithoutAnOmIsAskedUntilItNamesTheOms() {
-        KnownPeers peers = KnownPeers.discoveringAtAnyNode(List.of("host5:9862"), Clock.SYSTEM);
+        KnownPeers peers = given("host5:9862");
         assertThat(afterFailure(peers)).containsExactly("host5:9862");
 
         omsOfNode.add("host1:9862");
@@ -64,12 +64,23 @@ final class KnownPeersTest {
     }
 
     @Test
-    void noNodeIsAskedForAListOrAnotherPortOrACallerWhoMayNotKnowTheCluster() {
-        afterFailure(KnownPeers.discoveringAtAnyNode(List.of("host1:9862", "host2:9862"), Clock.SYSTEM));
-        afterFailure(KnownPeers.discoveringAtAnyNode(List.of("host1:19862"), Clock.SYSTEM));
+    void noNodeIsAskedForAListOrAnotherPortOrACallerWithoutAToken() {
+        afterFailure(given("host1:9862", "host2:9862"));
+        afterFailure(given("host1:19862"));
         afterFailure(KnownPeers.discovering(() -> List.of("host1:9862"), Clock.SYSTEM));
 
         assertThat(asked).isEmpty();
+    }
+
+    @Test
+    void theOmsOfAnotherServiceAreNotTaken() {
+        omsOfNode.add("east1:9862");
+
+        assertThat(afterFailure(given("host5:9862"))).containsExactly("host5:9862");
+    }
+
+    private static KnownPeers given(String... addresses) {
+        return KnownPeers.discoveringAtAnyNode(List.of(addresses), List.of("host1:9862"), Clock.SYSTEM);
     }
 
     private List<String> afterFailure(KnownPeers peers) {

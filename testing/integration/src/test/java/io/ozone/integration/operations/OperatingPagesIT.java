@@ -59,6 +59,7 @@ final class OperatingPagesIT {
             entry("(OM_)?HOST", "host1"),
             entry("BUCKET/KEY", "photos/2026/a"),
             entry("host7", "host4"),
+            entry("/ready$", "/ready --fail"),
             entry("REQUEST_ID", "$(grep -ohm1 'request=[0-9A-F]*' logs/* | head -n 1 | cut -d= -f2 | grep .)"),
             entry(" 7[, ]12$", " 7000"),
             entry("--until 1h", "--until 1s"),
@@ -122,7 +123,7 @@ final class OperatingPagesIT {
                 for disk in disk1 disk2 disk3; do
                   mkdir -p /data/$disk/ozone /$disk && mount --bind /data/$disk /$disk
                 done
-                ln -s %s /backup && %s --host $(hostname)
+                ln -sT %s /backup && %s --host $(hostname)
                 """.formatted(backup, START));
         machines.get("host1").run("""
                 set -e
