@@ -271,6 +271,18 @@ class WireTest {
     }
 
     @Test
+    void aSuccessThatLeavesTheBodyUnreadSaysThatTheConnectionEnds() throws IOException {
+        try (RawClient client = client()) {
+            Answer answer =
+                    client.head("DELETE", "/bucket/absent", UNSIGNED, length(5)).answer("DELETE");
+
+            assertThat(answer.status()).isEqualTo(204);
+            assertThat(client.isClosed()).isTrue();
+            assertThat(answer.headers()).containsEntry("connection", "close");
+        }
+    }
+
+    @Test
     void theAnswerToALargeRefusedBodyArrives() throws IOException {
         int size = 8 << 20;
         try (RawClient client = client()) {

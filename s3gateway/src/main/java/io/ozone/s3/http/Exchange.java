@@ -421,6 +421,10 @@ public final class Exchange {
         beforeAnswer.run();
         context.responds();
         releaseBuffers();
+        // Jetty would close the connection unannounced, and the client would lose its next request.
+        if (!response.isCommitted() && !body.isEnded() && !request.consumeAvailable()) {
+            closeConnection();
+        }
         throttle.moved(data.remaining());
         response.write(true, data, callback);
     }
