@@ -45,6 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -83,9 +84,7 @@ public final class DatanodeServer implements AutoCloseable {
     private volatile @Nullable Storage storage;
 
     /** Why the node that runs this datanode does not serve; null = it is a separate daemon. */
-    private volatile @Nullable Supplier<Optional<String>> node;
-
-    private volatile Supplier<List<String>> omsOfNode = List::of;
+    private volatile Optional<Host> node = Optional.empty();
 
     private boolean closed;
 
@@ -118,7 +117,8 @@ public final class DatanodeServer implements AutoCloseable {
                                 ? List.of(new BlockTokenCheck(security.keys(), clock), metrics.calls(), audit, tracing)
                                 : List.of(metrics.calls(), audit, tracing)),
                 new Listeners.Served(exports, List.of(metrics.calls(), audit)),
-                new StateService(this::state, () -> omsOfNode.get()),
+                new StateService(
+                        this::state, () -> node.map(any -> any.oms().get()).orElse(List.of())),
                 new DiskService(identity.uuid(), () -> storage().disks),
                 security,
                 metrics);
@@ -239,20 +239,25 @@ public final class DatanodeServer implements AutoCloseable {
     }
 
     /** @param unreadiness why the node does not serve; empty when it does */
-    public void runInNode(Supplier<Optional<String>> unreadiness) {
-        node = unreadiness;
-        omsOfNode = settings.follow(OmEndpoints::named);
+    public void runInNode(Supplier<Optional<String>> unreadiness, BooleanSupplier backupFails) {
+        node = Optional.of(new Host(unreadiness, backupFails, settings.follow(OmEndpoints::named)));
     }
 
+    /** What the datanode tells callers about its node. */
+    private record Host(
+            Supplier<Optional<String>> unreadiness, BooleanSupplier backupFails, Supplier<List<String>> oms) {}
+
     private DatanodeState state() {
-        Optional<Supplier<Optional<String>>> ofNode = Optional.ofNullable(node);
+        Optional<Host> ofNode = node;
         return DatanodeState.newBuilder()
                 .setUuid(identity.uuid())
                 .setRelease(Release.NAME)
                 .setInNode(ofNode.isPresent())
+                .setBackupFails(
+                        ofNode.filter(host -> host.backupFails().getAsBoolean()).isPresent())
                 .setPlainHttp(settings.get(ServerSettings.HTTP_POLICY).isPlain())
                 .setObstacle(findUnreadiness()
-                        .or(() -> ofNode.flatMap(Supplier::get))
+                        .or(() -> ofNode.flatMap(host -> host.unreadiness().get()))
                         .orElse(""))
                 .putAllAppliedIndexes(Optional.ofNullable(storage)
                         .map(opened -> opened.pipelines.appliedIndexes())

@@ -109,6 +109,7 @@ public final class Node implements AutoCloseable {
 
     private volatile @Nullable String host;
     private volatile Supplier<List<VolumeReport>> failedDisks = List::of;
+    private volatile Optional<NodeBackup> backup = Optional.empty();
     private volatile boolean up;
     private volatile boolean closed;
     /** Whether the parts were closed; guarded by them. */
@@ -247,7 +248,9 @@ public final class Node implements AutoCloseable {
     public void startBackup(Addresses addresses, Supplier<Archive> destination) {
         synchronized (parts) {
             if (!emptied && peers.has(addresses.host())) {
-                clients.add(new NodeBackup(addresses.settings(), destination));
+                NodeBackup started = new NodeBackup(addresses.settings(), destination);
+                clients.add(started);
+                backup = Optional.of(started);
             }
         }
     }
@@ -406,7 +409,8 @@ public final class Node implements AutoCloseable {
     private void startDatanode(Settings settings) {
         DatanodeServer datanode = keep(progress.repeat("SCM's leader", () -> DatanodeServer.start(settings)));
         datanode.serveLocally();
-        datanode.runInNode(this::findObstacle);
+        datanode.runInNode(
+                this::findObstacle, () -> backup.filter(NodeBackup::fails).isPresent());
         failedDisks = datanode::failedDisks;
         handOvers.add(datanode::handOver);
         Supplier<Optional<String>> obstacle = () -> datanode.findUnreadiness().map(reason -> "its datanode " + reason);

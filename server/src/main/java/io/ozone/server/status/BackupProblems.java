@@ -2,12 +2,15 @@ package io.ozone.server.status;
 
 import io.ozone.server.console.Ages;
 import io.ozone.server.status.Problem.Kind;
+import io.ozone.wire.datanode.DatanodeState;
 import io.ozone.wire.om.BackupStatus;
 import io.ozone.wire.om.DeletionHold;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /** Problems of backups and restores, and the switch that stops writes. */
 public final class BackupProblems {
@@ -21,6 +24,20 @@ public final class BackupProblems {
 
     public static boolean isOverdue(DeletionHold hold, long nowMillis) {
         return ageMillis(hold, nowMillis) > hold.getOverdueAfterMillis();
+    }
+
+    /** A backup that has never begun has no hold, which could become overdue. */
+    static Optional<Problem> ofFirstAttempt(BackupStatus status, Collection<DatanodeState> nodes) {
+        if (status.getHoldsCount() > 0 || nodes.stream().noneMatch(DatanodeState::getBackupFails)) {
+            return Optional.empty();
+        }
+        return Optional.of(new Problem(
+                Kind.BACKUP_OVERDUE,
+                "first",
+                "The first backup can't be written",
+                "Nodes have --backup-to, but their attempts fail",
+                "Search the log of such a node for \"does not write the backup\", which gives the reason",
+                "groups"));
     }
 
     static List<Problem> of(BackupStatus status, Deployment deployment) {

@@ -44,6 +44,10 @@ public final class ClusterProblems {
                         "Start the silent datanodes, and keep their disks",
                         "datanodes")));
         view.backups().ifPresent(status -> found.addAll(BackupProblems.of(status, view.deployment())));
+        view.backups()
+                .flatMap(status -> BackupProblems.ofFirstAttempt(
+                        status, view.seen().states().values()))
+                .ifPresent(found::add);
         found.sort(Comparator.comparing(Problem::kind));
         return found;
     }

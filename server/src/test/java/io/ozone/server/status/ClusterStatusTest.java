@@ -96,6 +96,15 @@ class ClusterStatusTest {
     }
 
     @Test
+    void aBackupThatHasNeverBegunIsAProblem() throws Exception {
+        cluster.state("host2").setBackupFails(true);
+        assertThat(cluster.problems()).extracting(Problem::title).containsExactly("The first backup can't be written");
+
+        cluster.backups.addHoldsBuilder().setOverdueAfterMillis(Long.MAX_VALUE);
+        assertThat(cluster.problems()).isEmpty();
+    }
+
+    @Test
     void aRestoreIsAnOutageUntilItIsConfirmed() throws Exception {
         cluster.backups.setRestoredMillis(86_400_000);
 
