@@ -29,7 +29,6 @@ final class NodeBackup implements AutoCloseable {
     private final Settings settings;
     private final Supplier<Archive> destination;
     private final Thread thread;
-    private volatile String lastFailure = "";
 
     /** @param destination opens the backup's files; it may fail for as long as they are unreachable */
     NodeBackup(Settings settings, Supplier<Archive> destination) {
@@ -39,11 +38,8 @@ final class NodeBackup implements AutoCloseable {
         thread.start();
     }
 
-    boolean fails() {
-        return !lastFailure.isEmpty();
-    }
-
     private void run() {
+        String lastFailure = "";
         try {
             while (true) {
                 try {
@@ -63,13 +59,11 @@ final class NodeBackup implements AutoCloseable {
 
     private void writeIfFree(Archive archive) throws InterruptedException {
         if (isWritten(archive)) {
-            lastFailure = "";
             return;
         }
         try (Backup backup = new Backup(settings, archive, Steps.QUIET)) {
             LOG.info("This node writes the backup in {}", archive);
             backup.keepCurrent(false);
-            lastFailure = "";
             thread.join();
         }
     }

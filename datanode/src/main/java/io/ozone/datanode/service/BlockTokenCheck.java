@@ -20,6 +20,7 @@ import io.ozone.wire.datanode.DatanodeStateRequest;
 import io.ozone.wire.datanode.EchoRequest;
 import io.ozone.wire.datanode.FindEndRequest;
 import io.ozone.wire.datanode.FindLaneRequest;
+import io.ozone.wire.datanode.FindOmsRequest;
 import io.ozone.wire.datanode.GetBlockRequest;
 import io.ozone.wire.datanode.ReadRequest;
 import io.ozone.wire.datanode.WriteRequest;
@@ -91,6 +92,7 @@ public final class BlockTokenCheck implements ServerInterceptor {
             require(request.getToken(), request.getBlock(), false);
         } else if (!(message instanceof EchoRequest
                 || message instanceof DatanodeStateRequest
+                || message instanceof FindOmsRequest
                 || message instanceof CallBatch
                 || message instanceof FindLaneRequest)) {
             throw ErrorCode.PERMISSION_DENIED.failure(
