@@ -144,7 +144,8 @@ final class RunNode extends DaemonCommand {
         Node.Options options = options(settings);
         List<String> shared = SharedNames.of(settings);
         // A missing key must not go unnoticed until the backup is needed.
-        backupTo.ifPresent(any -> Archive.open(settings, Environment.ofProcess()));
+        Optional<String> backup = backupTo.map(
+                any -> Archive.open(settings, Environment.ofProcess()).toString());
         options.directories().warnings().forEach(this::warn);
         DaemonLog.requestsToFile(logDirectory());
         Node node = closeAtExit(
@@ -155,7 +156,7 @@ final class RunNode extends DaemonCommand {
             greet(addresses, shared, options, node.groups());
             node.peersWarning().ifPresent(this::warn);
             node.startRecon(addresses);
-            backupTo.ifPresent(any -> node.startBackup(addresses, () -> RunBackup.open(settings, false)));
+            backup.ifPresent(name -> node.startBackup(addresses, name, () -> RunBackup.open(settings, false)));
         });
     }
 

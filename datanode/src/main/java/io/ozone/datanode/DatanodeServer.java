@@ -45,7 +45,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -83,7 +82,7 @@ public final class DatanodeServer implements AutoCloseable {
     /** Null until the cluster id is known. It is set and closed under this object's lock. */
     private volatile @Nullable Storage storage;
 
-    /** Why the node that runs this datanode does not serve; null = it is a separate daemon. */
+    /** Empty = it is a separate daemon. */
     private volatile Optional<Host> node = Optional.empty();
 
     private boolean closed;
@@ -238,14 +237,17 @@ public final class DatanodeServer implements AutoCloseable {
                 : Optional.empty();
     }
 
-    /** @param unreadiness why the node does not serve; empty when it does */
-    public void runInNode(Supplier<Optional<String>> unreadiness, BooleanSupplier backupFails) {
-        node = Optional.of(new Host(unreadiness, backupFails, settings.follow(OmEndpoints::named)));
+    /**
+     * @param unreadiness why the node does not serve; empty when it does
+     * @param dueBackup the destination of a backup that the node should have begun; empty = none
+     */
+    public void runInNode(Supplier<Optional<String>> unreadiness, Supplier<String> dueBackup) {
+        node = Optional.of(new Host(unreadiness, dueBackup, settings.follow(OmEndpoints::named)));
     }
 
     /** What the datanode tells callers about its node. */
     private record Host(
-            Supplier<Optional<String>> unreadiness, BooleanSupplier backupFails, Supplier<List<String>> oms) {}
+            Supplier<Optional<String>> unreadiness, Supplier<String> dueBackup, Supplier<List<String>> oms) {}
 
     private DatanodeState state() {
         Optional<Host> ofNode = node;
@@ -253,8 +255,7 @@ public final class DatanodeServer implements AutoCloseable {
                 .setUuid(identity.uuid())
                 .setRelease(Release.NAME)
                 .setInNode(ofNode.isPresent())
-                .setBackupFails(
-                        ofNode.filter(host -> host.backupFails().getAsBoolean()).isPresent())
+                .setDueBackup(ofNode.map(host -> host.dueBackup().get()).orElse(""))
                 .setPlainHttp(settings.get(ServerSettings.HTTP_POLICY).isPlain())
                 .setObstacle(findUnreadiness()
                         .or(() -> ofNode.flatMap(host -> host.unreadiness().get()))

@@ -245,10 +245,10 @@ public final class Node implements AutoCloseable {
     }
 
     /** Only a peer has the certificate that a backup needs. */
-    public void startBackup(Addresses addresses, Supplier<Archive> destination) {
+    public void startBackup(Addresses addresses, String name, Supplier<Archive> destination) {
         synchronized (parts) {
             if (!emptied && peers.has(addresses.host())) {
-                NodeBackup started = new NodeBackup(addresses.settings(), destination);
+                NodeBackup started = new NodeBackup(addresses.settings(), name, destination);
                 clients.add(started);
                 backup = Optional.of(started);
             }
@@ -410,7 +410,7 @@ public final class Node implements AutoCloseable {
         DatanodeServer datanode = keep(progress.repeat("SCM's leader", () -> DatanodeServer.start(settings)));
         datanode.serveLocally();
         datanode.runInNode(
-                this::findObstacle, () -> backup.filter(NodeBackup::fails).isPresent());
+                this::findObstacle, () -> backup.flatMap(NodeBackup::due).orElse(""));
         failedDisks = datanode::failedDisks;
         handOvers.add(datanode::handOver);
         Supplier<Optional<String>> obstacle = () -> datanode.findUnreadiness().map(reason -> "its datanode " + reason);

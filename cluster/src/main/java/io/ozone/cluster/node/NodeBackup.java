@@ -23,19 +23,31 @@ import org.slf4j.LoggerFactory;
  */
 final class NodeBackup implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeBackup.class);
+    private static final Duration TIME_TO_BEGIN = Duration.ofMinutes(1);
     private static final Duration PAUSE = Duration.ofSeconds(20);
     private static final Duration STOPPING = Duration.ofSeconds(10);
 
     private final Settings settings;
     private final Supplier<Archive> destination;
+    private final String name;
+    private final long startNanos = System.nanoTime();
     private final Thread thread;
 
-    /** @param destination opens the backup's files; it may fail for as long as they are unreachable */
-    NodeBackup(Settings settings, Supplier<Archive> destination) {
+    /**
+     * @param name of the destination, as in the backup's hold
+     * @param destination opens the backup's files; it may fail for as long as they are unreachable
+     */
+    NodeBackup(Settings settings, String name, Supplier<Archive> destination) {
+        this.name = name;
         this.settings = settings;
         this.destination = destination;
         thread = DaemonThreads.factory("node-backup").newThread(this::run);
         thread.start();
+    }
+
+    /** The destination, once the backup has had time to begin. An attempt may also hang, and then logs nothing. */
+    Optional<String> due() {
+        return Optional.of(name).filter(any -> System.nanoTime() - startNanos > TIME_TO_BEGIN.toNanos());
     }
 
     private void run() {

@@ -28,15 +28,21 @@ public final class BackupProblems {
 
     /** A backup that has never begun has no hold, which could become overdue. */
     static Optional<Problem> ofFirstAttempt(BackupStatus status, Collection<DatanodeState> nodes) {
-        if (status.getHoldsCount() > 0 || nodes.stream().noneMatch(DatanodeState::getBackupFails)) {
+        List<String> due = nodes.stream()
+                .map(DatanodeState::getDueBackup)
+                .filter(destination -> !destination.isEmpty())
+                .sorted()
+                .toList();
+        // Peers may reach one directory by different paths.
+        if (due.isEmpty() || status.getHoldsList().stream().anyMatch(hold -> due.contains(hold.getDestination()))) {
             return Optional.empty();
         }
         return Optional.of(new Problem(
                 Kind.BACKUP_OVERDUE,
                 "first",
-                "The first backup can't be written",
-                "Nodes have --backup-to, but their attempts fail",
-                "Search the log of such a node for \"does not write the backup\", which gives the reason",
+                "The backup in " + due.get(0) + " has not begun",
+                "Nodes have named it in --backup-to for more than a minute",
+                "Check that the peers can write there. Their logs give the reason after \"does not write the backup\"",
                 "groups"));
     }
 

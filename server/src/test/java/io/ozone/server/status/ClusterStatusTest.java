@@ -97,10 +97,11 @@ class ClusterStatusTest {
 
     @Test
     void aBackupThatHasNeverBegunIsAProblem() throws Exception {
-        cluster.state("host2").setBackupFails(true);
-        assertThat(cluster.problems()).extracting(Problem::title).containsExactly("The first backup can't be written");
+        cluster.state("host2").setDueBackup("/new");
+        cluster.backups.addHoldsBuilder().setDestination("/other").setOverdueAfterMillis(Long.MAX_VALUE);
+        assertThat(cluster.problems()).extracting(Problem::title).containsExactly("The backup in /new has not begun");
 
-        cluster.backups.addHoldsBuilder().setOverdueAfterMillis(Long.MAX_VALUE);
+        cluster.backups.addHoldsBuilder().setDestination("/new").setOverdueAfterMillis(Long.MAX_VALUE);
         assertThat(cluster.problems()).isEmpty();
     }
 
