@@ -60,7 +60,7 @@ final class OperatingPagesIT {
             entry("BUCKET/KEY", "photos/2026/a"),
             entry("host7", "host4"),
             entry("/ready$", "/ready --fail"),
-            entry("REQUEST_ID", "$(grep -ohm1 'request=[0-9A-F]*' logs/* | head -n 1 | cut -d= -f2 | grep .)"),
+            entry("REQUEST_ID", "$(<request-id)"),
             entry(" 7[, ]12$", " 7000"),
             entry("--until 1h", "--until 1s"),
             entry("-u admin", "-f -u admin:$(cat /disk1/ozone/metadata/recon-password)"));
@@ -135,6 +135,7 @@ final class OperatingPagesIT {
                 ozone iam user create alice && ozone iam role create ci --trust-user alice
                 ozone s3 createkey && ozone s3 createkey NAME
                 ozone backup --once --to /backup/ozone
+                curl -si http://host1:9878/ | grep -oP '^x-amz-request-id: \\K\\w+' >request-id
                 """);
     }
 
