@@ -116,7 +116,9 @@ final class DeleteObjectIT extends Conformance {
                 s3.deleteObject(r -> r.bucket(versioned).key("key").versionId(second));
         assertThat(deleted.versionId()).isEqualTo(second);
         assertThat(deleted.deleteMarker()).isNull();
-        assertThat(s3.getObject(r -> r.bucket(versioned).key("key")).response().versionId())
+        assertThat(s3.getObjectAsBytes(r -> r.bucket(versioned).key("key"))
+                        .response()
+                        .versionId())
                 .isEqualTo(first);
         assertThat(s3.deleteObject(r -> r.bucket(versioned).key("key").versionId(second))
                         .sdkHttpResponse()
