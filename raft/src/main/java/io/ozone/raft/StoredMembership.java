@@ -36,18 +36,9 @@ final class StoredMembership {
         if (!options.isSinglePeer()) {
             return options;
         }
-        try {
-            RaftConfigurationProto group = read();
-            int size = Math.max(group.getPeersCount(), group.getOldPeersCount());
-            return size > 1 ? options.withGroupSize(size) : options;
-        } catch (IOException e) {
-            LOG.warn(
-                    "{} can't be read, so this peer assumes that it is not alone. If it is, stop it and delete {}",
-                    file,
-                    setAside,
-                    e);
-            return options.withGroupSize(2);
-        }
+        RaftConfigurationProto group = readOrEmpty();
+        int size = isDamaged() ? 2 : Math.max(group.getPeersCount(), group.getOldPeersCount());
+        return size > 1 ? options.withGroupSize(size) : options;
     }
 
     /**
@@ -73,9 +64,13 @@ final class StoredMembership {
         if (known.isEmpty() && isLost(hasEntries)) {
             throw ErrorCode.CORRUPT.failure(
                     "Peer %s does not know its group's members: %s is empty, damaged or missing, as after a full disk."
-                            + " Copy that file from another member. If the group never had another, list only this"
-                            + " peer in the settings, and delete %s",
-                    options.self().id(), file, latest());
+                            + " Copy that file from another member. %s, and delete %s",
+                    options.self().id(),
+                    file,
+                    firstMembersAreTooFew()
+                            ? "If the group never had another, list only this peer in the settings"
+                            : "If no member has it, list exactly the group's members in the settings",
+                    setAside);
         }
     }
 
@@ -95,13 +90,21 @@ final class StoredMembership {
         }
     }
 
-    /** Whether a peer that has run as a member finds the whole group neither in the file nor in its first members. */
+    /** Whether a peer that has run as a member finds its group neither in the file nor in its first members. */
     private boolean isLost(boolean hasEntries) {
-        int first = options.firstMembers().size();
-        return (hasEntries || Files.exists(latest()))
-                && first > 0
-                && first < options.groupSize()
-                && readOrEmpty().getPeersCount() == 0;
+        if (options.firstMembers().isEmpty()) {
+            return false;
+        }
+        return Files.notExists(latest()) ? hasEntries && firstMembersAreTooFew() : isDamaged();
+    }
+
+    /** The lost membership may be newer than the settings, so they tell neither the members nor their number. */
+    private boolean isDamaged() {
+        return !Files.notExists(latest()) && readOrEmpty().getPeersCount() == 0;
+    }
+
+    private boolean firstMembersAreTooFew() {
+        return options.firstMembers().size() < options.groupSize();
     }
 
     void write(LogEntryProto membership) throws IOException {
@@ -122,16 +125,10 @@ final class StoredMembership {
 
     private RaftConfigurationProto readOrEmpty() {
         try {
-            return read();
+            return LogEntryProto.parseFrom(Files.readAllBytes(latest())).getConfigurationEntry();
         } catch (IOException e) {
             LOG.debug("{} can't be read", file, e);
             return RaftConfigurationProto.getDefaultInstance();
         }
-    }
-
-    private RaftConfigurationProto read() throws IOException {
-        return Files.notExists(latest())
-                ? RaftConfigurationProto.getDefaultInstance()
-                : LogEntryProto.parseFrom(Files.readAllBytes(latest())).getConfigurationEntry();
     }
 }

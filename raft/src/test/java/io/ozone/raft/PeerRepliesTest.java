@@ -35,6 +35,7 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -83,6 +84,8 @@ class PeerRepliesTest {
     private RaftServer ratis;
     private RaftServer follower;
     private volatile LogEntryProto storedAtInstallation;
+    private volatile boolean ratisCanStoreMembers = true;
+    private volatile RaftConfigurationProto announced;
     private long calls;
 
     @BeforeEach
@@ -237,6 +240,19 @@ class PeerRepliesTest {
         chunk.getSnapshotChunkBuilder().setRequestIndex(1).setDone(true);
         follower.installSnapshot(chunk.build());
         assertThat(storedAtInstallation).isEqualTo(membership(5, "p1", "p2", "p4"));
+    }
+
+    /** Ratis empties its file on a full disk, and does not tell the state machine, which would write it or stop. */
+    @Test
+    void theStateMachineLearnsAMembershipThatRatisFailedToStore() throws Exception {
+        ratisCanStoreMembers = false;
+        InstallSnapshotRequestProto request = snapshot(1, 5)
+                .setLastRaftConfigurationLogEntryProto(membership(0, "p1", "p2", "p4"))
+                .build();
+
+        assertThatThrownBy(() -> follower.installSnapshot(request)).hasMessageContaining("raft-meta.conf.tmp");
+
+        assertThat(announced).isEqualTo(membership(5, "p1", "p2", "p4").getConfigurationEntry());
     }
 
     private Path membershipFile() {
@@ -513,9 +529,17 @@ class PeerRepliesTest {
             installed = new FileListSnapshotInfo(List.of(), 1, 5);
             try {
                 storedAtInstallation = LogEntryProto.parseFrom(Files.readAllBytes(membershipFile()));
+                if (!ratisCanStoreMembers) {
+                    Files.createDirectory(membershipFile().resolveSibling("raft-meta.conf.tmp"));
+                }
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
+        }
+
+        @Override
+        public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto group) {
+            announced = group;
         }
 
         @Override

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Members start as an SCM does, with themselves as the only first member. */
+/** Most members start as an SCM does, with themselves as the only first member. */
 @Tag("slow")
 class StoredMembershipTest {
     @TempDir
@@ -32,10 +32,12 @@ class StoredMembershipTest {
     private TestGroup group;
     private String member;
     private Path file;
+    private int sizeInSettings;
 
     private void purgeAndKillOneOf(int size) {
+        sizeInSettings = size;
         group = TestGroup.started(
-                root, size, options -> TestGroup.shortLog(options).withGroupSize(size));
+                root, size, options -> TestGroup.shortLog(options).withGroupSize(sizeInSettings));
         member = size == 1 ? "p1" : group.follower();
         file = fileOf(member);
         RaftNode<StringValue, StringValue> node = group.node(member);
@@ -190,11 +192,56 @@ class StoredMembershipTest {
         Files.write(fileOf(id), change.build().toByteArray());
     }
 
-    @Test
-    void theOnlyMemberLeadsWithAnEmptyFile() throws IOException {
-        purgeAndKillOneOf(1);
+    /** An OM's first members are those in its settings, which may be older than the group. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void outdatedSettingsDoNotReplaceALostMembership(int listed) throws IOException {
+        purgeAndKillOneOf(3);
         Files.writeString(file, "");
+        sizeInSettings = listed;
+        List<Peer> outdated = List.of(group.peer(member), group.define("removed1"), group.define("removed2"))
+                .subList(0, listed);
 
-        assertThat(restart().peers()).containsExactly(group.peer(member));
+        for (int start = 0; start < 2; start++) {
+            assertThatThrownBy(() -> group.start(member, outdated))
+                    .hasMessageContaining("does not know its group's members");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void theSettingsNameTheMembersOnceTheOperatorHasDeletedTheEmptyFile(int size) throws IOException {
+        purgeAndKillOneOf(size);
+        Files.writeString(file, "");
+        Path setAside = file.resolveSibling("raft-meta.conf.damaged");
+        assertThatThrownBy(() -> group.start(member, group.allPeers())).hasMessageEndingWith("delete " + setAside);
+
+        Files.delete(setAside);
+
+        assertThat(group.start(member, group.allPeers()).peers()).containsExactlyInAnyOrderElementsOf(group.allPeers());
+        group.ask("put after restart");
+        group.awaitSameRows();
+    }
+
+    /** A member stops at the entry whose membership it can't store, so a full disk leaves that entry in the log. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void theLogReplacesAnEmptyFile(int size) throws IOException {
+        group = TestGroup.started(root, size, options -> options);
+        group.ask("put a b");
+        group.awaitSameRows();
+        List<String> ids = group.allPeers().stream().map(Peer::id).toList();
+        ids.forEach(group::kill);
+
+        for (String id : ids) {
+            Files.writeString(fileOf(id), "");
+            group.start(id, group.allPeers());
+        }
+
+        group.ask("put after restart");
+        group.awaitSameRows();
+        for (String id : ids) {
+            assertThat(fileOf(id).resolveSibling("raft-meta.conf.damaged")).doesNotExist();
+        }
     }
 }
