@@ -7,10 +7,12 @@ import io.ozone.common.error.IoReason;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.raftlog.SyncedMark;
 import io.ozone.common.storage.PrivateDirectories;
+import io.ozone.kv.Applied;
 import io.ozone.kv.buffer.ReplicatedStore;
 import io.ozone.kv.buffer.ReplicatedStoreOptions;
 import io.ozone.raft.ratis.MembershipFiles;
 import io.ozone.raft.snapshot.StoreSnapshots;
+import io.ozone.raft.state.OfflineReplica;
 import io.ozone.raft.state.Replica;
 import io.ozone.raft.storage.LogLength;
 import io.ozone.raft.storage.LogMarker;
@@ -116,10 +118,13 @@ public final class RaftStart {
         ExitUtils.disableSystemExit(); // else Ratis ends the process when the port is taken
         MembershipFiles.prepare(options.logDirectory());
         StoredMembership membership = new StoredMembership(options);
+        Applied rows = replica.store().durable();
+        boolean hasEntries =
+                lastLogged >= 0 || (rows.index() >= 0 && !OfflineReplica.isAtOrigin(options.logDirectory(), rows));
         PeerReplies replies = new PeerReplies(options);
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(Membership.toRatis(options.self()).getId())
-                .setGroup(RaftGroup.valueOf(groupId(options), membership.fallback(lastLogged >= 0)))
+                .setGroup(RaftGroup.valueOf(groupId(options), membership.fallback(hasEntries)))
                 .setStateMachine(machine)
                 .setProperties(RatisProperties.of(options))
                 .setParameters(replies.parameters(options.credentials(), options.role()))
@@ -147,7 +152,7 @@ public final class RaftStart {
             server.start();
             marker.start();
             requireNoGap(options, replica.store(), division);
-            membership.requireKnown(node.peers(), lastLogged >= 0);
+            membership.requireKnown(node.peers(), hasEntries);
             node.followMovedHosts();
             return node;
         } catch (ExitUtils.ExitException e) {

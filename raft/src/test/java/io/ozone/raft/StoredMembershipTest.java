@@ -6,6 +6,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.THROWABLE;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.StringValue;
+import io.ozone.common.raftlog.RaftLogFiles;
 import io.ozone.raft.storage.MemberMark;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -84,7 +85,7 @@ class StoredMembershipTest {
         Files.writeString(file, content);
 
         assertThatThrownBy(() -> group.start(member, List.of(group.peer(member))))
-                .hasMessageContainingAll(file.toString(), "Copy that file from another member");
+                .hasMessageContainingAll(file.toString(), "Copy that file from the leader");
 
         Files.write(file, Files.readAllBytes(fileOf(group.leader().self().id())));
         assertThat(restart().peers()).containsExactlyInAnyOrderElementsOf(group.allPeers());
@@ -221,6 +222,19 @@ class StoredMembershipTest {
         assertThat(group.start(member, group.allPeers()).peers()).containsExactlyInAnyOrderElementsOf(group.allPeers());
         group.ask("put after restart");
         group.awaitSameRows();
+    }
+
+    /** A snapshot has just replaced the log, and the operator has deleted the damaged file but copied none. */
+    @Test
+    void aMemberWithOnlyItsStoreDoesNotFoundAGroup() throws IOException {
+        purgeAndKillOneOf(3);
+        Files.delete(file);
+        for (Path segment : RaftLogFiles.ofAny(file.getParent().getParent())) {
+            Files.delete(segment);
+        }
+
+        assertThatThrownBy(() -> group.start(member, List.of(group.peer(member))))
+                .hasMessageContaining("does not know its group's members");
     }
 
     /** A member stops at the entry whose membership it can't store, so a full disk leaves that entry in the log. */

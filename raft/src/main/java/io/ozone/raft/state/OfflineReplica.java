@@ -105,18 +105,28 @@ public final class OfflineReplica<C extends MessageLite, R extends MessageLite> 
 
     /** Flushes the store, and prepares an empty log that continues it. */
     public void found(Path raftDirectory, UUID group) throws IOException {
-        long term = store.flush().term();
+        Applied end = store.flush();
         Path current = raftDirectory.resolve(group.toString()).resolve("current");
         PrivateDirectories.createMissing(current);
         // Without a stored term, Ratis would append entries of term 1 to the store's.
         StoreFiles.sync(Files.writeString(
-                current.resolve("raft-meta"), "term=" + term + "\nvotedFor=\n", StandardCharsets.UTF_8));
+                current.resolve("raft-meta"), "term=" + end.term() + "\nvotedFor=\n", StandardCharsets.UTF_8));
+        Files.write(origin(current.getParent(), end), new byte[0]);
         for (Path directory = current;
                 directory != null && directory.startsWith(raftDirectory);
                 directory = directory.getParent()) {
             StoreFiles.sync(directory);
         }
         MemberMark.in(raftDirectory).create();
+    }
+
+    /** Whether a store is as {@link #found} has left it. A received snapshot also leaves rows without a log. */
+    public static boolean isAtOrigin(Path logDirectory, Applied store) {
+        return Files.exists(origin(logDirectory, store));
+    }
+
+    private static Path origin(Path logDirectory, Applied store) {
+        return logDirectory.resolve("restored-at-" + store.index());
     }
 
     /** Discards what {@link #found} has not flushed. */
