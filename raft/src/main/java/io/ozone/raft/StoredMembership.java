@@ -64,7 +64,7 @@ final class StoredMembership {
         if (known.isEmpty() && isLost(hasEntries)) {
             throw ErrorCode.CORRUPT.failure(
                     "Peer %s does not know its group's members: %s is empty, damaged or missing, as after a full disk."
-                            + " Copy that file from the leader. %s, and delete %s",
+                            + " Copy that file from the leader, or from the member that led last. %s, and delete %s",
                     options.self().id(),
                     file,
                     firstMembersAreTooFew()
