@@ -29,6 +29,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DiskAdminTest {
     private static final String ID = "6ba7b810-9dad-11d1-80b4-00c04fd430c9";
@@ -129,6 +131,29 @@ class DiskAdminTest {
         assertThat(admin.finishDrain(at("b", 7L)).getRetired()).isFalse();
         assertThat(admin.finishDrain(at("b", 8L)).getRetired()).isFalse();
         assertThat(admin.finishDrain(at("b", 7L, 8L)).getRetired()).isTrue();
+    }
+
+    @Test
+    void addingADiskEndsItsDrainAndDryRunsChangeNothing() {
+        start("a", "b");
+        DiskRequest dryRun = at("b").toBuilder().setDryRun(true).build();
+
+        assertThat(admin.drain(dryRun).getDraining()).isFalse();
+        assertThat(admin.drain(at("b")).getDraining()).isTrue();
+        assertThat(admin.drain(at("b")).getDraining()).isTrue();
+        assertThat(admin.add(dryRun).getDraining()).isTrue();
+        assertThat(admin.add(at("b")).getDraining()).isFalse();
+
+        assertThat(admin.finishDrain(at("b")).getRetired()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "disk", "/disk\n2", "/disk "})
+    void aDiskIsNamedByAPlainAbsolutePath(String name) {
+        start("a");
+        DiskRequest request = DiskRequest.newBuilder().setDirectory(name).build();
+
+        assertThatThrownBy(() -> admin.describe(request)).hasMessageContaining("is no absolute path");
     }
 
     @Test

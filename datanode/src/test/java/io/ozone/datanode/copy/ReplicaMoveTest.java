@@ -44,6 +44,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -172,6 +173,63 @@ class ReplicaMoveTest {
 
         assertThat(balancer.movedBytes()).isEqualTo(3L * DATA.size());
         assertAfterAKill(other, 1L, 2L, 3L);
+    }
+
+    private DiskBalancer drainOld(Predicate<Container> detach) {
+        old.volume().setDraining(true);
+        DiskBalancer balancer = new DiskBalancer(
+                volumes, containers, detach, new DiskPace(0, new ClientDelay(Clock.SYSTEM), Clock.SYSTEM), 1);
+        balancer.drain();
+        return balancer;
+    }
+
+    @Test
+    void aDrainWaitsForAnExportAndThenMovesTheReplicaOnce() throws IOException {
+        old.beginExport();
+        DiskBalancer balancer = drainOld(container -> true);
+        assertThat(balancer.drainObstacle()).isEqualTo("container 1 is being copied");
+        assertThat(balancer.movedBytes()).isZero();
+
+        old.endExport();
+        balancer.drain();
+        balancer.drain();
+
+        assertThat(balancer.drainObstacle()).isEmpty();
+        assertThat(balancer.movedBytes()).isEqualTo(3L * DATA.size());
+        assertAfterAKill(other, 1L, 2L, 3L);
+    }
+
+    @Test
+    void aDrainLeavesAReplicaThatItsPipelineNeeds() throws IOException {
+        assertThat(drainOld(container -> false).drainObstacle()).contains("may still need container 1");
+
+        assertAfterAKill(old.volume(), 1L, 2L, 3L);
+    }
+
+    @Test
+    void aDrainLeavesAReplicaForWhichNoDiskHasRoom() throws IOException {
+        other.expect(2 * other.capacity());
+
+        assertThat(drainOld(container -> true).drainObstacle()).contains("nearly full");
+
+        assertAfterAKill(old.volume(), 1L, 2L, 3L);
+    }
+
+    @Test
+    void aDrainMovesOnlyClosedReplicasAndWaitsOnlyForOpenOnes() {
+        other.setDraining(true);
+        Container unfinished = containers.getOrCreate(2, PIPELINE, 0);
+        other.setDraining(false);
+
+        DiskBalancer balancer = drainOld(container -> true);
+        assertThat(balancer.drainObstacle()).isEqualTo("SCM has not closed container 2 yet");
+        assertThat(containers.get(1).volume()).isSameAs(other);
+
+        unfinished.change(ReplicaState.Event.QUASI_CLOSE);
+        balancer.drain();
+
+        assertThat(balancer.drainObstacle()).isEmpty();
+        assertThat(containers.get(2).volume()).isSameAs(old.volume());
     }
 
     @Test
