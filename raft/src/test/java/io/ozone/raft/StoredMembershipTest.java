@@ -7,6 +7,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.StringValue;
 import io.ozone.common.raftlog.RaftLogFiles;
+import io.ozone.common.raftlog.VoteFile;
+import io.ozone.kv.Applied;
+import io.ozone.raft.state.OfflineReplica;
 import io.ozone.raft.storage.MemberMark;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -235,6 +238,36 @@ class StoredMembershipTest {
 
         assertThatThrownBy(() -> group.start(member, List.of(group.peer(member))))
                 .hasMessageContaining("does not know its group's members");
+    }
+
+    /** These are the files that a restore of 0.3 leaves, too. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRestoredStoreFoundsAGroup(boolean killedInItsFirstElection) throws IOException {
+        group = new TestGroup(root, 1, options -> options.withGroupSize(3));
+        Path files = fileOf("p1").getParent();
+        Applied origin;
+        try (OfflineReplica<StringValue, StringValue> restored = new OfflineReplica<>(
+                group.storeDirectory("p1"),
+                StringValue.parser(),
+                StringValue.parser(),
+                new WordState(),
+                WordState.SCHEMA)) {
+            restored.leap(new Applied(0, 0), 0);
+            restored.submit(0, StringValue.of("put restored yes"));
+            restored.found(group.raftDirectory("p1"), group.groupId);
+            origin = restored.store().applied();
+        }
+        assertThat(files.getParent().toFile().list()).containsExactly("current");
+        assertThat(files.resolve("raft-meta")).hasContent("term=" + origin.term() + "\nvotedFor=\n");
+        if (killedInItsFirstElection) {
+            assertThat(OfflineReplica.isAtOrigin(files.getParent(), origin)).isTrue();
+            VoteFile.write(files, origin.term() + 1, "p1");
+        }
+
+        group.start("p1");
+
+        assertThat(group.ask("demand restored")).isEqualTo("yes");
     }
 
     /** A member stops at the entry whose membership it can't store, so a full disk leaves that entry in the log. */

@@ -2,6 +2,7 @@ package io.ozone.raft.state;
 
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import io.ozone.common.raftlog.RaftLogFiles;
 import io.ozone.common.storage.PrivateDirectories;
 import io.ozone.kv.Applied;
 import io.ozone.kv.Schema;
@@ -17,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.UUID;
 import java.util.function.Consumer;
 
@@ -30,6 +32,7 @@ public final class OfflineReplica<C extends MessageLite, R extends MessageLite> 
     private static final long INDEX_MARGIN = 1L << 30;
 
     private static final long TERM_MARGIN = 1L << 20;
+    private static final String VOTE_FILE = "raft-meta";
 
     private final Replica<C, R, ReplicatedStore> replica;
     private final ReplicatedStore store;
@@ -109,9 +112,7 @@ public final class OfflineReplica<C extends MessageLite, R extends MessageLite> 
         Path current = raftDirectory.resolve(group.toString()).resolve("current");
         PrivateDirectories.createMissing(current);
         // Without a stored term, Ratis would append entries of term 1 to the store's.
-        StoreFiles.sync(Files.writeString(
-                current.resolve("raft-meta"), "term=" + end.term() + "\nvotedFor=\n", StandardCharsets.UTF_8));
-        Files.write(origin(current.getParent(), end), new byte[0]);
+        StoreFiles.sync(Files.write(current.resolve(VOTE_FILE), firstVote(end)));
         for (Path directory = current;
                 directory != null && directory.startsWith(raftDirectory);
                 directory = directory.getParent()) {
@@ -120,13 +121,22 @@ public final class OfflineReplica<C extends MessageLite, R extends MessageLite> 
         MemberMark.in(raftDirectory).create();
     }
 
-    /** Whether a store is as {@link #found} has left it. A received snapshot also leaves rows without a log. */
-    public static boolean isAtOrigin(Path logDirectory, Applied store) {
-        return Files.exists(origin(logDirectory, store));
+    /**
+     * Whether a store is as {@link #found} has left it. A received snapshot also leaves rows without a log. The file of
+     * votes tells them apart until the first election replaces it, so this method keeps its answer in a mark.
+     */
+    public static boolean isAtOrigin(Path logDirectory, Applied store) throws IOException {
+        Path mark = logDirectory.resolve("restored-at-" + store.index());
+        Path vote = logDirectory.resolve("current").resolve(VOTE_FILE);
+        if (Files.exists(vote) && Arrays.equals(Files.readAllBytes(vote), firstVote(store))) {
+            RaftLogFiles.replace(mark, new byte[0]);
+        }
+        return Files.exists(mark);
     }
 
-    private static Path origin(Path logDirectory, Applied store) {
-        return logDirectory.resolve("restored-at-" + store.index());
+    /** Every later file of votes begins with a comment, as {@code Properties.store} writes it. */
+    private static byte[] firstVote(Applied store) {
+        return ("term=" + store.term() + "\nvotedFor=\n").getBytes(StandardCharsets.UTF_8);
     }
 
     /** Discards what {@link #found} has not flushed. */
