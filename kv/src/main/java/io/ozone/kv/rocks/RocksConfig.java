@@ -77,6 +77,10 @@ final class RocksConfig {
                 .setKeepLogFileNum(3)
                 .setStatsDumpPeriodSec(0)
                 .setStatsPersistPeriodSec(0);
+        if (options.maxOpenFiles() >= 0) {
+            // With a limit, RocksDB opens at most 16 files at the start, but would begin 15 threads for each table.
+            database.setMaxFileOpeningThreads(1);
+        }
     }
 
     private void configureFamily(StoreOptions options) {
