@@ -107,10 +107,13 @@
     <errorprone>-g</errorprone>
     <!-- Most tests end before the optimizing compiler pays for its time. The soak uses it. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
+    <!-- Not for benchmarks, because daemons lack them. Only Linux has this option, and it may be switched off there. -->
+    <huge.pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</huge.pages>
     <!-- Without that compiler the cache for machine code would have 48 MB, which is little for a whole cluster.
          Tests that run side by side block threads of the common pool. -->
     <shared.jvm.args>${test.compiler} -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -Djava.util.concurrent.ForkJoinPool.common.parallelism=8 "-Djava.io.tmpdir=${java.io.tmpdir}"</shared.jvm.args>
-    <test.jvm.args>${shared.jvm.args} -Xmx1536m -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target</test.jvm.args>
+    <!-- Without that compiler, G1's barriers also cost more than its short pauses gain. -->
+    <test.jvm.args>${shared.jvm.args} ${huge.pages} -XX:+UseParallelGC -Xmn256m -Xmx1536m -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target</test.jvm.args>
     <!-- Complete clusters and their load generators share this heap. The compiler inlines as little as in a daemon. -->
     <cluster.jvm.args>${shared.jvm.args} -Xmx2g -XX:+ExitOnOutOfMemoryError -XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=800</cluster.jvm.args>
   </properties>

@@ -11,7 +11,11 @@
   <name>Ozone: common</name>
   <description>Ids, settings, errors, time, wire protocol, RPC kit, checksums. Safe for clients.</description>
 
-  <properties><maven.compiler.release>${library.release}</maven.compiler.release></properties>
+  <properties>
+    <maven.compiler.release>${library.release}</maven.compiler.release>
+    <!-- All other modules wait for these tests, which wait for Kerberos tickets to expire. -->
+    <forkCount>2</forkCount>
+  </properties>
 
   <dependencies>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>

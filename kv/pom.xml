@@ -11,6 +11,9 @@
   <name>Ozone: kv</name>
   <description>Typed tables over RocksDB and the double buffer.</description>
 
+  <!-- Most modules wait for these tests, which wait for processes and the disk. -->
+  <properties><forkCount>2</forkCount></properties>
+
   <dependencies>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-common</artifactId></dependency>
     <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId></dependency>

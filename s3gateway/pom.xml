@@ -11,6 +11,9 @@
   <name>Ozone: s3gateway</name>
   <description>The S3 gateway.</description>
 
+  <!-- These tests fill the time in which those of raft wait. Some change the logging, so they can't share a JVM. -->
+  <properties><forkCount>2</forkCount></properties>
+
   <dependencies>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-client</artifactId></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-server</artifactId></dependency>

@@ -16,13 +16,13 @@
     <bytebuddy.version>1.18.18</bytebuddy.version>
     <!-- A replay needs equal identity hash codes, and the same pools and spinning on every machine. -->
     <replay.jvm.args>-XX:+UnlockExperimentalVMOptions -XX:hashCode=2 -XX:ActiveProcessorCount=1</replay.jvm.args>
-    <!-- Each turn runs other code on other data, so huge pages pay. Only Linux has that option. -->
-    <memory.jvm.args>-Xmx2g -Xmn512m -XX:MaxDirectMemorySize=4g -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</memory.jvm.args>
+    <!-- Each turn runs other code on other data, so huge pages pay. -->
+    <memory.jvm.args>-Xmx2g -Xmn512m -XX:MaxDirectMemorySize=4g -XX:+UseSerialGC ${huge.pages}</memory.jvm.args>
     <!-- The optimizing compiler shares the core, and takes much less of it when it inlines as little as in a daemon. -->
     <inlining.jvm.args>-XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=800</inlining.jvm.args>
     <!-- Code that one seed does not need is needed by a later one, so it stays compiled. -->
     <code.jvm.args>-XX:ReservedCodeCacheSize=768m -XX:-MethodFlushing</code.jvm.args>
-    <!-- For a profiler or a coverage agent. -->
+    <!-- For a profiler, a coverage agent or a lower priority. -->
     <simulation.jvm.args/>
   </properties>
 

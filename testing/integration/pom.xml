@@ -37,7 +37,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <!-- In smaller regions, the arrays of large objects keep G1 marking. -->
-        <configuration><argLine>${cluster.jvm.args} -XX:G1HeapRegionSize=16m</argLine></configuration>
+        <configuration><argLine>${cluster.jvm.args} ${huge.pages} -XX:G1HeapRegionSize=16m</argLine></configuration>
       </plugin>
     </plugins>
   </build>

@@ -16,6 +16,8 @@ public final class JavaCommand {
             "-Xmx512m",
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
+            "-XX:+IgnoreUnrecognizedVMOptions",
+            "-XX:+UseTransparentHugePages",
             "-XX:+ExitOnOutOfMemoryError",
             "-Xshare:auto",
             "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2");
