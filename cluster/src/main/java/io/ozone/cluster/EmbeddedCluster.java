@@ -18,8 +18,11 @@ import io.ozone.server.HttpPolicy;
 import io.ozone.server.ServerSettings;
 import io.ozone.server.VersionFile;
 import io.ozone.server.security.JoinSecrets;
+import io.ozone.wire.Datanode;
 import io.ozone.wire.Pipeline;
 import io.ozone.wire.PipelineState;
+import io.ozone.wire.scm.DatanodeInfo;
+import io.ozone.wire.scm.ListDatanodesRequest;
 import io.ozone.wire.scm.ListPipelinesRequest;
 import io.ozone.wire.scm.ScmAdminGrpc;
 import io.ozone.wire.scm.ScmInfoRequest;
@@ -38,6 +41,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -45,6 +49,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * A whole cluster in this process: one OM, one SCM, datanodes, and an S3 gateway. Each is the same daemon as in a
@@ -282,44 +287,65 @@ public final class EmbeddedCluster implements AutoCloseable {
                 });
     }
 
-    /** Waits until a write with the cluster's default replication finds an open pipeline. */
+    /**
+     * Waits until a write with the cluster's default replication finds an open pipeline, and SCM names the current
+     * ports of the datanodes.
+     */
     public void awaitWritable(Duration timeout) {
-        int factor = datanodes.length >= 3 ? 3 : 1;
         long deadline = System.nanoTime() + timeout.toNanos();
-        String state = "";
+        Optional<String> obstacle = Optional.of("");
         while (System.nanoTime() < deadline) {
             try {
-                List<Pipeline> pipelines = pipelines();
-                if (pipelines.stream()
-                        .anyMatch(pipeline -> pipeline.getState() == PipelineState.PIPELINE_OPEN
-                                && pipeline.getReplication().getFactor() >= factor)) {
-                    return;
-                }
-                // SCM creates pipelines of one datanode on the first request.
-                if (factor == 1 && scmHasLeftSafeMode()) {
-                    return;
-                }
-                state = pipelines.size() + " pipelines, none open with " + factor + " copies";
+                obstacle = findMovedDatanode().or(this::findMissingPipeline);
             } catch (RuntimeException e) {
-                state = e.getMessage();
+                obstacle = Optional.of(String.valueOf(e.getMessage()));
+            }
+            if (obstacle.isEmpty()) {
+                return;
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
         }
-        throw ErrorCode.TIMEOUT.failure("The cluster did not accept writes within %s: %s", timeout, state);
+        throw ErrorCode.TIMEOUT.failure("The cluster did not accept writes within %s: %s", timeout, obstacle.get());
+    }
+
+    /** SCM gives clients a datanode's former port for some seconds, until it is sure that no clone runs there. */
+    private Optional<String> findMovedDatanode() {
+        Map<String, Integer> ports = Arrays.stream(datanodes)
+                .filter(Objects::nonNull)
+                .map(DatanodeServer::self)
+                .collect(Collectors.toMap(Datanode::getUuid, Datanode::getDataPort, (one, clone) -> one));
+        return scmAdmin().listDatanodes(ListDatanodesRequest.getDefaultInstance()).getDatanodesList().stream()
+                .map(DatanodeInfo::getDatanode)
+                .filter(known -> known.getDataPort() != ports.getOrDefault(known.getUuid(), known.getDataPort()))
+                .findFirst()
+                .map(known -> "SCM still has datanode %s at port %d".formatted(known.getUuid(), known.getDataPort()));
+    }
+
+    private Optional<String> findMissingPipeline() {
+        int factor = datanodes.length >= 3 ? 3 : 1;
+        List<Pipeline> pipelines = pipelines();
+        boolean open = pipelines.stream()
+                .anyMatch(pipeline -> pipeline.getState() == PipelineState.PIPELINE_OPEN
+                        && pipeline.getReplication().getFactor() >= factor);
+        // SCM creates pipelines of one datanode on the first request.
+        return open || (factor == 1 && scmHasLeftSafeMode())
+                ? Optional.empty()
+                : Optional.of(pipelines.size() + " pipelines, none open with " + factor + " copies");
     }
 
     public List<Pipeline> pipelines() {
-        return ScmAdminGrpc.newBlockingStub(channels.to(layout.address("scm.client")))
-                .withDeadlineAfter(5, TimeUnit.SECONDS)
+        return scmAdmin()
                 .listPipelines(ListPipelinesRequest.getDefaultInstance())
                 .getPipelinesList();
     }
 
     private boolean scmHasLeftSafeMode() {
-        return !ScmAdminGrpc.newBlockingStub(channels.to(layout.address("scm.client")))
-                .withDeadlineAfter(5, TimeUnit.SECONDS)
-                .getScmInfo(ScmInfoRequest.getDefaultInstance())
-                .getSafeMode();
+        return !scmAdmin().getScmInfo(ScmInfoRequest.getDefaultInstance()).getSafeMode();
+    }
+
+    private ScmAdminGrpc.ScmAdminBlockingStub scmAdmin() {
+        return ScmAdminGrpc.newBlockingStub(channels.to(layout.address("scm.client")))
+                .withDeadlineAfter(5, TimeUnit.SECONDS);
     }
 
     Settings commandLineSettings() {
