@@ -11,6 +11,9 @@
   <name>Ozone: cli</name>
   <description>The ozone command line.</description>
 
+  <!-- The modules of whole clusters wait for these tests, some of which wait for timeouts. -->
+  <properties><forkCount>2</forkCount></properties>
+
   <dependencies>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-client</artifactId></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-kv</artifactId></dependency>
