@@ -7,6 +7,7 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.Settings;
+import io.ozone.common.settings.Units;
 import io.ozone.common.signin.ClientCredentials;
 import io.ozone.datanode.DatanodeServer;
 import io.ozone.om.OmServer;
@@ -289,7 +290,7 @@ public final class EmbeddedCluster implements AutoCloseable {
 
     /**
      * Waits until a write with the cluster's default replication finds an open pipeline, and SCM names the current
-     * ports of the datanodes.
+     * addresses of the datanodes.
      */
     public void awaitWritable(Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
@@ -308,17 +309,22 @@ public final class EmbeddedCluster implements AutoCloseable {
         throw ErrorCode.TIMEOUT.failure("The cluster did not accept writes within %s: %s", timeout, obstacle.get());
     }
 
-    /** SCM gives clients a datanode's former port for some seconds, until it is sure that no clone runs there. */
+    /** SCM gives clients a datanode's former address for some seconds, until it is sure that no clone runs there. */
     private Optional<String> findMovedDatanode() {
-        Map<String, Integer> ports = Arrays.stream(datanodes)
+        Map<String, String> current = Arrays.stream(datanodes)
                 .filter(Objects::nonNull)
                 .map(DatanodeServer::self)
-                .collect(Collectors.toMap(Datanode::getUuid, Datanode::getDataPort, (one, clone) -> one));
+                .collect(Collectors.toMap(Datanode::getUuid, EmbeddedCluster::dataAddress, (one, clone) -> one));
         return scmAdmin().listDatanodes(ListDatanodesRequest.getDefaultInstance()).getDatanodesList().stream()
                 .map(DatanodeInfo::getDatanode)
-                .filter(known -> known.getDataPort() != ports.getOrDefault(known.getUuid(), known.getDataPort()))
+                .filter(known -> current.containsKey(known.getUuid()))
+                .filter(known -> !dataAddress(known).equals(current.get(known.getUuid())))
                 .findFirst()
-                .map(known -> "SCM still has datanode %s at port %d".formatted(known.getUuid(), known.getDataPort()));
+                .map(known -> "SCM still has datanode %s at %s".formatted(known.getUuid(), dataAddress(known)));
+    }
+
+    private static String dataAddress(Datanode datanode) {
+        return Units.format(datanode.getHost(), datanode.getDataPort());
     }
 
     private Optional<String> findMissingPipeline() {

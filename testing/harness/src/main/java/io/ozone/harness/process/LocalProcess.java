@@ -1,9 +1,11 @@
 package io.ozone.harness.process;
 
 import io.ozone.client.OzoneClient;
+import io.ozone.common.rpc.FreePort;
 import io.ozone.common.settings.Settings;
 import io.ozone.harness.fault.LoopDisks;
 import java.io.IOException;
+import java.io.Reader;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +23,7 @@ public final class LocalProcess implements AutoCloseable {
     private final Path directory;
     private final Process process;
     private final Path output;
+    private final Properties ports = new Properties();
 
     private LocalProcess(Path directory, Process process, Path output) {
         this.directory = directory;
@@ -72,7 +75,10 @@ public final class LocalProcess implements AutoCloseable {
                 }
                 return Files.readString(output).contains("Ozone is up");
             });
-        } catch (RuntimeException e) {
+            try (Reader reader = Files.newBufferedReader(directory.resolve("ports.properties"))) {
+                local.ports.load(reader);
+            }
+        } catch (IOException | RuntimeException e) {
             process.destroyForcibly();
             throw e;
         }
@@ -85,6 +91,8 @@ public final class LocalProcess implements AutoCloseable {
         if (!process.waitFor(60, TimeUnit.SECONDS)) {
             throw new IllegalStateException("the killed process " + process.pid() + " does not end");
         }
+        // The claims of the process have ended with it, and other tests would take its ports before its next start.
+        ports.values().forEach(port -> FreePort.keep(Integer.parseInt((String) port)));
     }
 
     public OzoneClient client() {
@@ -92,10 +100,6 @@ public final class LocalProcess implements AutoCloseable {
     }
 
     public URI s3Endpoint() throws IOException {
-        Properties ports = new Properties();
-        try (var reader = Files.newBufferedReader(directory.resolve("ports.properties"))) {
-            ports.load(reader);
-        }
         return URI.create("http://127.0.0.1:" + ports.getProperty("s3g.http"));
     }
 
@@ -110,8 +114,7 @@ public final class LocalProcess implements AutoCloseable {
     @Override
     public void close() throws InterruptedException {
         process.destroy();
-        if (!process.waitFor(60, TimeUnit.SECONDS)) {
-            kill();
-        }
+        process.waitFor(60, TimeUnit.SECONDS);
+        kill();
     }
 }
