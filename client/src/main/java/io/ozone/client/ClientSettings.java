@@ -115,8 +115,8 @@ public final class ClientSettings {
     public static final Setting<Long> STREAM_CHUNK_SIZE = Setting.size(
             "ozone.client.datastream.min.packet.size",
             "1MB",
-            "The client sends the first 16 MB of a large key in chunks of this size. While memory is short, the"
-                    + " client uses this size for the rest of the key as well.");
+            "The client sends the first 16 MB of a large key in chunks of this size, unless it knows that the key has"
+                    + " 32 MB or more. While memory is short, the client uses at most this size for the whole key.");
     public static final Setting<Long> WRITE_WINDOW = Setting.size(
             "ozone.client.stream.buffer.flush.size",
             "16MB",

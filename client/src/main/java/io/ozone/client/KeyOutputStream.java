@@ -1,6 +1,5 @@
 package io.ozone.client;
 
-import com.google.protobuf.ByteString;
 import io.ozone.client.datanode.Datanodes;
 import io.ozone.client.datanode.StripeLoans;
 import io.ozone.client.datanode.WriteMemory;
@@ -44,7 +43,10 @@ public final class KeyOutputStream extends OutputStream {
     private static final int FIRST_BUFFER = 16 << 10;
     /** Bytes of a chunk while memory is short. */
     private static final int SHORT_CHUNK = 128 << 10;
-    /** Bytes of a key after which the stream uses chunks of the full size. */
+    /**
+     * Bytes of a key after which the stream uses chunks of the full size. Shorter chunks start the datanodes earlier,
+     * which gains little for a key that is known to be twice as long, and costs more log entries and pooled buffers.
+     */
     private static final long LONG_KEY = 16 << 20;
 
     private final KeySession session;
@@ -102,20 +104,25 @@ public final class KeyOutputStream extends OutputStream {
         this.memory = datanodes.memory();
     }
 
-    /** Writes a value that is in memory. A value of up to one chunk needs no stream. */
-    static KeyInfo writeWhole(KeySession session, Datanodes datanodes, ByteString data, Supplier<String> etag) {
+    /**
+     * Writes a value that is in memory. A value of up to one chunk needs no stream.
+     *
+     * @param data stays with the caller, who may release it afterwards
+     */
+    static KeyInfo writeWhole(KeySession session, Datanodes datanodes, SharedBuffer data, Supplier<String> etag) {
         WriteOptions options = datanodes.writeOptions();
-        if (data.isEmpty()) {
+        if (data.length() == 0) {
             return session.commit(List.of(), etag.get(), null);
         }
-        if (data.size() > longestChunk(session, options)) {
+        if (data.length() > longestChunk(session, options)) {
             return writeLong(session, datanodes, data, etag);
         }
 
         SegmentWriter writer = null;
         try {
             writer = new SegmentWriter(session, datanodes, Segment.firstOf(session.nextBlock()));
-            writer.add(SharedBuffer.wrap(data), true);
+            data.retain();
+            writer.add(data, true);
             // The datanodes store the chunk meanwhile.
             String computed = etag.get();
             return session.commit(List.of(writer.commit()), computed, null);
@@ -442,7 +449,7 @@ public final class KeyOutputStream extends OutputStream {
         long chunk;
         if (rest > 0 && rest <= options.chunkSize()) {
             chunk = rest;
-        } else if (length >= LONG_KEY && memory.isPlentiful()) {
+        } else if ((length >= LONG_KEY || session.expectedLength() >= 2 * LONG_KEY) && memory.isPlentiful()) {
             chunk = options.chunkSize();
         } else {
             chunk = options.streamChunkSize();
@@ -561,10 +568,11 @@ public final class KeyOutputStream extends OutputStream {
         }
     }
 
-    private static KeyInfo writeLong(KeySession session, Datanodes datanodes, ByteString data, Supplier<String> etag) {
+    private static KeyInfo writeLong(
+            KeySession session, Datanodes datanodes, SharedBuffer data, Supplier<String> etag) {
         KeyOutputStream stream = new KeyOutputStream(session, datanodes);
         try {
-            stream.write(data.asReadOnlyByteBuffer());
+            stream.write(data.bytes());
             stream.setEtag(etag.get());
             stream.close();
         } catch (IOException e) {

@@ -1,6 +1,7 @@
 package io.ozone.client;
 
 import com.google.protobuf.ByteString;
+import io.ozone.common.lane.SharedBuffer;
 import io.ozone.wire.Replication;
 import io.ozone.wire.om.AbortMultipartUploadCommand;
 import io.ozone.wire.om.CompleteMultipartUploadCommand;
@@ -76,13 +77,14 @@ final class MultipartUploads {
             String key,
             String uploadId,
             int partNumber,
-            ByteString data,
+            SharedBuffer data,
             String etag,
             String checksum,
             ByteString nonce) {
-        PutOptions options = partOptions(nonce).withExpectedLength(data.size()).withEtag(etag);
+        PutOptions options =
+                partOptions(nonce).withExpectedLength(data.length()).withEtag(etag);
         KeySession session =
-                KeySession.openPart(om, volume, bucket, key, uploadId, partNumber, options, data.isEmpty());
+                KeySession.openPart(om, volume, bucket, key, uploadId, partNumber, options, data.length() == 0);
         session.setChecksum(checksum);
         return KeyOutputStream.writeWhole(session, shared.datanodes(), data, () -> etag);
     }

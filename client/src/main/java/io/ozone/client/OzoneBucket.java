@@ -2,6 +2,7 @@ package io.ozone.client;
 
 import com.google.protobuf.ByteString;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.lane.SharedBuffer;
 import io.ozone.common.snapshot.PageMarker;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.wire.KeyValue;
@@ -121,11 +122,16 @@ public final class OzoneBucket {
     }
 
     /**
-     * Writes a key whose value is in memory. A value of up to one chunk takes one call to a datanode. The client copies
-     * the bytes from the buffer's position to its limit, and does not change the position.
+     * Writes a key whose value is in memory. A value of up to one chunk takes one call to a datanode. The client reads
+     * the bytes from the buffer's position to its limit, only during the call, and does not change the position.
      */
     public KeyInfo put(String key, ByteBuffer data, PutOptions options) {
-        return put(key, ByteString.copyFrom(data.duplicate()), options);
+        return put(key, data, options, options::etag);
+    }
+
+    /** As the other method, with an ETag as in {@link #put(String, ByteString, PutOptions, Supplier)}. */
+    public KeyInfo put(String key, ByteBuffer data, PutOptions options, Supplier<String> etag) {
+        return putWhole(key, SharedBuffer.borrow(data), options, etag);
     }
 
     /** Writes a key whose value is in memory, without copying it. */
@@ -139,8 +145,13 @@ public final class OzoneBucket {
      * @param etag is called in this thread before the commit, and again if the write is repeated
      */
     public KeyInfo put(String key, ByteString data, PutOptions options, Supplier<String> etag) {
+        return putWhole(key, SharedBuffer.wrap(data), options, etag);
+    }
+
+    private KeyInfo putWhole(String key, SharedBuffer data, PutOptions options, Supplier<String> etag) {
         PutOptions chosen = shared.replication().apply(options, om, volume, bucket);
-        return new WholeKey(om, shared, volume, bucket, key, chosen.withExpectedLength(data.size()), etag).write(data);
+        return new WholeKey(om, shared, volume, bucket, key, chosen.withExpectedLength(data.length()), etag)
+                .write(data);
     }
 
     /**
@@ -527,7 +538,19 @@ public final class OzoneBucket {
             String etag,
             String checksum,
             ByteString nonce) {
-        return uploads.putPart(key, uploadId, partNumber, data, etag, checksum, nonce);
+        return uploads.putPart(key, uploadId, partNumber, SharedBuffer.wrap(data), etag, checksum, nonce);
+    }
+
+    /** As the other method, with bytes that are read as in {@link #put(String, ByteBuffer, PutOptions)}. */
+    public KeyInfo putPart(
+            String key,
+            String uploadId,
+            int partNumber,
+            ByteBuffer data,
+            String etag,
+            String checksum,
+            ByteString nonce) {
+        return uploads.putPart(key, uploadId, partNumber, SharedBuffer.borrow(data), etag, checksum, nonce);
     }
 
     /**

@@ -1,9 +1,9 @@
 package io.ozone.client;
 
-import com.google.protobuf.ByteString;
 import io.ozone.client.datanode.WriteOptions;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.lane.SharedBuffer;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -18,18 +18,18 @@ record WholeKey(
         String key,
         PutOptions options,
         Supplier<String> etag) {
-    KeyInfo write(ByteString data) {
+    KeyInfo write(SharedBuffer data) {
         WriteOptions limits = shared.datanodes().writeOptions();
         // OM checks the rights of other clients, and should do so before they write.
         if (!om.isGateway()
                 || options.append()
-                || data.isEmpty()
-                || data.size() > Math.min(limits.chunkSize(), limits.segmentLimit())) {
+                || data.length() == 0
+                || data.length() > Math.min(limits.chunkSize(), limits.segmentLimit())) {
             return inSession(data);
         }
-        LeasedBlocks.Stock stock = shared.leased().of(volume, bucket, options.replication(), data.size());
+        LeasedBlocks.Stock stock = shared.leased().of(volume, bucket, options.replication(), data.length());
         Optional<LeasedBlocks.Leased> block =
-                stock.take(om, data.size()).filter(leased -> data.size() <= leased.size());
+                stock.take(om, data.length()).filter(leased -> data.length() <= leased.size());
         if (block.isEmpty()) {
             return inSession(data);
         }
@@ -46,8 +46,8 @@ record WholeKey(
         }
     }
 
-    private KeyInfo inSession(ByteString data) {
+    private KeyInfo inSession(SharedBuffer data) {
         return KeyOutputStream.writeWhole(
-                KeySession.open(om, volume, bucket, key, options, data.isEmpty()), shared.datanodes(), data, etag);
+                KeySession.open(om, volume, bucket, key, options, data.length() == 0), shared.datanodes(), data, etag);
     }
 }

@@ -21,6 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
@@ -113,6 +114,36 @@ class KeyWriteTest {
             cluster.bucket.put("whole", ByteBuffer.wrap(data), PutOptions.DEFAULT);
             assertThat(cluster.read("whole")).isEqualTo(data);
             assertThat(cluster.om.key("whole").getLength()).isEqualTo(length);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, MB, 9 * MB})
+    void aValueInDirectMemoryIsWrittenFromItsPositionToItsLimit(int length) throws IOException {
+        try (FakeCluster cluster = new FakeCluster()) {
+            byte[] data = FakeCluster.bytes(length, length);
+            ByteBuffer buffer = ByteBuffer.allocateDirect(length + 10).put(3, data);
+            buffer.position(3).limit(3 + length);
+
+            cluster.bucket.put("k", buffer, PutOptions.DEFAULT, () -> "e");
+
+            assertThat(List.of(buffer.position(), buffer.remaining())).containsExactly(3, length);
+            assertThat(cluster.read("k")).isEqualTo(data);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"31, 1", "32, 4"})
+    void aKeyThatIsKnownToBeLongBeginsWithFullChunks(int megabytes, int ofFirstChunk) {
+        try (FakeCluster cluster = new FakeCluster()) {
+            List<Integer> lengths = new CopyOnWriteArrayList<>();
+            cluster.om.allocateOnlyFrom(cluster.first);
+            cluster.first.suffer(
+                    (request, applied) -> lengths.add(request.getData().size()));
+
+            cluster.bucket.put("k", ByteBuffer.allocate(megabytes * MB), PutOptions.DEFAULT);
+
+            assertThat(lengths).startsWith(ofFirstChunk * MB);
         }
     }
 

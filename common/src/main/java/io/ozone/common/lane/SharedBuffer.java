@@ -22,9 +22,10 @@ public final class SharedBuffer {
     private final ByteBuffer memory;
     private final int length;
 
-    /** Null = not of the pool. */
+    /** Null = not of a pool. */
     private final BufferPool pool;
 
+    /** Null = the memory is never used again. */
     private final AtomicInteger holders;
 
     private SharedBuffer(ByteBuffer memory, int length, BufferPool pool, AtomicInteger holders) {
@@ -55,6 +56,11 @@ public final class SharedBuffer {
     /** @param bytes whose remaining ones nobody else changes any more */
     public static SharedBuffer wrap(ByteBuffer bytes) {
         return new SharedBuffer(bytes.slice(), bytes.remaining(), null, null);
+    }
+
+    /** For remaining bytes that their owner may change when all holders have released them. */
+    public static SharedBuffer borrow(ByteBuffer bytes) {
+        return new SharedBuffer(bytes.slice(), bytes.remaining(), null, new AtomicInteger(1));
     }
 
     public static SharedBuffer wrap(ByteString bytes) {
@@ -90,7 +96,7 @@ public final class SharedBuffer {
 
     public void release() {
         int left = holders == null ? 1 : holders.decrementAndGet();
-        if (left == 0) {
+        if (left == 0 && pool != null) {
             pool.giveBack(memory);
         } else if (left < 0) {
             throw new IllegalStateException("the buffer was released twice");

@@ -37,6 +37,18 @@ class SharedBufferTest {
     }
 
     @Test
+    void whatLastsOfBorrowedBytesIsACopy() {
+        byte[] owned = {1, 2, 3};
+        SharedBuffer borrowed = SharedBuffer.borrow(ByteBuffer.wrap(owned, 1, 2));
+        ByteString kept = borrowed.lasting();
+        borrowed.release();
+        owned[1] = 9;
+
+        assertThat(kept.toByteArray()).containsExactly(2, 3);
+        assertThatThrownBy(borrowed::bytes).hasMessageContaining("released");
+    }
+
+    @Test
     void aBufferIsDroppedWhenItWasIdleForAWholeRound() {
         BufferPool roomy = new BufferPool(2 * LENGTH);
         roomy.giveBack(roomy.take(LENGTH).put(0, (byte) 7));

@@ -58,8 +58,8 @@ public abstract class ObjectBody {
         if (length() > limit) {
             throw S3Error.ENTITY_TOO_LARGE.failure("The body has %d bytes; at most %d are read here", length(), limit);
         }
-        WholeBody whole = new WholeBody(length(), limit);
+        WholeBody whole = WholeBody.onHeap(length(), limit);
         transferTo(whole, RequestBody.FOREVER);
-        return whole.take();
+        return whole.bytes();
     }
 }

@@ -33,8 +33,10 @@ public final class Encryptor {
 
     /** Encrypts a buffer's remaining bytes in place. */
     public void encrypt(ByteBuffer data) {
-        if (stream != null) {
-            stream.apply(data.duplicate(), data.duplicate());
+        // For a direct buffer, the JDK allocates an array of its whole length.
+        for (int at = data.position(); stream != null && at < data.limit(); at += PIECE_BYTES) {
+            ByteBuffer piece = data.slice(at, Math.min(PIECE_BYTES, data.limit() - at));
+            stream.apply(piece, piece.duplicate());
         }
     }
 

@@ -123,7 +123,7 @@ public interface ObjectStore extends AutoCloseable {
     /** Ordered by name. */
     Page<BucketInfo> listBuckets(String prefix, String startAfter, int limit);
 
-    /** Stores a whole object. The store may keep the buffer, so its bytes must not change afterwards. */
+    /** Stores a whole object. The store uses the buffer only during the call. */
     KeyInfo put(String bucket, String key, ByteBuffer data, PutOptions options);
 
     /** As the other method, with an ETag that may be computed while the data is being stored. */
@@ -222,7 +222,7 @@ public interface ObjectStore extends AutoCloseable {
     UploadInfo upload(String bucket, String key, String uploadId);
 
     /**
-     * Stores a whole part and replaces an earlier one of its number. The store may keep the buffer, as in {@link #put}.
+     * Stores a whole part and replaces an earlier one of its number. It uses the buffer only during the call.
      *
      * @param etag MD5 in hex
      * @param checksum another one; empty = none

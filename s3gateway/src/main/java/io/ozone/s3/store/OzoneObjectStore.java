@@ -1,7 +1,6 @@
 package io.ozone.s3.store;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.UnsafeByteOperations;
 import io.ozone.client.BegunUpload;
 import io.ozone.client.BucketChange;
 import io.ozone.client.BucketInfo;
@@ -288,7 +287,7 @@ public final class OzoneObjectStore implements ObjectStore {
 
     @Override
     public KeyInfo put(String bucket, String key, ByteBuffer data, PutOptions options, Supplier<String> etag) {
-        return keysOf(bucket).put(key, UnsafeByteOperations.unsafeWrap(data), options, etag);
+        return keysOf(bucket).put(key, data, options, etag);
     }
 
     @Override
@@ -391,8 +390,7 @@ public final class OzoneObjectStore implements ObjectStore {
             String etag,
             String checksum,
             ByteString nonce) {
-        return keysOf(bucket)
-                .putPart(key, uploadId, number, UnsafeByteOperations.unsafeWrap(data), etag, checksum, nonce);
+        return keysOf(bucket).putPart(key, uploadId, number, data, etag, checksum, nonce);
     }
 
     @Override

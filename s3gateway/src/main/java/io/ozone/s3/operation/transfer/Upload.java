@@ -65,10 +65,10 @@ public abstract class Upload<S extends ObjectStore.Sink> {
         this.memory = memory;
         this.next = next;
         this.etag = new UploadEtag(body, encryptor);
-        this.whole = new WholeBody(body.length(), body.mostBytes());
+        this.whole = WholeBody.pooled(body.length(), body.mostBytes());
     }
 
-    /** Stores the whole content in one call. */
+    /** Stores the whole content in one call. The data and the ETag are valid only until it returns. */
     protected abstract KeyInfo storeWhole(ByteBuffer data, Supplier<String> etag) throws IOException;
 
     protected abstract S open();
@@ -118,7 +118,8 @@ public abstract class Upload<S extends ObjectStore.Sink> {
     /** Switches to streaming, beginning with the buffered bytes. */
     private void stream() throws IOException {
         sink = open();
-        write(whole.take());
+        write(whole.bytes());
+        whole.clear();
     }
 
     private void write(ByteBuffer data) throws IOException {
@@ -165,12 +166,13 @@ public abstract class Upload<S extends ObjectStore.Sink> {
         if (sink != null) {
             return commit(sink, etag.finish());
         }
-        ByteBuffer data = whole.take();
+        ByteBuffer data = whole.bytes();
         encryptor.encrypt(data);
         return storeWhole(data, etag.ofWhole(data));
     }
 
     private void end(boolean failed) {
+        whole.clear();
         endWhole();
         if (failed && sink != null) {
             sink.abort();
