@@ -47,18 +47,29 @@ prepare_launch() {
   # The optimizing compiler inlines less than by default. A write runs through so much code that it would else take most
   # of a small machine for minutes.
   common+=(-XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=800)
-  # G1 gives each array of half a region or more its own regions. The bodies of 1 MB objects would keep it collecting.
+  # G1 gives each array of half a region or more its own regions. Chunks of 1 MB from gRPC would keep it collecting.
   case $name in
     s3g | node | local) common+=(-XX:G1HeapRegionSize=4m) ;;
   esac
   # By default G1 grows a small heap as soon as pauses take 1 % of the time. With these options the heap follows the
   # live data. By default G1 begins to mark at 45 %, so it would never stop in so full a heap.
   if [ -n "$(collector G1 "$own_opts")" ] && ! may_have_option "$own_opts" 'HeapFreeRatio|-Xminf|-Xmaxf'; then
-    common+=(-XX:GCTimeRatio=1 -XX:MinHeapFreeRatio=30 -XX:MaxHeapFreeRatio=50 -XX:InitiatingHeapOccupancyPercent=70)
+    common+=(-XX:GCTimeRatio=1 -XX:MinHeapFreeRatio=30 -XX:MaxHeapFreeRatio=50)
+    if [ "$name" = node ] && jvm_knows G1ExpandByPercentOfAvailable; then
+      # A node's heap is so far below its limit that G1 still grows it at 1 %, but now by one region each time. Marking
+      # begins earlier, because G1 would grow the heap for the garbage that it has just marked. With a gigabyte of live
+      # data, as in a large SCM, G1 would thus mark several times as often.
+      common+=(-XX:+UnlockExperimentalVMOptions -XX:G1ExpandByPercentOfAvailable=0)
+      common+=(-XX:InitiatingHeapOccupancyPercent=60 -XX:-G1UseAdaptiveIHOP)
+    else
+      common+=(-XX:InitiatingHeapOccupancyPercent=70)
+    fi
   fi
   # glibc would have eight arenas for each CPU of the host, and each keeps the memory that was freed in it.
   cpus=$(getconf _NPROCESSORS_ONLN 2>/dev/null) || cpus=8
   export MALLOC_ARENA_MAX=${MALLOC_ARENA_MAX:-$((cpus < 8 ? cpus : 8))}
+  # After a burst of requests, the C library would keep hundreds of megabytes.
+  ! jvm_knows TrimNativeHeapInterval || common+=(-XX:TrimNativeHeapInterval=10000)
   ! has_compact_headers || common+=(-XX:+UseCompactObjectHeaders)
   # Code that only the start runs is not worth optimizing, and would keep a processor busy during the start.
   local late_optimizing="-XX:Tier4InvocationThreshold=20000 -XX:Tier4MinInvocationThreshold=2400"
@@ -72,7 +83,7 @@ prepare_launch() {
   local idle_millis=300000
   [ "$name" != node ] || idle_millis=60000
   split_words "-Xms64m $heap $(collector -XX:+UseG1GC "$own_opts") -XX:G1PeriodicGCInterval=$idle_millis \
--XX:+HeapDumpOnOutOfMemoryError -XX:+ExitOnOutOfMemoryError $(native_trim) $own_opts"
+-XX:+HeapDumpOnOutOfMemoryError -XX:+ExitOnOutOfMemoryError $own_opts"
   # On the command line, the jars would hide the daemon's name from tools that read only its first 4 KB.
   CLASSPATH=$(sorted_jars)
   export CLASSPATH
@@ -94,15 +105,12 @@ has_compact_headers() {
   [ -f "${jvm%/bin/java}/lib/server/classes_coh.jsa" ]
 }
 
-# Prints the JVM option that returns freed native memory to the system. After a burst of requests the C library would
-# keep hundreds of megabytes. JVMs without the option refuse to start with it, and the version does not tell which have
-# it.
-native_trim() {
+# Whether the JVM has an option of this name. It would refuse to start with an unknown one, and the version does not tell
+# which it has.
+jvm_knows() {
   local jvm
   jvm=$(readlink -f "$java")
-  if grep -qs TrimNativeHeapInterval "${jvm%/bin/java}/lib/server/libjvm.so"; then
-    printf '%s' -XX:TrimNativeHeapInterval=10000
-  fi
+  grep -qs "$1" "${jvm%/bin/java}/lib/server/libjvm.so"
 }
 
 # add_archive_options OPTIONS: adds those to "common" that create or use the archive of warm-up.sh.

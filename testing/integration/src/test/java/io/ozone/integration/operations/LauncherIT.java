@@ -336,7 +336,8 @@ final class LauncherIT {
     @Test
     void theHeapOfANodeFollowsItsMemory() throws Exception {
         home.with("OZONE_NODE_OPTS", "-XX:MaxRAM=6g -XX:+PrintCommandLineFlags");
-        assertThat(home.run("ozone node --help").out()).contains("-XX:MaxHeapSize=" + (3L << 30));
+        assertThat(home.run("ozone node --help").out())
+                .contains("-XX:MaxHeapSize=" + (3L << 30), "-XX:G1ExpandByPercentOfAvailable=0");
 
         home.with("OZONE_NODE_OPTS", "-XX:MaxRAM=256g -XX:+PrintCommandLineFlags");
         assertThat(home.run("ozone node --help").out()).containsPattern("-XX:MaxHeapSize=3[0-4]\\d{9} ");
