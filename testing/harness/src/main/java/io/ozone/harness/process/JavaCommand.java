@@ -29,7 +29,7 @@ public final class JavaCommand {
         return withArchive(SMALL, Distribution.built());
     }
 
-    /** Flags as the launcher gives them to all daemons. */
+    /** Flags as the launcher gives them to separate daemons. */
     public static List<String> production() {
         List<String> flags = new ArrayList<>(List.of(
                 "-Xms64m",
