@@ -1,10 +1,12 @@
 package io.ozone.datanode.background;
 
 import io.ozone.common.error.OzoneException;
+import io.ozone.common.time.Clock;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.container.FreeSpace;
 import io.ozone.datanode.pipeline.Pipelines;
+import io.ozone.datanode.volume.DeletionPace;
 import io.ozone.datanode.volume.RowKey;
 import io.ozone.datanode.volume.Volume;
 import io.ozone.datanode.volume.VolumeTables;
@@ -37,6 +39,7 @@ public final class Reclaimer {
     /** Writes to a replica wait while one of its ranges is freed. */
     private static final int MAX_ROWS_OF_RANGE = 64;
 
+    private final Clock clock = Clock.SYSTEM;
     private final Containers containers;
     private final Pipelines pipelines;
     private final int limit;
@@ -51,11 +54,12 @@ public final class Reclaimer {
     /** Runs for different volumes may overlap. */
     public void run(Volume volume) {
         pipelines.observeMembers();
-        Map<String, Long> held = reclaim(volume, Map.of());
+        DeletionPace pace = DeletionPace.on(volume, clock);
+        Map<String, Long> held = reclaim(volume, Map.of(), pace);
         if (!held.isEmpty()) {
             // Extents that only wait for this member's snapshot are freed now: take the snapshot and run again.
             held.keySet().forEach(this::snapshot);
-            reclaim(volume, held);
+            reclaim(volume, held, pace);
         }
     }
 
@@ -69,14 +73,14 @@ public final class Reclaimer {
     }
 
     /** Returns the bytes that wait for each pipeline. */
-    private Map<String, Long> reclaim(Volume volume, Map<String, Long> heldBefore) {
+    private Map<String, Long> reclaim(Volume volume, Map<String, Long> heldBefore, DeletionPace pace) {
         Map<String, Long> indexes = new HashMap<>();
         ToLongFunction<String> reclaimable = pipeline -> indexes.computeIfAbsent(
                 pipeline, id -> pipelines.ties().reclaimableIndex(id, volume, heldBefore.getOrDefault(id, 0L)));
         Map<String, Long> held = new HashMap<>();
         try {
             if (!volume.isFailed()) {
-                reclaim(volume, reclaimable, held);
+                reclaim(volume, reclaimable, held, pace);
             }
         } catch (OzoneException e) {
             LOG.warn("Space on {} can't be freed now", volume, e);
@@ -84,12 +88,12 @@ public final class Reclaimer {
         return held;
     }
 
-    private void reclaim(Volume volume, ToLongFunction<String> reclaimable, Map<String, Long> held) {
+    private void reclaim(Volume volume, ToLongFunction<String> reclaimable, Map<String, Long> held, DeletionPace pace) {
         int done = 0;
         RowKey last = null;
         do {
             Page page = read(volume, last, reclaimable, held);
-            done += free(volume, durable(volume, page.extents), limit - done);
+            done += free(volume, durable(volume, page.extents), limit - done, pace);
             last = page.last;
         } while (last != null && done < limit && !Thread.currentThread().isInterrupted());
     }
@@ -160,7 +164,7 @@ public final class Reclaimer {
      *
      * @return the number of deleted rows; rows that stay would use up the limit of every run
      */
-    private int free(Volume volume, List<FreeExtent> extents, int max) {
+    private int free(Volume volume, List<FreeExtent> extents, int max, DeletionPace pace) {
         int done = 0;
         long bytes = 0;
         int start = 0;
@@ -170,6 +174,7 @@ public final class Reclaimer {
             if (i == extents.size()
                     || i - start == Math.min(MAX_ROWS_OF_RANGE, max - done)
                     || !extents.get(i).follows(last)) {
+                long startNanos = clock.nanos();
                 try {
                     List<ReclaimRow> rows = extents.subList(start, i).stream()
                             .map(FreeExtent::row)
@@ -189,6 +194,7 @@ public final class Reclaimer {
                     }
                 }
                 start = i;
+                pace.restAfterStep(startNanos);
             }
         }
         if (bytes > 0) {

@@ -1,11 +1,13 @@
 package io.ozone.datanode.heartbeat;
 
 import io.ozone.common.rpc.Rpc;
+import io.ozone.common.time.Clock;
 import io.ozone.datanode.container.BlockChanges;
 import io.ozone.datanode.container.BlockDeletion;
 import io.ozone.datanode.container.Container;
 import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.pipeline.Pipelines;
+import io.ozone.datanode.volume.DeletionPace;
 import io.ozone.datanode.volume.Volume;
 import io.ozone.raft.OnDemandThread;
 import io.ozone.server.DaemonThreads;
@@ -31,6 +33,7 @@ final class BlockDeleter {
     private static final Logger LOG = LoggerFactory.getLogger(BlockDeleter.class);
     private static final int QUEUE_LIMIT = 5_000;
 
+    private final Clock clock = Clock.SYSTEM;
     private final Containers containers;
     private final Pipelines pipelines;
     private final PendingReports pendingReports;
@@ -50,7 +53,7 @@ final class BlockDeleter {
      * The transactions that were given to one pipeline.
      *
      * @param thread of its own, because Ratis may hold its locks when it completes an entry, and a full log blocks
-     * @param ended completes when all are applied or refused
+     * @param ended completes when all are applied or refused, and have had their rests
      */
     private record Chain(Executor thread, CompletableFuture<?> ended) {
         static Chain empty() {
@@ -87,32 +90,36 @@ final class BlockDeleter {
             dequeue.run();
             return;
         }
+        DeletionPace pace = DeletionPace.on(volume, clock);
         thread.execute(() -> {
             dequeue.run();
-            if (obeyed.getAsBoolean()) {
-                delete(volume, transactions, obeyed);
-            }
+            delete(volume, transactions, obeyed, pace);
         });
     }
 
     /** A container that fails keeps its blocks, and holds up no others. */
-    private void delete(Volume volume, List<DeletedBlocksTx> transactions, BooleanSupplier obeyed) {
+    private void delete(Volume volume, List<DeletedBlocksTx> transactions, BooleanSupplier obeyed, DeletionPace pace) {
         List<Long> done = new ArrayList<>();
         for (DeletedBlocksTx transaction : transactions) {
+            if (!obeyed.getAsBoolean()) {
+                break;
+            }
             Container container = containers.find(transaction.getContainerId()).orElse(null);
             // A disk that is away may return with the blocks, after SCM has forgotten the deletion.
             if (container == null || container.volume() != volume || container.mayReopen()) {
                 continue;
             }
+            long startNanos = clock.nanos();
             try {
                 if (container.isOpen() && pipelines.contains(container.pipelineId())) {
-                    propose(container, transaction, obeyed);
+                    propose(container, transaction, obeyed, pace);
                 } else if (delete(container, transaction)) {
                     done.add(transaction.getId());
                 }
             } catch (RuntimeException e) {
                 LOG.warn("Container {} keeps its deleted blocks: {}", container.id(), e.toString());
             }
+            pace.restAfterStep(startNanos);
         }
         try {
             if (!done.isEmpty()) {
@@ -140,7 +147,7 @@ final class BlockDeleter {
      * Proposes the deletion to the pipeline when the earlier ones are applied, so that a write waits for one at most.
      * Each member acknowledges it to SCM when it has applied the entry.
      */
-    private void propose(Container container, DeletedBlocksTx transaction, BooleanSupplier obeyed) {
+    private void propose(Container container, DeletedBlocksTx transaction, BooleanSupplier obeyed, DeletionPace pace) {
         if (!pipelines.leads(container.pipelineId()) || !proposed.add(transaction.getId())) {
             return;
         }
@@ -152,13 +159,20 @@ final class BlockDeleter {
                 .build();
         chains.compute(container.pipelineId(), (pipelineId, found) -> {
             Chain chain = found == null ? Chain.empty() : found;
-            CompletableFuture<Long> applied = chain.ended()
+            CompletableFuture<?> applied = chain.ended()
                     .thenComposeAsync(
-                            ended -> obeyed.getAsBoolean()
-                                    ? pipelines.writes().delete(pipelineId, entry)
-                                    : CompletableFuture.completedFuture(0L),
+                            ended -> {
+                                if (!obeyed.getAsBoolean()) {
+                                    return CompletableFuture.completedFuture(null);
+                                }
+                                long startNanos = clock.nanos();
+                                return pipelines
+                                        .writes()
+                                        .delete(pipelineId, entry)
+                                        .thenRunAsync(() -> pace.restAfterStep(startNanos), chain.thread());
+                            },
                             chain.thread());
-            return new Chain(chain.thread(), applied.handle((index, failure) -> {
+            return new Chain(chain.thread(), applied.handle((nothing, failure) -> {
                 proposed.remove(transaction.getId());
                 if (failure != null) {
                     LOG.info(
