@@ -11,6 +11,7 @@ import io.ozone.kv.Applied;
 import io.ozone.kv.buffer.ReplicatedStore;
 import io.ozone.kv.buffer.ReplicatedStoreOptions;
 import io.ozone.raft.ratis.MembershipFiles;
+import io.ozone.raft.ratis.PauseMonitor;
 import io.ozone.raft.snapshot.StoreSnapshots;
 import io.ozone.raft.state.OfflineReplica;
 import io.ozone.raft.state.Replica;
@@ -131,6 +132,7 @@ public final class RaftStart {
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .build();
         try {
+            PauseMonitor.slowDown(server);
             RaftServer.Division division = server.getDivision(groupId(options));
             LogMarker marker = new LogMarker(mark, lastLogged, division, shutdown);
             machine.markWith(marker);

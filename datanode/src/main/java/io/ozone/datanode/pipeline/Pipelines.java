@@ -16,6 +16,7 @@ import io.ozone.raft.ratis.ClosingWatch;
 import io.ozone.raft.ratis.DurableReplies;
 import io.ozone.raft.ratis.EventLoops;
 import io.ozone.raft.ratis.MovedHosts;
+import io.ozone.raft.ratis.PauseMonitor;
 import io.ozone.raft.ratis.PeerAddresses;
 import io.ozone.server.ServerSettings;
 import io.ozone.wire.Datanode;
@@ -108,6 +109,7 @@ public final class Pipelines implements AutoCloseable {
                         groupId.getUuid().toString(),
                         id -> new PipelineStateMachine(id, volumes, containers, events, options, logs)))
                 .build();
+        PauseMonitor.slowDown(server);
         this.movedHosts = new MovedHosts(server, peer -> lanes.disconnect(peer.getClientAddress()));
     }
 
