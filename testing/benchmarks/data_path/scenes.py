@@ -13,7 +13,7 @@ from .ozone import Nodes
 from .store import Store
 
 SETTLING_SECONDS = 60
-# A node has work that it does once a minute.
+# A node collects garbage once a minute.
 IDLE_SECONDS = 60
 RESTART_CLIENTS = 8
 RESTART_STEP_SECONDS = 5

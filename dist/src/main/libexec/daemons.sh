@@ -78,8 +78,11 @@ prepare_launch() {
   [ "$name" != node ] || heap="-XX:MaxRAMPercentage=50 $late_optimizing"
   # This ends the default heap below 32 GB. A larger one has wider pointers, which no archive fits.
   may_have_option "$own_opts" "$large_heap|UseZGC" || common+=(-XX:+UseCompressedOops)
-  # An idle daemon collects garbage now and then, so its heap shrinks after a burst of requests.
-  split_words "-Xms64m $heap $(collector -XX:+UseG1GC "$own_opts") -XX:G1PeriodicGCInterval=300000 \
+  # An idle daemon collects garbage now and then, so its heap shrinks after a burst of requests. A node's heap may grow
+  # large during its start alone.
+  local idle_millis=300000
+  [ "$name" != node ] || idle_millis=60000
+  split_words "-Xms64m $heap $(collector -XX:+UseG1GC "$own_opts") -XX:G1PeriodicGCInterval=$idle_millis \
 -XX:+HeapDumpOnOutOfMemoryError -XX:+ExitOnOutOfMemoryError $own_opts"
   # On the command line, the jars would hide the daemon's name from tools that read only its first 4 KB.
   CLASSPATH=$(sorted_jars)
