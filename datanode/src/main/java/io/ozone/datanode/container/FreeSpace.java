@@ -49,19 +49,31 @@ public final class FreeSpace {
     public static boolean reclaim(Container replica, List<ReclaimRow> adjacent) throws IOException {
         Store store = replica.volume().store();
         synchronized (replica) {
-            if (replica.isGone()
-                    || !adjacent.stream()
-                            .allMatch(row -> store.get(VolumeTables.RECLAIM, key(replica, row))
-                                    .equals(Optional.of(row)))) {
+            if (replica.isGone() || !areQueued(replica, adjacent)) {
                 return false;
             }
-            long from = adjacent.get(0).getExtent().getPosition();
-            long to = end(adjacent.get(adjacent.size() - 1).getExtent());
+            long from = adjacent.getFirst().getExtent().getPosition();
+            long to = end(adjacent.getLast().getExtent());
             Batch batch = store.batch();
             free(replica, from, to, batch);
             adjacent.forEach(row -> batch.delete(VolumeTables.RECLAIM, key(replica, row)));
             return tryWrite(store, batch);
         }
+    }
+
+    /** One scan costs much less than a lookup of each row. */
+    private static boolean areQueued(Container replica, List<ReclaimRow> adjacent) {
+        RowKey end = RowKey.of(replica.id(), adjacent.getLast().getExtent().getPosition() + 1);
+        int found = 0;
+        try (Cursor<RowKey, ReclaimRow> rows =
+                replica.volume().store().scanRange(VolumeTables.RECLAIM, key(replica, adjacent.getFirst()), end)) {
+            while (found < adjacent.size() && rows.next()) {
+                if (rows.value().equals(adjacent.get(found))) {
+                    found++;
+                }
+            }
+        }
+        return found == adjacent.size();
     }
 
     /** Whether the deletion that has queued this extent is on stable storage. One batch writes both. */

@@ -200,6 +200,10 @@ public final class SegmentRows {
 
     /** The ids of the segments after this one that the replica has begun, committed or marked as lost. */
     static Set<Long> laterIds(Container container, long localId) {
+        return laterIds(container, localId, true);
+    }
+
+    private static Set<Long> laterIds(Container container, long localId, boolean mayHaveRows) {
         long blockId = Segments.blockOf(localId);
         int next = Segments.numberOf(localId) + 1;
         if (!Segments.isValid(blockId, next)) {
@@ -211,9 +215,11 @@ public final class SegmentRows {
         container.stats().getLostBlocksList().stream()
                 .filter(id -> first <= id && id <= last)
                 .forEach(ids::add);
-        try (Cursor<RowKey, BlockRow> rows = scan(container, first, last + 1)) {
-            while (rows.next()) {
-                ids.add(rows.key().part(1));
+        if (mayHaveRows) {
+            try (Cursor<RowKey, BlockRow> rows = scan(container, first, last + 1)) {
+                while (rows.next()) {
+                    ids.add(rows.key().part(1));
+                }
             }
         }
         return ids;
@@ -224,11 +230,19 @@ public final class SegmentRows {
         return container.volume().store().scanRange(VolumeTables.BLOCKS, from, RowKey.of(container.id(), endId));
     }
 
+    /** The caller holds the replica's lock. */
     static Set<Long> withLaterSegments(Container container, List<Long> localIds) {
+        // A seek for each block would double the cost of a deletion, and small blocks have no later segments.
+        boolean mayHaveRows = localIds.stream()
+                .map(Segments::blockOf)
+                .filter(Segments::canGrow)
+                .min(Long::compare)
+                .filter(lowest -> hasLaterFrom(container, lowest))
+                .isPresent();
         Set<Long> all = new LinkedHashSet<>();
         for (long localId : localIds) {
             if (all.add(localId)) {
-                all.addAll(laterIds(container, localId));
+                all.addAll(laterIds(container, localId, mayHaveRows));
             }
         }
         return all;

@@ -394,6 +394,37 @@ class BlockChangesTest {
     }
 
     @Test
+    void aDeletionTakesTheLaterSegmentsOfEachOfItsBlocks() {
+        long cannotGrow = Segments.FIRST_LATER_ID - 1;
+        List.of(3L, 5L, 9L, cannotGrow).forEach(block -> add(chunk(block, 0, "one", true)));
+        add(chunk(Segments.id(3, 1), 0, "later", true).toBuilder()
+                .setSegmentStart(3)
+                .build());
+
+        BlockChanges.delete(container, new BlockDeletion(List.of(cannotGrow), 1, 0), PIPELINE, index, null);
+        BlockChanges.delete(container, new BlockDeletion(List.of(9L, 3L, 5L), 2, 1), PIPELINE, index, null);
+
+        assertThat(container.row(Segments.id(3, 1))).isEmpty();
+        assertThat(toReclaim()).hasSize(5);
+    }
+
+    @Test
+    void aRangeIsFreedOnlyWhenEachOfItsExtentsIsQueued() throws IOException {
+        List.of(1L, 2L, 3L).forEach(block -> add(chunk(block, 0, "one", true)));
+        BlockChanges.deleteAsPeer(container, List.of(1L, 2L, 3L));
+        List<ReclaimRow> queued = toReclaim();
+
+        for (int stale = 0; stale < queued.size(); stale++) {
+            List<ReclaimRow> rows = new ArrayList<>(queued);
+            rows.set(stale, rows.get(stale).toBuilder().setIndex(index + 1).build());
+            assertThat(FreeSpace.reclaim(container, rows)).isFalse();
+        }
+
+        assertThat(FreeSpace.reclaim(container, queued)).isTrue();
+        assertThat(toReclaim()).isEmpty();
+    }
+
+    @Test
     void aFirstSegmentMayNotOverlapALaterOneThatCameBeforeItAlsoAfterARestart() {
         add(chunk(1, 0, "one", true));
         add(chunk(Segments.id(5, 1), 0, "later", true).toBuilder()
