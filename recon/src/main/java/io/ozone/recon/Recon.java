@@ -44,8 +44,6 @@ import java.util.stream.Stream;
 /** The daemon. The constructor wires its components in reading order. */
 public final class Recon implements AutoCloseable {
     private static final Clock CLOCK = Clock.SYSTEM;
-    /** Entries collect for so long, which keeps the cost of each low for OM and for Recon. */
-    private static final Duration LOG_INTERVAL = Duration.ofSeconds(1);
     /** One for each task that waits for another daemon, and one for the rest. */
     private static final int TASK_THREADS = 6;
 
@@ -134,7 +132,7 @@ public final class Recon implements AutoCloseable {
 
     private void schedule(PeriodicTasks tasks, Duration interval, Channels channels) {
         tasks.add("problems", interval, problems::refresh);
-        tasks.add("namespace", LOG_INTERVAL, () -> {
+        tasks.add("namespace", namespace::interval, () -> {
             if (namespace.step()) {
                 tasks.trigger("namespace");
             }

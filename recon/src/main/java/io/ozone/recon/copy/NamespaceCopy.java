@@ -39,6 +39,12 @@ public final class NamespaceCopy implements AutoCloseable {
     private static final Duration COUNTING = Duration.ofMillis(250);
     /** After a failure of its own files, so that it doesn't fetch one checkpoint after another. */
     private static final Duration PAUSE = Duration.ofMinutes(1);
+    /** Entries collect for so long, which keeps the cost of each low for OM and for Recon. */
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+    /** At {@link #INTERVAL}, asking would be a sixth of all that idle nodes do. */
+    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(5);
+
+    private static final Duration IDLE_AFTER = Duration.ofSeconds(30);
 
     private final Path directory;
     /** A checkpoint that is being fetched, and a store that is being deleted. */
@@ -53,6 +59,9 @@ public final class NamespaceCopy implements AutoCloseable {
 
     private volatile ReplicatedStore store;
     private volatile Status status = new Status(-1, 0, "Recon has not heard from OM yet");
+    /** When the copy last got entries, or could not follow the log. */
+    private volatile long busyNanos;
+
     private long resumeNanos;
     private boolean closed;
 
@@ -72,6 +81,12 @@ public final class NamespaceCopy implements AutoCloseable {
         this.clock = clock;
         this.backlog = new Backlog(home.resolve("om-copy.backlog"), feed, clock);
         this.resumeNanos = clock.nanos();
+        this.busyNanos = resumeNanos;
+    }
+
+    /** How long to wait for the next {@link #step}. */
+    public Duration interval() {
+        return clock.nanos() - busyNanos < IDLE_AFTER.toNanos() ? INTERVAL : IDLE_INTERVAL;
     }
 
     public Status status() {
@@ -155,6 +170,7 @@ public final class NamespaceCopy implements AutoCloseable {
     private void apply(Updates updates) {
         for (CommittedEntry entry : updates.getEntriesList()) {
             replica.apply(entry).forEach(command -> load.add(entry.getTimeMillis(), command));
+            busyNanos = clock.nanos();
         }
         replica.store().publish();
     }
@@ -223,6 +239,7 @@ public final class NamespaceCopy implements AutoCloseable {
     }
 
     private void report(String obstacle) {
+        busyNanos = clock.nanos();
         status = new Status(status.index, status.asOfMillis, obstacle);
     }
 

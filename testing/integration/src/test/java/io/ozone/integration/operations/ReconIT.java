@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -271,6 +272,29 @@ final class ReconIT {
         }
     }
 
+    @Test
+    void anIdleOmIsAskedLessOftenUntilItHasEntriesAgain(@TempDir Path home) {
+        AtomicLong nanos = new AtomicLong();
+        Clock clock = clockOf(nanos::get);
+        try (Channels channels = new Channels();
+                NamespaceCopy copy = new NamespaceCopy(
+                        home, new OmFeed(channels, List.of(cluster.om().address())), new WriteLoad(clock), clock)) {
+            awaitKeys(copy, "/v1", 4);
+            assertThat(copy.interval()).hasSeconds(1);
+            // OM's own tasks may add an entry.
+            Awaitility.await().untilAsserted(() -> {
+                nanos.addAndGet(Duration.ofSeconds(30).toNanos());
+                copy.step();
+                assertThat(copy.interval()).hasSeconds(5);
+            });
+
+            writeEmptyKeys("awake", 1);
+            awaitKeys(copy, "/other/awake", 1);
+
+            assertThat(copy.interval()).hasSeconds(1);
+        }
+    }
+
     private static void awaitKeys(NamespaceCopy copy, String path, long keys) {
         Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
             copy.step();
@@ -284,6 +308,13 @@ final class ReconIT {
     /** A minute passes between two looks at its intervals. */
     private static Clock racing(Runnable onLook) {
         AtomicLong nanos = new AtomicLong();
+        return clockOf(() -> {
+            onLook.run();
+            return nanos.addAndGet(Duration.ofMinutes(1).toNanos());
+        });
+    }
+
+    private static Clock clockOf(LongSupplier nanos) {
         return new Clock() {
             @Override
             public long millis() {
@@ -292,8 +323,7 @@ final class ReconIT {
 
             @Override
             public long nanos() {
-                onLook.run();
-                return nanos.addAndGet(Duration.ofMinutes(1).toNanos());
+                return nanos.getAsLong();
             }
         };
     }
