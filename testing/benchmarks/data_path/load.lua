@@ -5,7 +5,7 @@ ffi.cdef([[
   void *calloc(size_t, size_t); int clock_gettime(int, long[2]); int getpid(void); int kill(int, int);
   int sem_post(void *); int sem_getvalue(void *, int[1]); int sem_init(void *, int, unsigned);
 ]])
-local CLOCK_MONOTONIC, SIGINT, NEVER_MILLIS, SEMAPHORE_BYTES = 1, 2, 1e9, 64
+local CLOCK_MONOTONIC, SIGINT, NEVER_MILLIS, SEMAPHORE_BYTES, QUANTILES = 1, 2, 1e9, 64, 200
 local requests, at, time, started, semaphore, clients, deadline, own = {}, 0, ffi.new("long[2]"), 0
 
 local function now()
@@ -47,7 +47,9 @@ function delay()
 end
 function done(summary, latency)
   local e = summary.errors
-  print(string.format('{"count": %d, "seconds": %f, "p50_ms": %f, "p99_ms": %f, "slowest_ms": %f, "errors": %d}',
-    summary.requests, summary.duration / 1e6, latency:percentile(50) / 1e3, latency:percentile(99) / 1e3,
-    latency.max / 1e3, e.connect + e.read + e.write + e.status + e.timeout))
+  local quantiles = {}
+  for n = 1, QUANTILES do quantiles[n] = latency:percentile(100 * (n - 0.5) / QUANTILES) / 1e3 end
+  print(string.format('{"count": %d, "seconds": %f, "quantiles_ms": [%s], "slowest_ms": %f, "errors": %d}',
+    summary.requests, summary.duration / 1e6, table.concat(quantiles, ","), latency.max / 1e3,
+    e.connect + e.read + e.write + e.status + e.timeout))
 end

@@ -1,16 +1,21 @@
 """The loads, and their measurement with wrk."""
 import functools
 import json
+import math
 import os
 import random
+import statistics
 import subprocess
 import sys
 import time
+from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
 from . import s3
+from .result import Result, Slice
 from .store import Store
+from .usage import probing
 
 BUCKET = "/benchmark"
 SMALL = 4 << 10
@@ -18,6 +23,7 @@ FILLING_CLIENTS = 32
 SLOWEST_FILL_RATE = 20
 MOST_VERIFIED_KEYS = 500
 TIMEOUT_SECONDS = 30
+CACHING_SECONDS = 2
 
 
 @dataclass(frozen=True)
@@ -28,35 +34,22 @@ class Load:
     keys: int
     clients: tuple[int, ...]
 
+    @property
+    def is_small_put(self) -> bool:
+        return self.method == "PUT" and self.size == SMALL
+
 
 def all_loads(spread_keys: int) -> list[Load]:
-    """Writes go over the same keys again and again."""
+    """Writes go over the same keys again and again. Small ones come last, because they leave the most deletions."""
     return [
-        Load("PUT 4 KB", "PUT", SMALL, 2000, (1, 8, 32)),
         Load("GET 4 KB", "GET", SMALL, 2000, (1, 8, 32)),
         Load("GET spread", "GET", SMALL, spread_keys, (1, 8, 32)),
-        Load("PUT 1 MB", "PUT", 1 << 20, 64, (1, 8, 32)),
         Load("GET 1 MB", "GET", 1 << 20, 64, (1, 8, 32)),
-        Load("PUT 64 MB", "PUT", 64 << 20, 4, (1, 4)),
         Load("GET 64 MB", "GET", 64 << 20, 4, (1, 4)),
+        Load("PUT 1 MB", "PUT", 1 << 20, 64, (1, 8, 32)),
+        Load("PUT 64 MB", "PUT", 64 << 20, 4, (1, 4)),
+        Load("PUT 4 KB", "PUT", SMALL, 2000, (1, 8, 32)),
     ]
-
-
-@dataclass(frozen=True)
-class Result:
-    count: int
-    seconds: float
-    p50_ms: float | None
-    p99_ms: float | None
-    slowest_ms: float | None
-    # These two are of all servers, for one request.
-    processor_ms: float
-    wake_ups: float
-    memory_mb: float
-
-    @property
-    def rate(self) -> float:
-        return self.count / self.seconds
 
 
 class Objects:
@@ -101,24 +94,35 @@ class Objects:
                 stdin=paths, text=True)
 
     def load(self, method: str, clients: int, seconds: int) -> Result:
-        before = self.store.usage()
-        printed = self.wrk("load", method, clients, seconds)
-        after = self.store.usage()
+        return Result.of([self.slice(method, clients, seconds)])
+
+    def slice(self, method: str, clients: int, seconds: int, others: Sequence[Store] = ()) -> Slice:
+        """The others are stores that run beside this one."""
+        others_before, before = sum(other.usage().processor_ms for other in others), self.store.usage()
+        with probing() as probes:
+            printed = self.wrk("load", method, clients, seconds)
+        after, others_after = self.store.usage(), sum(other.usage().processor_ms for other in others)
         figures = json.loads(printed.splitlines()[-1])
         errors = figures.pop("errors")
         if method == "PUT" and self.size > SMALL and self.store.endpoint.startswith("https:"):
             # wrk restarts a request's clock whenever TLS has to wait for the socket.
-            figures.update(p50_ms=None, p99_ms=None, slowest_ms=None)
+            figures.update(quantiles_ms=[])
         if errors and self.store.spare_attempts:
             self.store.spare_attempts -= 1
             print(f"{errors} requests have failed; writing the keys and measuring again", file=sys.stderr)
             self.fill()
-            return self.load(method, clients, seconds)
+            return self.slice(method, clients, seconds, others)
         if errors or not figures["count"]:
             sys.exit(f"{method} has failed, or none has ended:\n{printed}")
-        return Result(**figures, memory_mb=self.store.memory_mb(),
-                      processor_ms=(after.processor_ms - before.processor_ms) / figures["count"],
-                      wake_ups=after.wake_ups_since(before) / figures["count"])
+        return Slice(**figures, processor_ms=after.processor_ms - before.processor_ms,
+                     wake_ups=after.wake_ups_since(before), memory_mb=self.store.memory_mb(),
+                     probe_ms=statistics.mean(probes), others_ms=others_after - others_before)
+
+    def read_all(self, clients: int) -> None:
+        """Other loads may have displaced the keys from the store's caches, and their files from the kernel's."""
+        first = self.load("GET", clients, CACHING_SECONDS)
+        if first.count < len(self.paths):
+            self.load("GET", clients, math.ceil(len(self.paths) / first.rate))
 
     def verify(self) -> None:
         content, paths = self.body.read_bytes(), random.sample(self.paths, min(len(self.paths), MOST_VERIFIED_KEYS))

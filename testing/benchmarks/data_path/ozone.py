@@ -14,6 +14,7 @@ from .store import Store
 
 class Ozone(Store):
     compiles_at_run_time = True
+    deletion_seconds = 60
 
     def __init__(self, directory: Path, hosts: Hosts, distribution: Path, settings: list[str]) -> None:
         """Each of the settings is NAME=VALUE."""

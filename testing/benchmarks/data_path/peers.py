@@ -24,7 +24,14 @@ class Minio(Store):
                        MINIO_ROOT_USER=s3.ACCESS_ID, MINIO_ROOT_PASSWORD=s3.SECRET, MINIO_CI_CD="1",
                        MINIO_UPDATE="off", MINIO_BROWSER="off")
         endpoints = [f"{scheme}://{address}:9000" for address in ADDRESSES]
-        self.wait_for("MinIO", lambda: all(map(s3.answers, endpoints)))
+        self.wait_for("MinIO", lambda: all(map(s3.answers, endpoints)) and all(map(self.is_dispensable, endpoints)))
+
+    @staticmethod
+    def is_dispensable(endpoint: str) -> bool:
+        """Whether this host reaches the disks of both others. MinIO answers requests earlier, but may refuse writes."""
+        with s3.connect(endpoint) as connection:
+            connection.request("GET", "/minio/health/cluster?maintenance=true")
+            return connection.getresponse().status == 200
 
 
 class MinioWithTls(Minio):

@@ -3,10 +3,11 @@ import dataclasses
 import json
 from collections import defaultdict
 
-from .load import Load, Result
+from .load import Load
+from .result import Result
 
 HEADER = (f"{'load':11}{'clients':>7}  {'store':15}{'1/s':>8}{'MB/s':>7}{'p50 ms':>9}{'p99 ms':>9}{'max ms':>9}"
-          f"{'CPU ms':>9}{'wake-ups':>9}{'PSS MB':>8}")
+          f"{'CPU ms':>9}{'wake-ups':>9}{'PSS MB':>8}{'probe ms':>9}{'other %':>8}")
 
 
 class Report:
@@ -27,7 +28,7 @@ class Report:
     def add_figure(self, store: str, name: str, value: float) -> None:
         rounds = self.figures[name][store]
         rounds.append(value)
-        self.show(f"{name:45}{store:15}{value:10.1f}", store=store, round=len(rounds), figure=name, value=value)
+        self.show(f"{name:45}{store:15}{value:10.2f}", store=store, round=len(rounds), figure=name, value=value)
 
     def show(self, text: str, **fields: object) -> None:
         print(json.dumps(fields) if self.as_json else text, flush=True)
@@ -45,11 +46,12 @@ class Report:
                       + " ".join(f"{own.rate / other.rate:.2f}" for own, other in zip(rounds, stores[first])))
         for name, values in self.figures.items():
             for store, numbers in values.items():
-                print(f"{name:45}{store:15}" + "".join(f"{number:10.1f}" for number in numbers))
+                print(f"{name:45}{store:15}" + "".join(f"{number:10.2f}" for number in numbers))
 
 
 def line(store: str, load: Load, clients: int, result: Result) -> str:
     times = (result.p50_ms, result.p99_ms, result.slowest_ms, result.processor_ms)
     return (f"{load.name:11}{clients:7}  {store:15}{result.rate:8.1f}{result.rate * load.size / 1e6:7.0f}"
             + "".join("-".rjust(9) if ms is None else f"{ms:9.2f}" for ms in times)
-            + f"{result.wake_ups:9.1f}{result.memory_mb:8.0f}")
+            + f"{result.wake_ups:9.1f}{result.memory_mb:8.0f}{result.probe_ms:9.2f}"
+            + f"{result.others_percent:8.0f}")

@@ -2,6 +2,7 @@
 import argparse
 import html
 import re
+import statistics
 import sys
 import time
 from collections.abc import Callable
@@ -11,6 +12,7 @@ from .load import BUCKET, SMALL, Objects
 from .mixed import Mixed
 from .ozone import Nodes
 from .store import Store
+from .usage import probing
 
 SETTLING_SECONDS = 60
 # A node collects garbage once a minute.
@@ -53,31 +55,37 @@ class Scenes:
         self.mixed_rate = self.mixed_rate or maximum / 2
         # The deletions of the load at the maximum must not count against the slower one.
         clients.load(2 * seconds, self.mixed_rate)
-        latencies = clients.load(self.options.mixed_seconds, self.mixed_rate)
+        with probing() as probes:
+            latencies = clients.load(self.options.mixed_seconds, self.mixed_rate)
         return {"mixed: maximum, 1/s": maximum, "mixed: load, 1/s": self.mixed_rate,
                 **{f"mixed: {name}, ms": 1000 * latencies[int(share * (len(latencies) - 1))]
                    for name, share in (("p50", 0.5), ("p99", 0.99), ("p99.9", 0.999), ("slowest", 1))},
-                "mixed: memory, MB": store.memory_mb()}
+                "mixed: memory, MB": store.memory_mb(), "mixed: probe, ms": statistics.mean(probes)}
 
     def idle(self, store: Store, _: Callable[[int, int], Objects]) -> dict[str, float]:
         time.sleep(SETTLING_SECONDS)
         before = store.usage()
-        time.sleep(IDLE_SECONDS)
+        with probing() as probes:
+            time.sleep(IDLE_SECONDS)
         after = store.usage()
         return {"idle: % of a core for each host": (after.processor_ms - before.processor_ms) / 10 / IDLE_SECONDS / 3,
                 "idle: wake-ups/s": after.wake_ups_since(before) / IDLE_SECONDS, "idle: threads": len(after.waits),
-                "idle: memory, MB": store.memory_mb()}
+                "idle: memory, MB": store.memory_mb(), "idle: probe, ms": statistics.mean(probes)}
 
     def restart(self, store: Store, objects: Callable[[int, int], Objects]) -> dict[str, float]:
         if not isinstance(store, Nodes):
             return {}
         keys = objects(SMALL, 2000)
-        final = keys.load("PUT", RESTART_CLIENTS, 2 * RESTART_STEP_SECONDS).rate
+        before = keys.load("PUT", RESTART_CLIENTS, 4 * RESTART_STEP_SECONDS)
         store.restart_loaded_node()
-        rates = [keys.load("PUT", RESTART_CLIENTS, RESTART_STEP_SECONDS).rate for _ in range(12)]
-        final = max(final, sum(rates[-2:]) / 2)
-        return {f"restart: % of the final rate after {step * RESTART_STEP_SECONDS} s": 100 * rates[step - 1] / final
-                for step in (1, 2, 6, 12)}
+        steps = [keys.load("PUT", RESTART_CLIENTS, RESTART_STEP_SECONDS) for _ in range(12)]
+        final = max(before.rate, statistics.mean(step.rate for step in steps[-2:]))
+        figures = {"restart: probe before it, ms": before.probe_ms}
+        for step in (1, 2, 6, 12):
+            seconds, result = step * RESTART_STEP_SECONDS, steps[step - 1]
+            figures[f"restart: % of the final rate after {seconds} s"] = 100 * result.rate / final
+            figures[f"restart: probe after {seconds} s, ms"] = result.probe_ms
+        return figures
 
     def repair(self, store: Store, objects: Callable[[int, int], Objects]) -> dict[str, float]:
         """The rate is that of the middle 80 % of the bytes. The whole time includes noticing the failure."""
@@ -92,4 +100,7 @@ class Scenes:
                 "repair: MB/s": (late[1] - early[0][1]) / 1e6 / (late[0] - early[0][0])}
 
 
-NAMES = ("mixed", "idle", "restart", "repair", "listing")
+# The rates are measured between these, when the mixed load has warmed the store up further.
+BEFORE_RATES = ("mixed", "idle")
+AFTER_RATES = ("repair", "restart", "listing")
+NAMES = BEFORE_RATES + AFTER_RATES

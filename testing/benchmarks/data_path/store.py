@@ -17,6 +17,8 @@ class Store:
 
     programs: tuple[str, ...] = ()
     compiles_at_run_time = False
+    # The store deletes overwritten data in bursts at this interval.
+    deletion_seconds = 0
     # How often a load may be repeated because requests have failed.
     spare_attempts = 0
     endpoint: str
