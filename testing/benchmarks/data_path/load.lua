@@ -3,30 +3,34 @@
 local ffi = require("ffi")
 ffi.cdef([[
   void *calloc(size_t, size_t); int clock_gettime(int, long[2]); int getpid(void); int kill(int, int);
-  int sem_post(void *); int sem_getvalue(void *, int[1]); int sem_init(void *, int, unsigned);
+  int sem_post(void *); int sem_wait(void *);
+  int sem_getvalue(void *, int[1]); int sem_init(void *, int, unsigned);
 ]])
 local CLOCK_MONOTONIC, SIGINT, NEVER_MILLIS, SEMAPHORE_BYTES, QUANTILES = 1, 2, 1e9, 64, 200
-local requests, at, time, started, semaphore, clients, deadline, own = {}, 0, ffi.new("long[2]"), 0
+local requests, at, time, started = {}, 0, ffi.new("long[2]"), 0
+local semaphores, clients, seconds, threads, deadline, own
 
 local function now()
   ffi.C.clock_gettime(CLOCK_MONOTONIC, time)
   return tonumber(time[0]) + tonumber(time[1]) / 1e9
 end
--- Each thread has its own variables, so a semaphore counts the clients that have finished.
+local function new_semaphore()
+  local semaphore = ffi.C.calloc(1, SEMAPHORE_BYTES)
+  ffi.C.sem_init(semaphore, 0, 0)
+  return tonumber(ffi.cast("intptr_t", semaphore))
+end
+-- Each thread has its own variables, so semaphores start the threads, and count the clients that have finished.
 function setup(thread)
-  if not semaphore then
-    semaphore = ffi.C.calloc(1, SEMAPHORE_BYTES)
-    ffi.C.sem_init(semaphore, 0, 0)
-  end
+  semaphores = semaphores or {gate = new_semaphore(), finished = new_semaphore()}
   started = started + 1
   thread:set("number", started)
-  thread:set("finished", tonumber(ffi.cast("intptr_t", semaphore)))
+  for name, semaphore in pairs(semaphores) do thread:set(name, semaphore) end
 end
 function init(args)
   local body, paths = args[1] == "PUT" and io.open(args[3], "rb"):read("*a") or nil, {}
   for path in io.lines(args[2]) do paths[#paths + 1] = path end
-  clients, deadline = tonumber(args[4]), now() + tonumber(args[5])
-  own = clients / tonumber(args[6])
+  clients, seconds, threads = tonumber(args[4]), tonumber(args[5]), tonumber(args[6])
+  own = clients / threads
   -- wrk copies what a function named "request" returns, and with TLS calls it again whenever the socket is full.
   if body and #body > 65536 then
     wrk.method, wrk.path, wrk.body = args[1], paths[number], body
@@ -35,7 +39,16 @@ function init(args)
     request = function() at = at % #requests + 1; return requests[at] end
   end
 end
+-- wrk starts its clock only with its last thread. The others would have sent requests by then.
+local function await_last_thread()
+  if number < threads then ffi.C.sem_wait(ffi.cast("void *", gate)) end
+  ffi.C.sem_post(ffi.cast("void *", gate))
+end
 function delay()
+  if not deadline then
+    await_last_thread()
+    deadline = now() + seconds
+  end
   if now() < deadline then return 0 end
   local count = ffi.new("int[1]")
   ffi.C.sem_post(ffi.cast("void *", finished))

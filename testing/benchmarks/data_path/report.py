@@ -33,7 +33,7 @@ class Report:
     def show(self, text: str, **fields: object) -> None:
         print(json.dumps(fields) if self.as_json else text, flush=True)
 
-    def compare(self) -> None:
+    def compare(self, order: list[str]) -> None:
         if self.as_json:
             return
         print("\nEach store's fastest round, and its rate over the first store's in each round. A store with TLS"
@@ -41,9 +41,12 @@ class Report:
         print(f"{HEADER}  ratios")
         for (load, clients), stores in self.rows.items():
             for store, rounds in stores.items():
-                first = next(name for name in stores if name.endswith("-tls") == store.endswith("-tls"))
+                first = next(name for name in order
+                             if name in stores and name.endswith("-tls") == store.endswith("-tls"))
+                # A store with one round has run after the others' last.
+                others = stores[first][-len(rounds):]
                 print(line(store, load, clients, max(rounds, key=lambda result: result.rate)) + "  "
-                      + " ".join(f"{own.rate / other.rate:.2f}" for own, other in zip(rounds, stores[first])))
+                      + " ".join(f"{own.rate / other.rate:.2f}" for own, other in zip(rounds, others)))
         for name, values in self.figures.items():
             for store, numbers in values.items():
                 print(f"{name:45}{store:15}" + "".join(f"{number:10.2f}" for number in numbers))
