@@ -68,6 +68,8 @@ prepare_launch() {
   # glibc would have eight arenas for each CPU of the host, and each keeps the memory that was freed in it.
   cpus=$(getconf _NPROCESSORS_ONLN 2>/dev/null) || cpus=8
   export MALLOC_ARENA_MAX=${MALLOC_ARENA_MAX:-$((cpus < 8 ? cpus : 8))}
+  # All Raft servers of a process share these threads. They carry few entries, so one for each CPU would be too many.
+  common+=("-Dorg.apache.ratis.thirdparty.io.netty.eventLoopThreads=$((cpus < 8 ? cpus : 8))")
   # After a burst of requests, the C library would keep hundreds of megabytes.
   ! jvm_knows TrimNativeHeapInterval || common+=(-XX:TrimNativeHeapInterval=10000)
   ! has_compact_headers || common+=(-XX:+UseCompactObjectHeaders)
@@ -78,11 +80,9 @@ prepare_launch() {
   [ "$name" != node ] || heap="-XX:MaxRAMPercentage=50 $late_optimizing"
   # This ends the default heap below 32 GB. A larger one has wider pointers, which no archive fits.
   may_have_option "$own_opts" "$large_heap|UseZGC" || common+=(-XX:+UseCompressedOops)
-  # An idle daemon collects garbage now and then, so its heap shrinks after a burst of requests. A node's heap may grow
-  # large during its start alone.
-  local idle_millis=300000
-  [ "$name" != node ] || idle_millis=60000
-  split_words "-Xms64m $heap $(collector -XX:+UseG1GC "$own_opts") -XX:G1PeriodicGCInterval=$idle_millis \
+  # An idle daemon asks for collections, so that it gives memory back after a burst of requests. They must not stop it.
+  common+=(-XX:+ExplicitGCInvokesConcurrent)
+  split_words "-Xms64m $heap $(collector -XX:+UseG1GC "$own_opts") -XX:G1PeriodicGCInterval=300000 \
 -XX:+HeapDumpOnOutOfMemoryError -XX:+ExitOnOutOfMemoryError $own_opts"
   # On the command line, the jars would hide the daemon's name from tools that read only its first 4 KB.
   CLASSPATH=$(sorted_jars)

@@ -3,7 +3,6 @@ package io.ozone.cluster;
 import io.ozone.cli.ErrorReport;
 import io.ozone.cli.LocalNode;
 import io.ozone.common.error.ErrorCode;
-import io.ozone.common.lane.BufferPool;
 import io.ozone.common.settings.Environment;
 import io.ozone.common.settings.LiveSettings;
 import io.ozone.common.settings.SecuritySettings;
@@ -12,7 +11,6 @@ import io.ozone.common.settings.Setting;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.UnknownNames;
 import io.ozone.datanode.volume.MountTable;
-import io.ozone.server.DaemonThreads;
 import io.ozone.server.ServerSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +20,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -44,8 +41,6 @@ abstract class DaemonCommand implements Callable<Integer> {
 
     /** As long as systemd waits for a device by default. */
     private static final int SPARE_DISK_SECONDS = 90;
-
-    private static final int IDLE_BUFFER_SECONDS = 5;
 
     @Spec
     private CommandSpec spec;
@@ -136,9 +131,7 @@ abstract class DaemonCommand implements Callable<Integer> {
     public final Integer call() throws Exception {
         String name = spec.qualifiedName("-").replaceFirst("^ozone-", "");
         DaemonLog.toFile(logDirectory(), "ozone-" + name, printsResult());
-        var unused = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("idle-buffers"))
-                .scheduleWithFixedDelay(
-                        BufferPool::dropAllUnused, IDLE_BUFFER_SECONDS, IDLE_BUFFER_SECONDS, TimeUnit.SECONDS);
+        IdleMemory.start();
         Thread.setDefaultUncaughtExceptionHandler(
                 (thread, failure) -> LOG.error("Thread {} ended", thread.getName(), failure));
         try {

@@ -1,14 +1,12 @@
 package io.ozone.cluster;
 
-import io.ozone.server.DaemonThreads;
+import io.ozone.common.time.Background;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,8 +20,7 @@ final class LogWriteBack {
     static final int STEP_BYTES = 1 << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(LogWriteBack.class);
-    private static final ScheduledExecutorService THREAD =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("log-write-back"));
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private final Path log;
     private long syncedBytes;
@@ -34,7 +31,7 @@ final class LogWriteBack {
 
     /** Runs until the process ends. */
     void start() {
-        var unused = THREAD.scheduleWithFixedDelay(this::syncIfGrown, 1, 1, TimeUnit.SECONDS);
+        Background.shared().repetition(INTERVAL, this::syncIfGrown).start(INTERVAL);
     }
 
     /** Returns whether it has synced the file. */

@@ -1,16 +1,19 @@
 package io.ozone.server;
 
 import io.micrometer.core.instrument.Counter;
+import io.ozone.common.time.Background;
 import io.ozone.common.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,8 +22,8 @@ import org.slf4j.LoggerFactory;
  * is triggered. A task never runs twice at the same time. A failed run is logged and counted, and the task runs again
  * when it is next due.
  *
- * <p>With no threads, tasks run only in {@link #runDue} and {@link #runNow}. A simulation with a virtual clock drives
- * them so.
+ * <p>The tasks run on the {@link Background} threads of the process, and on their beat. With no threads, they run only
+ * in {@link #runDue} and {@link #runNow}. A simulation with a virtual clock drives them so.
  */
 public final class PeriodicTasks implements AutoCloseable {
     /** A background task. It should return soon, or check for interruption. */
@@ -36,28 +39,23 @@ public final class PeriodicTasks implements AutoCloseable {
     private final Clock clock;
     private final Metrics metrics;
     private final ReentrantLock lock = new ReentrantLock();
-    /** One idle thread waits here for the next due task, so that a task does not wake all threads. */
-    private final Condition changed = lock.newCondition();
-    /** The other idle threads wait here. */
-    private final Condition unwatched = lock.newCondition();
+    private final Condition runEnded = lock.newCondition();
+    private final Background background = Background.shared();
+    private final int threads;
 
     private final Map<String, Entry> entries = new LinkedHashMap<>();
-    private final List<Thread> threads = new ArrayList<>();
+    /** The background threads that run a task now. They may be interrupted only while they are listed here. */
+    private final List<Thread> working = new ArrayList<>();
+
     private long runs;
     private boolean closed;
-    private boolean watched;
 
     /** @param threads most tasks that run at a time; 0 = tasks run only in {@link #runDue} and {@link #runNow} */
     public PeriodicTasks(String daemon, int threads, Clock clock, Metrics metrics) {
         this.daemon = daemon;
+        this.threads = threads;
         this.clock = clock;
         this.metrics = metrics;
-        for (int i = 1; i <= threads; i++) {
-            Thread thread = new Thread(this::work, daemon + "-tasks-" + i);
-            thread.setDaemon(true);
-            this.threads.add(thread);
-            thread.start();
-        }
     }
 
     /** Adds a task under a unique name. Its first run is one interval from now. */
@@ -81,7 +79,7 @@ public final class PeriodicTasks implements AutoCloseable {
             if (entries.putIfAbsent(name, entry) != null) {
                 throw new IllegalArgumentException("there is already a task named " + name);
             }
-            changed.signalAll();
+            setTimer(entry);
         } finally {
             lock.unlock();
         }
@@ -91,8 +89,12 @@ public final class PeriodicTasks implements AutoCloseable {
     public void trigger(String name) {
         lock.lock();
         try {
-            entry(name).triggered = true;
-            changed.signalAll();
+            Entry entry = entry(name);
+            // The thread of a running task looks for due tasks afterwards.
+            if (!entry.triggered && !entry.taken && hasFreeThread()) {
+                background.execute(this::work);
+            }
+            entry.triggered = true;
         } finally {
             lock.unlock();
         }
@@ -135,36 +137,84 @@ public final class PeriodicTasks implements AutoCloseable {
         lock.lock();
         try {
             closed = true;
-            changed.signalAll();
-            unwatched.signalAll();
-
+            entries.values().forEach(this::setTimer);
+            if (!othersEnd()) {
+                interruptOthers();
+                othersEnd();
+            }
+        } catch (InterruptedException e) {
+            interruptOthers();
+            Thread.currentThread().interrupt();
         } finally {
             lock.unlock();
         }
-        long deadline = System.nanoTime() + CLOSE_WAIT.toNanos();
-        for (Thread thread : threads) {
-            if (thread != Thread.currentThread()) {
-                join(thread, deadline);
-            }
-        }
     }
 
-    private void join(Thread thread, long deadlineNanos) {
-        try {
-            TimeUnit.NANOSECONDS.timedJoin(thread, Math.max(1, deadlineNanos - System.nanoTime()));
-            if (thread.isAlive()) {
-                thread.interrupt();
-                thread.join(CLOSE_WAIT.toMillis());
-            }
-        } catch (InterruptedException e) {
+    private boolean othersEnd() throws InterruptedException {
+        long left = CLOSE_WAIT.toNanos();
+        while (!others().isEmpty() && left > 0) {
+            left = runEnded.awaitNanos(left);
+        }
+        return others().isEmpty();
+    }
+
+    private void interruptOthers() {
+        for (Thread thread : others()) {
             thread.interrupt();
-            Thread.currentThread().interrupt();
         }
     }
 
+    /** A task may close its own daemon. */
+    private List<Thread> others() {
+        return working.stream()
+                .filter(thread -> thread != Thread.currentThread())
+                .toList();
+    }
+
+    private boolean hasFreeThread() {
+        return !closed && working.size() < threads;
+    }
+
+    private void setTimer(Entry entry) {
+        if (entry.timer != null) {
+            entry.timer.cancel(false);
+        }
+        if (threads > 0 && !closed) {
+            long nanos = Math.min(LONGEST_WAIT_NANOS, entry.dueNanos - clock.nanos());
+            entry.timer = background.after(nanos, () -> timerEnded(entry));
+        }
+    }
+
+    private void timerEnded(Entry entry) {
+        lock.lock();
+        try {
+            if (entry.dueNanos - clock.nanos() > 0) {
+                setTimer(entry);
+            }
+        } finally {
+            lock.unlock();
+        }
+        work();
+    }
+
+    /** Runs tasks until none is due. A task that finds no free thread is left to the next one that ends. */
     private void work() {
-        for (Entry entry = awaitDue(); entry != null; entry = awaitDue()) {
-            run(entry);
+        lock.lock();
+        try {
+            while (hasFreeThread() && nextDue() instanceof Entry entry) {
+                working.add(Thread.currentThread());
+                lock.unlock();
+                try {
+                    run(entry);
+                } finally {
+                    lock.lock();
+                    working.remove(Thread.currentThread());
+                    Thread.interrupted();
+                    runEnded.signalAll();
+                }
+            }
+        } finally {
+            lock.unlock();
         }
     }
 
@@ -185,7 +235,8 @@ public final class PeriodicTasks implements AutoCloseable {
     }
 
     private long nextRun(Entry entry) {
-        return clock.nanos() + Math.max(1, entry.interval.get().toNanos());
+        long nanos = Math.max(1, entry.interval.get().toNanos());
+        return clock.nanos() + (threads == 0 ? nanos : background.onBeat(nanos));
     }
 
     private void done(Entry entry) {
@@ -194,45 +245,9 @@ public final class PeriodicTasks implements AutoCloseable {
         try {
             entry.taken = false;
             entry.dueNanos = dueNanos;
-            changed.signalAll();
+            setTimer(entry);
         } finally {
             lock.unlock();
-        }
-    }
-
-    /** Waits for the next due task; null when closed. */
-    private Entry awaitDue() {
-        lock.lock();
-        try {
-            while (!closed) {
-                Entry due = nextDue();
-                if (due != null) {
-                    return due;
-                }
-                awaitChange();
-            }
-            return null;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return null;
-        } finally {
-            if (!watched) {
-                unwatched.signal();
-            }
-            lock.unlock();
-        }
-    }
-
-    private void awaitChange() throws InterruptedException {
-        if (watched) {
-            unwatched.await();
-            return;
-        }
-        watched = true;
-        try {
-            changed.awaitNanos(Math.min(LONGEST_WAIT_NANOS, nanosUntilDue()));
-        } finally {
-            watched = false;
         }
     }
 
@@ -263,15 +278,6 @@ public final class PeriodicTasks implements AutoCloseable {
         return next;
     }
 
-    private long nanosUntilDue() {
-        long now = clock.nanos();
-        return entries.values().stream()
-                .filter(entry -> !entry.taken)
-                .mapToLong(entry -> Math.max(1, entry.dueNanos - now))
-                .min()
-                .orElse(LONGEST_WAIT_NANOS);
-    }
-
     private Entry entry(String name) {
         Entry entry = entries.get(name);
         if (entry == null) {
@@ -288,6 +294,10 @@ public final class PeriodicTasks implements AutoCloseable {
         final Counter failures;
         final ReentrantLock running = new ReentrantLock();
         long dueNanos;
+
+        @Nullable
+        Future<?> timer;
+
         boolean triggered;
         boolean taken;
         /** Number of its last run among those of all tasks. */

@@ -101,6 +101,37 @@ class PeriodicTasksTest {
     }
 
     @Test
+    void aTaskThatFindsNoFreeThreadRunsWhenAnotherEnds() throws Exception {
+        CountDownLatch started = new CountDownLatch(1);
+        CountDownLatch mayEnd = new CountDownLatch(1);
+        try (PeriodicTasks tasks = new PeriodicTasks("test", 1, Clock.SYSTEM, metrics)) {
+            tasks.add("long", HOUR, () -> {
+                started.countDown();
+                mayEnd.await();
+            });
+            tasks.add("waiting", HOUR, () -> runs.set(mayEnd.getCount() == 0 ? 1 : -1));
+            tasks.trigger("long");
+            started.await();
+            tasks.trigger("waiting");
+            mayEnd.countDown();
+            await().until(() -> runs.get() != 0);
+            assertThat(runs).hasValue(1);
+        }
+    }
+
+    @Test
+    void aTaskMayCloseItsOwnDaemonWithoutBeingInterrupted() {
+        PeriodicTasks tasks = new PeriodicTasks("test", 1, Clock.SYSTEM, metrics);
+        tasks.add("stop", HOUR, () -> {
+            tasks.close();
+            runs.set(Thread.currentThread().isInterrupted() ? -1 : 1);
+        });
+        tasks.trigger("stop");
+        await().until(() -> runs.get() != 0);
+        assertThat(runs).hasValue(1);
+    }
+
+    @Test
     void nothingRunsAfterClose() throws Exception {
         CountDownLatch started = new CountDownLatch(1);
         PeriodicTasks tasks = new PeriodicTasks("test", 1, Clock.SYSTEM, metrics);

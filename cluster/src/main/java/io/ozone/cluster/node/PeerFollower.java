@@ -1,12 +1,9 @@
 package io.ozone.cluster.node;
 
 import io.ozone.cluster.node.Founding.Report;
-import io.ozone.server.DaemonThreads;
+import io.ozone.common.time.Background;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -15,10 +12,9 @@ import org.slf4j.LoggerFactory;
 /** Keeps a node's {@link CurrentPeers} current: a member by its own groups, and any other node by asking a peer. */
 final class PeerFollower implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerFollower.class);
-    private static final long INTERVAL_MILLIS = 1_000;
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("node-peers"));
+    private final Background.Repetition looks = Background.shared().repetition(INTERVAL, this::look);
     private final CurrentPeers peers;
     private final String self;
     private final Supplier<List<String>> ownMembers;
@@ -43,8 +39,7 @@ final class PeerFollower implements AutoCloseable {
         this.reports = reports;
         this.listener = listener;
         listener.accept(peers.get());
-        ScheduledFuture<?> unused =
-                thread.scheduleWithFixedDelay(this::look, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+        looks.start(Duration.ZERO);
     }
 
     private void look() {
@@ -53,7 +48,7 @@ final class PeerFollower implements AutoCloseable {
             peers.learn(own.isEmpty() ? askPeer() : own, self);
             listener.accept(peers.get());
         } catch (RuntimeException e) {
-            if (!thread.isShutdown()) {
+            if (!looks.isClosed()) {
                 LOG.warn("The list of peers can't be updated", e);
             }
         }
@@ -73,6 +68,6 @@ final class PeerFollower implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.shutdown();
+        looks.close();
     }
 }

@@ -14,7 +14,6 @@ import io.ozone.datanode.container.Containers;
 import io.ozone.datanode.volume.Volumes;
 import io.ozone.raft.ratis.ClosingWatch;
 import io.ozone.raft.ratis.DurableReplies;
-import io.ozone.raft.ratis.EventLoops;
 import io.ozone.raft.ratis.MovedHosts;
 import io.ozone.raft.ratis.PauseMonitor;
 import io.ozone.raft.ratis.PeerAddresses;
@@ -402,8 +401,7 @@ public final class Pipelines implements AutoCloseable {
         ClosingWatch watch = new ClosingWatch(stateMachines.keySet().stream()
                 .flatMap(id -> division(id).stream())
                 .toList());
-        try (watch;
-                EventLoops loops = new EventLoops(server)) {
+        try (watch) {
             server.close();
         } catch (IOException e) {
             LOG.warn("The Raft server did not stop cleanly", e);

@@ -117,9 +117,7 @@ final class RaftTuning {
     private static void threads(RaftProperties properties) {
         // See FollowerAppends.
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
-        GrpcConfigKeys.Server.setBossGroupSize(properties, 1);
-        GrpcConfigKeys.Server.setWorkerGroupSize(properties, 2);
-        GrpcConfigKeys.Client.setWorkerGroupSize(properties, 1);
+        // No size for the event loops: Ratis then uses those that all its servers in the process share.
     }
 
     private static TimeDuration time(Settings settings, Setting<Duration> setting) {

@@ -2,17 +2,16 @@ package io.ozone.raft.ratis;
 
 import com.google.common.net.InetAddresses;
 import io.ozone.common.settings.Units;
+import io.ozone.common.time.Background;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftPeer;
@@ -33,12 +32,11 @@ import org.slf4j.LoggerFactory;
 @NullMarked
 public final class MovedHosts implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MovedHosts.class);
-    private static final long INTERVAL_MILLIS = 2_000;
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
 
     private final RaftServer server;
     private final Consumer<RaftPeer> onMove;
-    /** A lookup can take many seconds, so it has a thread of its own. */
-    private final ScheduledExecutorService timer;
+    private final Background.Repetition lookups = Background.shared().repetition(INTERVAL, this::run);
     /** The IP addresses of the last successful lookup, by the peer's host and port. */
     private final Map<String, Set<InetAddress>> known = new HashMap<>();
 
@@ -46,18 +44,11 @@ public final class MovedHosts implements AutoCloseable {
     public MovedHosts(RaftServer server, Consumer<RaftPeer> onMove) {
         this.server = server;
         this.onMove = onMove;
-        this.timer = Executors.newSingleThreadScheduledExecutor(task -> {
-            Thread thread = new Thread(task, server.getId() + "-moved-hosts");
-            thread.setDaemon(true);
-            return thread;
-        });
     }
 
     /** Call it after the server has started. */
-    public synchronized void start() {
-        if (!timer.isShutdown()) {
-            var unused = timer.scheduleWithFixedDelay(this::run, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
-        }
+    public void start() {
+        lookups.start(Duration.ZERO);
     }
 
     private void run() {
@@ -106,7 +97,7 @@ public final class MovedHosts implements AutoCloseable {
     }
 
     @Override
-    public synchronized void close() {
-        timer.shutdownNow();
+    public void close() {
+        lookups.close();
     }
 }

@@ -1,14 +1,13 @@
 package io.ozone.raft.storage;
 
 import io.ozone.common.raftlog.SyncedMark;
+import io.ozone.common.time.Background;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,12 +15,12 @@ import org.slf4j.LoggerFactory;
 /** Updates the {@link SyncedMark} of a running log once a second, so that commits do not wait for it. */
 public final class LogMarker implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(LogMarker.class);
-    private static final long INTERVAL_MILLIS = 1_000;
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private final SyncedMark mark;
     private final RaftServer.Division division;
     private final ShutdownState shutdown;
-    private final ScheduledExecutorService timer;
+    private final Background.Repetition updates = Background.shared().repetition(INTERVAL, this::run);
     private volatile long lastWritten;
     /** The first entries of truncations that have not reached the disk. Ratis counts the old entries until then. */
     private final Queue<Long> truncations = new ConcurrentLinkedQueue<>();
@@ -32,23 +31,20 @@ public final class LogMarker implements AutoCloseable {
         this.lastWritten = last;
         this.division = division;
         this.shutdown = shutdown;
-        this.timer = Executors.newSingleThreadScheduledExecutor(task -> {
-            Thread thread = new Thread(task, division.getId() + "-log-marker");
-            thread.setDaemon(true);
-            return thread;
-        });
     }
 
     /** Starts the updates. Called when the log is open. */
     public void start() {
-        timer.scheduleWithFixedDelay(this::run, INTERVAL_MILLIS, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+        updates.start(INTERVAL);
     }
 
     private void run() {
         try {
             advance();
         } catch (IOException | RuntimeException e) {
-            shutdown.fail("marking how far the Raft log is on stable storage failed", e);
+            if (!updates.isClosed()) {
+                shutdown.fail("marking how far the Raft log is on stable storage failed", e);
+            }
         }
     }
 
@@ -102,7 +98,7 @@ public final class LogMarker implements AutoCloseable {
     /** Writes the final mark. Called after the log was closed. */
     @Override
     public void close() throws IOException {
-        timer.shutdownNow();
+        updates.close();
         try (mark) {
             if (!shutdown.killed()) {
                 advance();

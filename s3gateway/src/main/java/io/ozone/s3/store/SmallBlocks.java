@@ -2,6 +2,7 @@ package io.ozone.s3.store;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Scheduler;
 import io.ozone.client.KeyInfo;
 import io.ozone.wire.Block;
 import java.io.EOFException;
@@ -37,6 +38,8 @@ final class SmallBlocks {
         this.blocks = Caffeine.newBuilder()
                 .executor(Runnable::run)
                 .expireAfterWrite(LONGEST_KEPT)
+                // Without it, an idle gateway would keep expired blocks.
+                .scheduler(Scheduler.systemScheduler())
                 .maximumWeight(bytes)
                 .<Id, ByteBuffer>weigher((id, data) -> data.capacity() + OVERHEAD_BYTES)
                 .build();

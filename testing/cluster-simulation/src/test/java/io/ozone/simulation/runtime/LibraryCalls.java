@@ -17,10 +17,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.ratis.server.metrics.RaftServerMetricsImpl;
-import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
 import org.apache.ratis.util.BatchLogger;
 import org.apache.ratis.util.JmxRegister;
-import org.apache.ratis.util.NettyUtils;
 import org.apache.ratis.util.TimeDuration;
 import org.apache.ratis.util.TimeoutExecutor;
 import org.apache.ratis.util.function.CheckedRunnable;
@@ -75,11 +73,6 @@ public final class LibraryCalls {
     @Replaces(Caffeine.class)
     public static Caffeine<Object, Object> newBuilder() {
         return Caffeine.newBuilder().executor(Runnable::run);
-    }
-
-    @Replaces(NettyUtils.class)
-    public static EventLoopGroup newEventLoopGroup(String name, int size, boolean epoll) {
-        return null;
     }
 
     @Replaces

@@ -1,5 +1,6 @@
 package io.ozone.simulation.runtime;
 
+import io.ozone.common.time.Background;
 import io.ozone.kv.rocks.Store;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +26,7 @@ public final class SimulatedProcess implements Executor {
 
     private final List<Runnable> afterwards = new ArrayList<>();
     private Consumer<Throwable> onUncaught = failure -> {};
+    private Background background;
     private boolean alive = true;
     private boolean gone;
     private boolean paused;
@@ -38,6 +40,13 @@ public final class SimulatedProcess implements Executor {
 
     public static SimulatedProcess current() {
         return Scheduler.current().process;
+    }
+
+    Background background() {
+        if (background == null) {
+            background = new Background();
+        }
+        return background;
     }
 
     public boolean isAlive() {

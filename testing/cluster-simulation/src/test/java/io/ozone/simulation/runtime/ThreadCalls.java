@@ -1,5 +1,6 @@
 package io.ozone.simulation.runtime;
 
+import io.ozone.common.time.Background;
 import io.ozone.server.DaemonThreads;
 import java.time.Duration;
 import java.util.List;
@@ -129,6 +130,11 @@ public final class ThreadCalls {
             pool.setKeepAliveTime(90, TimeUnit.SECONDS);
         }
         return pool;
+    }
+
+    @Replaces(Background.class)
+    public static Background shared() {
+        return SimulatedProcess.current().background();
     }
 
     /** The common pool's threads belong to no process. */

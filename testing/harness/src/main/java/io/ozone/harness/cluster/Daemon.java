@@ -127,7 +127,8 @@ public final class Daemon {
         Shell.run(
                 Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
                 Long.toString(process.pid()),
-                "GC.run");
+                // This compacts the heap first. GC.run would only mark it.
+                "GC.class_histogram");
         // The collector gives memory back to the system after the collection, bit by bit.
         AtomicLong before = new AtomicLong(Long.MAX_VALUE);
         Awaitility.await("no more memory is given back")

@@ -43,6 +43,7 @@ public final class JavaCommand {
                 "-XX:FreqInlineSize=100",
                 "-XX:InlineSmallCode=800",
                 "-XX:G1PeriodicGCInterval=300000",
+                "-XX:+ExplicitGCInvokesConcurrent",
                 "-XX:+ExitOnOutOfMemoryError",
                 "--add-opens=java.base/java.nio=ALL-UNNAMED"));
         if (knows("TrimNativeHeapInterval")) {
