@@ -14,8 +14,8 @@ from .ozone import Nodes
 from .store import Store
 from .usage import probing
 
+# An idle node gives memory back within this time.
 SETTLING_SECONDS = 60
-# A node collects garbage once a minute.
 IDLE_SECONDS = 60
 RESTART_CLIENTS = 8
 RESTART_STEP_SECONDS = 5
@@ -26,7 +26,9 @@ class Scenes:
     def __init__(self, options: argparse.Namespace) -> None:
         self.options = options
         self.mixed_rate: float | None = options.mixed_rate
+        # These scenes are slow, and run only in the first round.
         self.listed: set[type[Store]] = set()
+        self.repaired: set[type[Store]] = set()
 
     def listing(self, store: Store, objects: Callable[[int, int], Objects]) -> dict[str, float]:
         """Only in the first round, because writing the keys can take an hour."""
@@ -89,8 +91,9 @@ class Scenes:
 
     def repair(self, store: Store, objects: Callable[[int, int], Objects]) -> dict[str, float]:
         """The rate is that of the middle 80 % of the bytes. The whole time includes noticing the failure."""
-        if not isinstance(store, Nodes):
+        if not isinstance(store, Nodes) or type(store) in self.repaired:
             return {}
+        self.repaired.add(type(store))
         objects(64 << 20, REPAIRED_OBJECTS)
         samples = store.repair_lost_disk()
         seconds, total = samples[-1]

@@ -68,7 +68,7 @@ prepare_launch() {
   # glibc would have eight arenas for each CPU of the host, and each keeps the memory that was freed in it.
   cpus=$(getconf _NPROCESSORS_ONLN 2>/dev/null) || cpus=8
   export MALLOC_ARENA_MAX=${MALLOC_ARENA_MAX:-$((cpus < 8 ? cpus : 8))}
-  # All Raft servers of a process share these threads. They carry few entries, so one for each CPU would be too many.
+  # All Raft servers of a process share these threads. They carry few entries, so a large machine needs no more.
   common+=("-Dorg.apache.ratis.thirdparty.io.netty.eventLoopThreads=$((cpus < 8 ? cpus : 8))")
   # After a burst of requests, the C library would keep hundreds of megabytes.
   ! jvm_knows TrimNativeHeapInterval || common+=(-XX:TrimNativeHeapInterval=10000)

@@ -57,16 +57,20 @@ public final class Background implements Executor {
 
     private static ThreadFactory threads(String name) {
         return task -> {
-            Thread thread = new Thread(null, task, name, 0, false);
+            Thread thread = new Thread(task, name);
             thread.setDaemon(true);
             return thread;
         };
     }
 
-    /** Runs the task now. */
+    /** Runs the task now, or as soon as the system allows another thread. */
     @Override
     public void execute(Runnable task) {
-        workers.execute(() -> run(task));
+        try {
+            workers.execute(() -> run(task));
+        } catch (OutOfMemoryError noThread) {
+            Future<?> unused = after(0, task);
+        }
     }
 
     /** Runs the task after the delay. A task that is cancelled just when it becomes due may still run. */
