@@ -235,6 +235,8 @@ class StoredMembershipTest {
         for (Path segment : RaftLogFiles.ofAny(file.getParent().getParent())) {
             Files.delete(segment);
         }
+        // The mark may be ahead of this store, which a snapshot would not be.
+        Files.delete(file.getParent().resolveSibling("synced"));
 
         assertThatThrownBy(() -> group.start(member, List.of(group.peer(member))))
                 .hasMessageContaining("does not know its group's members");
