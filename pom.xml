@@ -18,6 +18,7 @@
   <!-- Arrows of the module graph point downward only; see ARCHITECTURE.md, "Modules". -->
   <modules>
     <module>common</module>
+    <module>access</module>
     <module>kv</module>
     <module>raft</module>
     <module>server</module>
@@ -131,6 +132,7 @@
 
       <dependency><groupId>io.ozone</groupId><artifactId>ozone-common</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.ozone</groupId><artifactId>ozone-common</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.ozone</groupId><artifactId>ozone-access</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.ozone</groupId><artifactId>ozone-kv</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.ozone</groupId><artifactId>ozone-raft</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.ozone</groupId><artifactId>ozone-simulation</artifactId><version>${project.version}</version></dependency>

@@ -15,6 +15,7 @@
   <properties><forkCount>2</forkCount></properties>
 
   <dependencies>
+    <dependency><groupId>io.ozone</groupId><artifactId>ozone-access</artifactId></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-client</artifactId></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-server</artifactId></dependency>
     <dependency><groupId>com.bucket4j</groupId><artifactId>bucket4j_jdk17-core</artifactId></dependency>

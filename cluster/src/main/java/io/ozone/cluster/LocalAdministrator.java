@@ -1,5 +1,6 @@
 package io.ozone.cluster;
 
+import io.ozone.access.Rights;
 import io.ozone.cli.S3Secrets;
 import io.ozone.client.OzoneClient;
 import io.ozone.cluster.node.FirstAdministrator;
@@ -11,7 +12,6 @@ import io.ozone.s3.S3Settings;
 import io.ozone.s3.iam.AccessKeys;
 import io.ozone.s3.iam.Iam;
 import io.ozone.s3.iam.Kind;
-import io.ozone.s3.iam.Rights;
 import io.ozone.s3.iam.Rows;
 import io.ozone.s3.iam.Users;
 import io.ozone.server.ServerSettings;

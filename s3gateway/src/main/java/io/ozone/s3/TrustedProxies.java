@@ -2,11 +2,11 @@ package io.ozone.s3;
 
 import com.google.common.net.HostAndPort;
 import com.google.common.net.InetAddresses;
+import io.ozone.access.policy.Cidr;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Settings;
 import io.ozone.s3.console.Console;
 import io.ozone.s3.http.Transport;
-import io.ozone.s3.policy.Cidr;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -3,8 +3,8 @@ package io.ozone.s3;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ozone.access.BuiltInPolicy;
 import io.ozone.s3.iam.AccessKeys;
-import io.ozone.s3.iam.BuiltInPolicy;
 import io.ozone.s3.iam.Grants;
 import io.ozone.s3.iam.Kind;
 import java.net.URI;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.ozone.access.policy.ConditionKey;
+import io.ozone.access.policy.IdentityPolicy;
+import io.ozone.access.policy.TrustPolicy;
 import io.ozone.common.settings.Settings;
 import io.ozone.s3.iam.Kind;
 import io.ozone.s3.iam.Providers;
 import io.ozone.s3.iam.Roles;
-import io.ozone.s3.policy.ConditionKey;
-import io.ozone.s3.policy.IdentityPolicy;
-import io.ozone.s3.policy.TrustPolicy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

@@ -1,7 +1,7 @@
 package io.ozone.s3;
 
+import io.ozone.access.policy.Json;
 import io.ozone.s3.http.Percent;
-import io.ozone.s3.policy.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

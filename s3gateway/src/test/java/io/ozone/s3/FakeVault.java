@@ -2,7 +2,7 @@ package io.ozone.s3;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.ozone.s3.policy.Json;
+import io.ozone.access.policy.Json;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;

@@ -2,7 +2,7 @@ package io.ozone.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ozone.s3.iam.BuiltInPolicy;
+import io.ozone.access.BuiltInPolicy;
 import io.ozone.s3.iam.Kind;
 import io.ozone.s3.iam.Roles;
 import java.io.IOException;

@@ -2,12 +2,12 @@ package io.ozone.cli.admin;
 
 import static io.ozone.cli.Word.word;
 
+import io.ozone.access.policy.Arns;
 import io.ozone.cli.Group;
 import io.ozone.cli.sh.QuotaOptions;
 import io.ozone.client.OzoneClient;
 import io.ozone.common.settings.Units;
 import io.ozone.s3.iam.Roles;
-import io.ozone.s3.policy.Arns;
 import io.ozone.wire.om.OwnerQuota;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,7 @@
 package io.ozone.cli.apply;
 
 import com.google.protobuf.ByteString;
+import io.ozone.access.policy.BucketPolicy;
 import io.ozone.cli.BucketWalk;
 import io.ozone.cli.sh.LayoutText;
 import io.ozone.client.BucketChange;
@@ -15,7 +16,6 @@ import io.ozone.common.settings.Settings;
 import io.ozone.s3.S3Settings;
 import io.ozone.s3.configuration.ConfigurationVersions;
 import io.ozone.s3.configuration.PublicAccessBlock;
-import io.ozone.s3.policy.BucketPolicy;
 import io.ozone.wire.Replication;
 import io.ozone.wire.om.BucketConfiguration;
 import io.ozone.wire.om.BucketConfigurationKind;

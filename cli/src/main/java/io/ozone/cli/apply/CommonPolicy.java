@@ -1,10 +1,10 @@
 package io.ozone.cli.apply;
 
 import com.google.protobuf.ByteString;
+import io.ozone.access.policy.BucketPolicy;
+import io.ozone.access.policy.Json;
+import io.ozone.access.policy.MalformedPolicy;
 import io.ozone.s3.configuration.PublicAccessBlock;
-import io.ozone.s3.error.S3Exception;
-import io.ozone.s3.policy.BucketPolicy;
-import io.ozone.s3.policy.Json;
 import io.ozone.wire.om.BucketConfiguration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -50,7 +50,7 @@ final class CommonPolicy {
                     .build();
             parse(bucket, common);
             return Optional.of(common);
-        } catch (S3Exception e) {
+        } catch (MalformedPolicy e) {
             throw refusal(String.valueOf(e.getMessage()));
         }
     }

@@ -1,6 +1,6 @@
 package io.ozone.cli.apply;
 
-import io.ozone.s3.policy.Json;
+import io.ozone.access.policy.Json;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

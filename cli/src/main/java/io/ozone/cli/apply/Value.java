@@ -1,5 +1,6 @@
 package io.ozone.cli.apply;
 
+import io.ozone.access.policy.MalformedPolicy;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.settings.Units;
@@ -29,7 +30,7 @@ record Value(String source, int line, String name, @Nullable Object content) {
     <T> T locate(Supplier<T> work) {
         try {
             return work.get();
-        } catch (S3Exception | IllegalArgumentException e) {
+        } catch (S3Exception | MalformedPolicy | IllegalArgumentException e) {
             throw failure("%s", e.getMessage());
         } catch (OzoneException e) {
             throw String.valueOf(e.getMessage()).startsWith(source + ", line ")

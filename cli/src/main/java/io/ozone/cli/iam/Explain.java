@@ -1,5 +1,7 @@
 package io.ozone.cli.iam;
 
+import io.ozone.access.Rights;
+import io.ozone.access.action.Action;
 import io.ozone.cli.ShellWords;
 import io.ozone.client.KeyInfo;
 import io.ozone.client.OzoneClient;
@@ -14,9 +16,7 @@ import io.ozone.s3.iam.AccessKeys;
 import io.ozone.s3.iam.Iam;
 import io.ozone.s3.iam.Kind;
 import io.ozone.s3.iam.Paths;
-import io.ozone.s3.iam.Rights;
 import io.ozone.s3.operation.iam.IamOperations;
-import io.ozone.s3.policy.S3Actions;
 import io.ozone.s3.store.OzoneObjectStore;
 import io.ozone.wire.om.ExplainAccessQuery;
 import io.ozone.wire.om.ExplainedAccess;
@@ -126,12 +126,12 @@ final class Explain extends IamAction {
             return new Place("*", "");
         }
         Place place = Place.parse(target);
-        if (S3Actions.isOfObjects(action) && place.key().isEmpty()) {
+        if (Action.of(action).isOfObjects() && place.key().isEmpty()) {
             throw ErrorCode.INVALID_ARGUMENT.failure(
                     "%s is an action on an object; write %s/KEY", action, place.bucket());
         }
-        if (!S3Actions.isOfObjects(action)
-                && !action.startsWith(S3Actions.LIST_BUCKET)
+        if (!Action.of(action).isOfObjects()
+                && !action.startsWith(Action.LIST_BUCKET)
                 && !place.key().isEmpty()) {
             throw ErrorCode.INVALID_ARGUMENT.failure(
                     "%s is an action on a bucket; write only %s", action, place.bucket());
@@ -187,7 +187,7 @@ final class Explain extends IamAction {
                     new Iam(client.identities(), Clock.SYSTEM).run(rows -> Paths.spellings(rows, target)),
                     IamOperations.isSelfService(action));
         }
-        if (S3Actions.isOfNoBucket(action)) {
+        if (Action.of(action).isOfNoBucket()) {
             return Explanation.withoutBucket(asker, action, place.bucket());
         }
         return Explanation.onBucket(
@@ -198,7 +198,7 @@ final class Explain extends IamAction {
                         OzoneObjectStore.asSeenIn(
                                 volume(), place.bucket(), client.asGateway().bucketAccess(volume(), place.bucket())),
                         place.key(),
-                        S3Actions.isOfObjects(action) ? find(client, action, place) : null),
+                        Action.of(action).isOfObjects() ? find(client, action, place) : null),
                 aclsEnabled);
     }
 
@@ -209,7 +209,7 @@ final class Explain extends IamAction {
             if (e.code() != ErrorCode.KEY_NOT_FOUND && e.code() != ErrorCode.IS_DELETE_MARKER) {
                 throw e;
             }
-            if (S3Actions.isInspecting(action)) {
+            if (Action.of(action).isInspecting()) {
                 notes.add("There is no object " + place + ".");
             }
             return null;

@@ -2,12 +2,12 @@ package io.ozone.cli.iam;
 
 import static io.ozone.cli.Word.word;
 
+import io.ozone.access.BuiltInPolicy;
 import io.ozone.cli.Group;
 import io.ozone.cli.Output;
 import io.ozone.client.OzoneClient;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.identity.IdentityNames;
-import io.ozone.s3.iam.BuiltInPolicy;
 import io.ozone.s3.iam.Grants;
 import io.ozone.s3.iam.Iam;
 import io.ozone.s3.iam.Kind;

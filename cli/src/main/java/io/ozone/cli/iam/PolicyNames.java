@@ -1,7 +1,7 @@
 package io.ozone.cli.iam;
 
+import io.ozone.access.BuiltInPolicy;
 import io.ozone.common.error.ErrorCode;
-import io.ozone.s3.iam.BuiltInPolicy;
 import io.ozone.s3.iam.Grants;
 import io.ozone.s3.iam.Kind;
 import io.ozone.s3.iam.Policies;

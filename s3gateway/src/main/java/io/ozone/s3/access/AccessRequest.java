@@ -1,6 +1,6 @@
 package io.ozone.s3.access;
 
-import io.ozone.s3.policy.S3Actions;
+import io.ozone.access.action.Action;
 import io.ozone.wire.om.KeyLock;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -44,7 +44,7 @@ public record AccessRequest(
 
     /** A listing with this prefix, for an HTTP request that is not itself a listing. */
     static AccessRequest listing(String bucket, String prefix) {
-        return new AccessRequest(S3Actions.LIST_BUCKET, bucket, "", "", null, NO_LOCK, null, prefix, false);
+        return new AccessRequest(Action.LIST_BUCKET, bucket, "", "", null, NO_LOCK, null, prefix, false);
     }
 
     public static AccessRequest making(

@@ -1,12 +1,12 @@
 package io.ozone.s3.access;
 
+import io.ozone.access.policy.Arns;
+import io.ozone.access.policy.ConditionKey;
+import io.ozone.access.policy.Question;
 import io.ozone.s3.auth.Identity;
 import io.ozone.s3.http.Exchange;
 import io.ozone.s3.http.ListParameters;
 import io.ozone.s3.http.RequestTarget;
-import io.ozone.s3.policy.Arns;
-import io.ozone.s3.policy.ConditionKey;
-import io.ozone.s3.policy.Question;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -1,9 +1,9 @@
 package io.ozone.s3.access;
 
+import io.ozone.access.Rights;
+import io.ozone.access.policy.Arns;
+import io.ozone.access.policy.ConditionKey;
 import io.ozone.s3.iam.Paths;
-import io.ozone.s3.iam.Rights;
-import io.ozone.s3.policy.Arns;
-import io.ozone.s3.policy.ConditionKey;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

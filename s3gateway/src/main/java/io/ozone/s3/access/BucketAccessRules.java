@@ -1,13 +1,13 @@
 package io.ozone.s3.access;
 
+import io.ozone.access.Acl;
+import io.ozone.access.BucketRules;
+import io.ozone.access.policy.BucketPolicy;
+import io.ozone.access.policy.MalformedPolicy;
 import io.ozone.s3.configuration.DefaultEncryption;
 import io.ozone.s3.configuration.ObjectOwnership;
 import io.ozone.s3.configuration.PublicAccessBlock;
 import io.ozone.s3.configuration.Website;
-import io.ozone.s3.error.S3Exception;
-import io.ozone.s3.policy.BucketPolicy;
-import io.ozone.s3.policy.BucketPolicy.Verdict;
-import io.ozone.s3.policy.Question;
 import io.ozone.wire.om.BucketAccess;
 import io.ozone.wire.om.BucketConfiguration;
 import io.ozone.wire.om.BucketConfigurationKind;
@@ -25,22 +25,15 @@ import org.slf4j.LoggerFactory;
  * A bucket's configurations for access, default encryption and logging, as the authorizer caches them.
  *
  * @param id tells the bucket from earlier and later buckets of the same name
- * @param source for a link, the name of its bucket in S3; empty = none
- * @param volumeOwner may configure the bucket where no grants are needed
- * @param policy null = none
- * @param acl null = only the owner has access
  * @param encryption null = new objects are encrypted only when their requests ask for it
  * @param logging null = the bucket's requests are not logged
  * @param website null = the bucket is none
  */
 record BucketAccessRules(
         long id,
-        String source,
+        BucketRules access,
         Owners owners,
-        String volumeOwner,
-        BucketPolicy policy,
         PublicAccessBlock block,
-        Acl acl,
         DefaultEncryption encryption,
         BucketConfiguration logging,
         Website website,
@@ -54,20 +47,28 @@ record BucketAccessRules(
     private static final Pattern NAMED_BUCKET = Pattern.compile("arn:aws:s3:::([^\"/*?\\\\]+)");
 
     static BucketAccessRules of(String bucket, BucketAccess access) {
-        return new BucketAccessRules(
-                access.getBucketId(),
+        Owners owners = owners(access);
+        PublicAccessBlock block = find(access, BucketConfigurationKind.PUBLIC_ACCESS_BLOCK)
+                .map(PublicAccessBlock::of)
+                .orElse(PublicAccessBlock.NONE);
+        BucketRules rules = new BucketRules(
                 access.getSource().getBucket(),
-                owners(access),
+                access.getOwner(),
                 access.getVolumeOwner(),
                 find(access, BucketConfigurationKind.POLICY)
                         .map(found -> policy(bucket, found))
                         .orElse(null),
-                find(access, BucketConfigurationKind.PUBLIC_ACCESS_BLOCK)
-                        .map(PublicAccessBlock::of)
-                        .orElse(PublicAccessBlock.NONE),
                 find(access, BucketConfigurationKind.ACL)
                         .map(found -> Acl.parse(found.getDocument().toStringUtf8()))
                         .orElse(null),
+                owners.aclsAreOff(),
+                block.ignoresPublicAcls(),
+                block.restrictsPublicBuckets());
+        return new BucketAccessRules(
+                access.getBucketId(),
+                rules,
+                owners,
+                block,
                 find(access, BucketConfigurationKind.ENCRYPTION)
                         .map(DefaultEncryption::of)
                         .orElse(null),
@@ -88,32 +89,6 @@ record BucketAccessRules(
         return owners.bucketOwner();
     }
 
-    /** What the bucket's policy says. The public access block can void its grants. */
-    Verdict verdict(Question question) {
-        if (policy == null) {
-            return Verdict.OPEN;
-        }
-        Verdict verdict = policy.decide(question);
-        boolean restricted = verdict == Verdict.ALLOWED && block.restrictsPublicBuckets() && policy.isPublic();
-        return restricted ? Verdict.OPEN : verdict;
-    }
-
-    /** Whether the policy, or an ACL in force, grants public access. */
-    boolean isPublic() {
-        boolean publicAcl = acl != null && acl.isPublic() && !owners.aclsAreOff() && !block.ignoresPublicAcls();
-        return publicAcl || (policy != null && policy.isPublic());
-    }
-
-    /** Whether an ACL in force lets the log delivery service write. */
-    boolean takesLogsByAcl() {
-        return acl != null && !owners.aclsAreOff() && acl.takesLogs();
-    }
-
-    /** Whether neither a policy nor a bucket ACL grants anything; ACLs of objects still may. */
-    boolean isPlain() {
-        return policy == null && acl == null;
-    }
-
     private static Optional<BucketConfiguration> find(BucketAccess access, BucketConfigurationKind kind) {
         return access.getConfigurationsList().stream()
                 .filter(configuration -> configuration.getKind() == kind)
@@ -125,11 +100,11 @@ record BucketAccessRules(
      * replace it.
      */
     private static BucketPolicy policy(String bucket, BucketConfiguration configuration) {
-        S3Exception failure = null;
+        MalformedPolicy failure = null;
         for (String name : names(bucket, configuration)) {
             try {
                 return BucketPolicy.parse(configuration.getDocument().asReadOnlyByteBuffer(), name);
-            } catch (S3Exception e) {
+            } catch (MalformedPolicy e) {
                 failure = e;
             }
         }

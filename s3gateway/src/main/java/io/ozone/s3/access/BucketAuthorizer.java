@@ -2,6 +2,13 @@ package io.ozone.s3.access;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.ozone.access.Access;
+import io.ozone.access.BucketRules;
+import io.ozone.access.Rule;
+import io.ozone.access.action.Action;
+import io.ozone.access.policy.BucketPolicy;
+import io.ozone.access.policy.BucketPolicy.Verdict;
+import io.ozone.access.policy.Question;
 import io.ozone.client.KeyInfo;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -12,24 +19,17 @@ import io.ozone.s3.configuration.DefaultEncryption;
 import io.ozone.s3.configuration.Website;
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.http.Exchange;
-import io.ozone.s3.policy.BucketPolicy;
-import io.ozone.s3.policy.BucketPolicy.Verdict;
-import io.ozone.s3.policy.Question;
-import io.ozone.s3.policy.S3Actions;
 import io.ozone.s3.store.ObjectStore;
 import io.ozone.s3.store.RecentAnswers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides whether a caller may perform an action on a bucket or an object. Temporary credentials allow only what their
- * session policy allows. Within that, {@link Ground} has the rules for policies and owners. Where these grant nothing
- * and deny nothing, an ACL can.
+ * Fetches the facts with which {@link Access} decides whether a caller may perform an action on a bucket or an object.
  *
  * <p>A name in a snapshot needs the permission for its original name, and no Deny may apply to its long name.
  *
@@ -39,8 +39,6 @@ import org.slf4j.LoggerFactory;
 public final class BucketAuthorizer {
     private static final Logger LOG = LoggerFactory.getLogger(BucketAuthorizer.class);
     private static final int MAX_CACHED = 10_000;
-    /** The user who began an upload may list its parts and abort it. */
-    private static final Set<String> OF_INITIATORS = Set.of("s3:AbortMultipartUpload", "s3:ListMultipartUploadParts");
 
     private final ObjectStore store;
     private final boolean strict;
@@ -131,7 +129,7 @@ public final class BucketAuthorizer {
      * @throws OzoneException BUCKET_NOT_FOUND
      */
     public boolean takesLogs(LoggedBucket source, String bucket, String key) {
-        BucketAccessRules rules = rules(bucket);
+        BucketRules rules = rules(bucket).access();
         if (!rules.owner().equals(source.owner())) {
             return false;
         }
@@ -155,7 +153,9 @@ public final class BucketAuthorizer {
      * @throws OzoneException BUCKET_NOT_FOUND
      */
     public boolean isPublic(Identity caller, String bucket) {
-        return BucketAccessRules.of(bucket, caller.store().access(bucket)).isPublic();
+        return BucketAccessRules.of(bucket, caller.store().access(bucket))
+                .access()
+                .isPublic();
     }
 
     /**
@@ -186,7 +186,7 @@ public final class BucketAuthorizer {
      * @throws OzoneException BUCKET_NOT_FOUND
      */
     public void requireAnyChance(Exchange exchange, Identity caller, String bucket) {
-        if (deciding(exchange, bucket).isPlain()) {
+        if (deciding(exchange, bucket).access().isPlain()) {
             requireKnown(caller);
         }
     }
@@ -203,9 +203,8 @@ public final class BucketAuthorizer {
     }
 
     public boolean allowsWithoutBucket(Exchange exchange, Identity caller, AccessRequest request) {
-        Question question = context(exchange, caller, request);
-        return caller.isWithinSession(question)
-                && Ground.withoutBucket(caller.rights(), question).allows();
+        return Access.decideWithoutBucket(caller.asPrincipal(), context(exchange, caller, request))
+                .allows();
     }
 
     /**
@@ -214,7 +213,7 @@ public final class BucketAuthorizer {
      * @throws OzoneException BUCKET_NOT_FOUND
      */
     public List<String> prefixesOfPolicy(String bucket, Question question) {
-        BucketPolicy policy = rules(bucket).policy();
+        BucketPolicy policy = rules(bucket).access().policy();
         return policy == null ? List.of() : policy.prefixes(question);
     }
 
@@ -235,7 +234,7 @@ public final class BucketAuthorizer {
         PolicyContext context = context(exchange, caller, request);
         boolean allowed = decide(exchange, caller, request, context);
         if (!allowed
-                && S3Actions.isReading(request.action())
+                && Action.of(request.action()).has(Action.Trait.READS_DATA)
                 && mayKnow(exchange, caller, request.bucket(), request.key())) {
             // Callers with list permission may learn that the object does not exist: they get NoSuchKey.
             allowed = context.object() == null;
@@ -274,9 +273,10 @@ public final class BucketAuthorizer {
             return allowsAs(exchange, caller, request, context, context);
         }
         Predicate<PolicyContext> allowed = asked -> allowsAs(exchange, caller, request, asked, original.in(asked))
-                && !caller.isDenied(asked)
-                && !Ground.isDeniedForSource(caller.rights(), deciding(exchange, request.bucket()), asked)
-                && deciding(exchange, request.bucket()).verdict(asked) != Verdict.DENIED;
+                && !Access.isDenied(
+                        caller.asPrincipal(),
+                        asked,
+                        deciding(exchange, request.bucket()).access());
         return allowed.test(context)
                 && (original.role() != OriginalName.Role.KEY
                         || context.today(original.name()).stream().allMatch(allowed));
@@ -285,8 +285,8 @@ public final class BucketAuthorizer {
     /** An upload from before the first snapshot can still be aborted. */
     private boolean changesSnapshot(Exchange exchange, AccessRequest request) {
         return SnapshotPath.isReserved(request.key())
-                && !S3Actions.isInspecting(request.action())
-                && !OF_INITIATORS.contains(request.action())
+                && !Action.of(request.action()).isInspecting()
+                && !Action.of(request.action()).has(Action.Trait.OF_INITIATOR)
                 && hasSnapshots(exchange, request.bucket());
     }
 
@@ -299,33 +299,25 @@ public final class BucketAuthorizer {
     /** @param question what the policies are asked */
     private boolean allowsAs(
             Exchange exchange, Identity caller, AccessRequest request, PolicyContext context, Question question) {
-        if (!caller.isWithinSession(question)) {
-            return false;
+        RequestedResource resource = new RequestedResource(
+                request, () -> deciding(exchange, request.bucket()), context::object, context::isInitiator);
+        Rule rule = Access.decide(caller.asPrincipal(), question, resource, strict);
+        if (rule.isOfAcl()) {
+            exchange.context().allowedByAcl();
         }
-        BucketAccessRules rules = deciding(exchange, request.bucket());
-        Ground ground = Ground.of(caller.rights(), rules, question, strict);
-        boolean allowed = ground != Ground.NO_GRANT
-                ? ground.allows()
-                : isGranted(exchange, caller, rules, context, request)
-                        || (OF_INITIATORS.contains(request.action()) && context.isInitiator());
-        if (allowed) {
-            exchange.throttle().allowedIn(request.bucket(), rules.id(), rules.limit());
+        if (rule.allows()) {
+            exchange.throttle()
+                    .allowedIn(
+                            request.bucket(),
+                            resource.rules().id(),
+                            resource.rules().limit());
         }
-        return allowed;
+        return rule.allows();
     }
 
     /** Whether the caller may learn if the object exists: listing with its name as the prefix must be allowed. */
     public boolean mayKnow(Exchange exchange, Identity caller, String bucket, String key) {
         return allows(exchange, caller, AccessRequest.listing(bucket, key));
-    }
-
-    private static boolean isGranted(
-            Exchange exchange, Identity caller, BucketAccessRules rules, PolicyContext context, AccessRequest request) {
-        boolean granted = AclRules.grant(rules, context.user(), caller.rights(), context::object, request);
-        if (granted) {
-            exchange.context().allowedByAcl();
-        }
-        return granted;
     }
 
     /** The rules that decide about a request. All calls for the request are bound to their bucket from now on. */

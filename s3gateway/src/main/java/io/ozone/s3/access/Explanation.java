@@ -1,23 +1,28 @@
 package io.ozone.s3.access;
 
+import io.ozone.access.Access;
+import io.ozone.access.BucketRules;
+import io.ozone.access.Principal;
+import io.ozone.access.Rights;
+import io.ozone.access.Rule;
+import io.ozone.access.action.Action;
+import io.ozone.access.policy.BucketPolicy.Verdict;
+import io.ozone.access.policy.ConditionKey;
+import io.ozone.access.policy.Question;
 import io.ozone.client.KeyInfo;
 import io.ozone.s3.iam.Kind;
 import io.ozone.s3.iam.Paths;
-import io.ozone.s3.iam.Rights;
-import io.ozone.s3.policy.BucketPolicy.Verdict;
-import io.ozone.s3.policy.ConditionKey;
-import io.ozone.s3.policy.Question;
-import io.ozone.s3.policy.S3Actions;
 import io.ozone.wire.om.BucketAccess;
 import io.ozone.wire.om.KeyLock;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the gateway would decide about one action, and why. {@link Ground} and {@link AclRules} decide, as they do for
- * {@link BucketAuthorizer}. Session policies and snapshots are not considered.
+ * What the gateway would decide about one action, in words. {@link Access} decides, as it does for requests. Session
+ * policies and snapshots are not considered.
  *
  * @param lacksGrant whether nothing denies the action, so that an Allow would permit it
  * @param missingKeys condition keys that a policy has asked for, and that were taken to be absent
@@ -34,8 +39,8 @@ public record Explanation(boolean allowed, String reason, boolean lacksGrant, Li
 
     /** @param strict whether {@code ozone.acl.enabled} is on */
     public static Explanation onBucket(Asker asker, String action, Target target, boolean strict) {
-        String key = S3Actions.isOfObjects(action) ? target.key() : "";
-        boolean making = action.equals(S3Actions.PUT_OBJECT);
+        String key = Action.of(action).isOfObjects() ? target.key() : "";
+        boolean making = action.equals(Action.PUT_OBJECT);
         AccessRequest request = making
                 ? AccessRequest.making(action, target.bucket(), key, Map::of, KeyLock.getDefaultInstance())
                 : AccessRequest.of(action, target.bucket(), key, "");
@@ -48,30 +53,19 @@ public record Explanation(boolean allowed, String reason, boolean lacksGrant, Li
         } else if (key.isEmpty() && !target.key().isEmpty()) {
             question.assume(ConditionKey.PREFIX, target.key());
         }
-        BucketAccessRules rules = BucketAccessRules.of(target.bucket(), target.access());
-        Ground ground = Ground.of(asker.rights(), rules, question, strict);
-        if (ground == Ground.NO_GRANT
-                && AclRules.grant(rules, question.user(), asker.rights(), () -> object, request)) {
-            // Without the object, only the bucket's ACL can grant anything.
-            boolean ofBucket = AclRules.grant(rules, question.user(), asker.rights(), () -> null, request);
-            return new Explanation(
-                    true,
-                    ofBucket
-                            ? "The S3 ACL of the bucket grants it"
-                            : "The object's S3 ACL, or owning the object, grants it",
-                    false,
-                    question.missingKeys());
-        }
-        return of(ground, reason(ground, asker, question, rules), question);
+        RequestedResource resource = new RequestedResource(
+                request, () -> BucketAccessRules.of(target.bucket(), target.access()), () -> object, () -> false);
+        Rule rule = Access.decide(new Principal(asker.rights(), null), question, resource, strict);
+        return of(rule, reason(rule, asker, question, resource.bucket()), question);
     }
 
     /** For creating a bucket and for listing buckets. @param resource the new bucket, or a star */
     public static Explanation withoutBucket(Asker asker, String action, String resource) {
         ImaginedRequest question = new ImaginedRequest(asker, action, resource);
-        Ground ground = Ground.withoutBucket(asker.rights(), question);
+        Rule rule = Access.decideWithoutBucket(new Principal(asker.rights(), null), question);
         return of(
-                ground,
-                ground == Ground.DEFAULT_RIGHTS ? "The user has default rights" : ownReason(ground, asker, question),
+                rule,
+                rule == Rule.DEFAULT_RIGHTS ? "The user has default rights" : ownReason(rule, asker, question),
                 question);
     }
 
@@ -80,12 +74,12 @@ public record Explanation(boolean allowed, String reason, boolean lacksGrant, Li
         String arn = resource.whole();
         ImaginedRequest question = new ImaginedRequest(asker, action, arn);
         question.assumeByName(resource.byName());
-        Ground ground = switch (asker.rights().decide(question)) {
-            case DENIED -> Ground.IDENTITY_DENY;
-            case ALLOWED -> Ground.IDENTITY_ALLOW;
-            case OPEN -> Ground.NO_GRANT;
+        Rule rule = switch (asker.rights().decide(question)) {
+            case DENIED -> Rule.IDENTITY_DENY;
+            case ALLOWED -> Rule.IDENTITY_ALLOW;
+            case OPEN -> Rule.NO_GRANT;
         };
-        if (ground == Ground.NO_GRANT
+        if (rule == Rule.NO_GRANT
                 && selfService
                 && asker.isUser()
                 && arn.equals(Kind.USER.arn(asker.rights().principal()))) {
@@ -95,30 +89,36 @@ public record Explanation(boolean allowed, String reason, boolean lacksGrant, Li
                     false,
                     question.missingKeys());
         }
-        return of(ground, ownReason(ground, asker, question), question);
+        return of(rule, ownReason(rule, asker, question), question);
     }
 
-    private static Explanation of(Ground ground, String reason, ImaginedRequest question) {
-        return new Explanation(ground.allows(), reason, ground == Ground.NO_GRANT, question.missingKeys());
+    private static Explanation of(Rule rule, String reason, ImaginedRequest question) {
+        return new Explanation(rule.allows(), reason, rule == Rule.NO_GRANT, question.missingKeys());
     }
 
-    private static String reason(Ground ground, Asker asker, Question question, BucketAccessRules rules) {
-        return switch (ground) {
-            case IDENTITY_DENY, IDENTITY_ALLOW -> ownReason(ground, asker, question);
+    private static String reason(Rule rule, Asker asker, Question question, BucketRules rules) {
+        return switch (rule) {
+            case IDENTITY_DENY, IDENTITY_ALLOW -> ownReason(rule, asker, question);
             case POLICY_RECOVERY -> "Administrators and the bucket's owner can always read and replace its policy";
             case BUCKET_DENY, BUCKET_ALLOW ->
                 sentence(
-                        rules.policy().statement(question, ground.allows()).orElseThrow(),
+                        Objects.requireNonNull(rules.policy())
+                                .statement(question, rule.allows())
+                                .orElseThrow(),
                         "the bucket's policy",
-                        ground);
+                        rule);
             case DEFAULT_RIGHTS -> "The user owns the bucket, and has default rights";
             case ACLS_OFF -> "The user has default rights, and ozone.acl.enabled is off";
+            case BUCKET_ACL -> "The S3 ACL of the bucket grants it";
+            case OBJECT_ACL -> "The object's S3 ACL, or owning the object, grants it";
+            case INITIATOR -> "The user has begun the upload";
+            case SESSION_LIMIT -> "The session policy does not allow it";
             case NO_GRANT -> "No policy and no ACL allows it" + withoutEffect(asker, question, rules);
         };
     }
 
     /** What looks like a grant, and is none. */
-    private static String withoutEffect(Asker asker, Question question, BucketAccessRules rules) {
+    private static String withoutEffect(Asker asker, Question question, BucketRules rules) {
         if (rules.policy() != null && rules.policy().decide(question) == Verdict.ALLOWED) {
             return ". The bucket's policy is public, so RestrictPublicBuckets cancels its Allow";
         }
@@ -127,20 +127,20 @@ public record Explanation(boolean allowed, String reason, boolean lacksGrant, Li
                 : "";
     }
 
-    private static String ownReason(Ground ground, Asker asker, Question question) {
-        if (ground != Ground.NO_GRANT) {
+    private static String ownReason(Rule rule, Asker asker, Question question) {
+        if (rule != Rule.NO_GRANT) {
             for (Rights.Grant grant : asker.rights().grants()) {
                 String statement =
-                        grant.policy().statement(question, ground.allows()).orElse(null);
+                        grant.policy().statement(question, rule.allows()).orElse(null);
                 if (statement != null) {
-                    return sentence(statement, grant.source(), ground);
+                    return sentence(statement, grant.source(), rule);
                 }
             }
         }
         return asker.name().isEmpty() ? "It needs a signed request" : "No policy allows it";
     }
 
-    private static String sentence(String statement, String policy, Ground ground) {
-        return "Statement " + statement + " of " + policy + (ground.allows() ? " allows it" : " denies it");
+    private static String sentence(String statement, String policy, Rule rule) {
+        return "Statement " + statement + " of " + policy + (rule.allows() ? " allows it" : " denies it");
     }
 }

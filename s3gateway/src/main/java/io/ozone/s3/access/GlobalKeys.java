@@ -1,9 +1,9 @@
 package io.ozone.s3.access;
 
+import io.ozone.access.policy.ConditionKey;
 import io.ozone.s3.auth.AssumedRole;
 import io.ozone.s3.auth.Identity;
 import io.ozone.s3.http.Exchange;
-import io.ozone.s3.policy.ConditionKey;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.ozone.s3.access;
 
-import io.ozone.s3.access.Acl.Grantee;
+import io.ozone.access.Acl.Grantee;
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.error.S3Exception;
 import io.ozone.s3.xml.XmlElement;

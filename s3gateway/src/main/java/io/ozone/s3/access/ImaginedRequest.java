@@ -1,10 +1,11 @@
 package io.ozone.s3.access;
 
+import io.ozone.access.policy.Arns;
+import io.ozone.access.policy.ConditionKey;
+import io.ozone.access.policy.Question;
 import io.ozone.client.KeyInfo;
 import io.ozone.common.acl.GatewayMetadata;
-import io.ozone.s3.policy.Arns;
-import io.ozone.s3.policy.ConditionKey;
-import io.ozone.s3.policy.Question;
+import io.ozone.s3.error.PolicyErrors;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,7 @@ final class ImaginedRequest implements Question {
         this.resourceByName = resource;
         this.known = asker.knownKeys();
         asker.context().forEach((written, values) -> {
-            ConditionKey key = ConditionKey.of(written);
+            ConditionKey key = PolicyErrors.read(() -> ConditionKey.of(written));
             given.put(
                     key.text() + key.tag(written),
                     values.stream().map(Arns::local).toList());

@@ -1,9 +1,9 @@
 package io.ozone.s3.access;
 
-import io.ozone.s3.policy.Arns;
-import io.ozone.s3.policy.ConditionKey;
-import io.ozone.s3.policy.Question;
-import io.ozone.s3.policy.S3Actions;
+import io.ozone.access.action.Action;
+import io.ozone.access.policy.Arns;
+import io.ozone.access.policy.ConditionKey;
+import io.ozone.access.policy.Question;
 import java.time.Instant;
 import java.util.List;
 
@@ -26,7 +26,7 @@ record LogDelivery(String sourceArn, String owner, String resource, String regio
 
     @Override
     public String action() {
-        return S3Actions.PUT_OBJECT;
+        return Action.PUT_OBJECT;
     }
 
     @Override

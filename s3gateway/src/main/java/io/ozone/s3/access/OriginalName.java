@@ -1,10 +1,10 @@
 package io.ozone.s3.access;
 
+import io.ozone.access.action.Action;
+import io.ozone.access.policy.ConditionKey;
+import io.ozone.access.policy.Question;
 import io.ozone.common.snapshot.SnapshotPath;
 import io.ozone.s3.http.Exchange;
-import io.ozone.s3.policy.ConditionKey;
-import io.ozone.s3.policy.Question;
-import io.ozone.s3.policy.S3Actions;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,10 +19,10 @@ record OriginalName(Role role, String bucket, String name) {
 
     /** Empty when the request reads nothing below {@code .snapshot}. The bucket may have no snapshots. */
     static Optional<OriginalName> of(Exchange exchange, AccessRequest request) {
-        if (S3Actions.isInspecting(request.action())) {
+        if (Action.of(request.action()).isInspecting()) {
             return of(Role.KEY, request.bucket(), request.key());
         }
-        if (S3Actions.isListing(request.action())) {
+        if (Action.of(request.action()).has(Action.Trait.LISTS)) {
             String prefix = request.prefix() == null ? exchange.target().parameter("prefix", "") : request.prefix();
             // Without a slash, OM takes the prefix for the beginning of ordinary names.
             return prefix.contains("/") ? of(Role.PREFIX, request.bucket(), prefix) : Optional.empty();

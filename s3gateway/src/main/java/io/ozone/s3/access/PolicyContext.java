@@ -1,5 +1,7 @@
 package io.ozone.s3.access;
 
+import io.ozone.access.policy.ConditionKey;
+import io.ozone.access.policy.Question;
 import io.ozone.client.KeyInfo;
 import io.ozone.client.VersionName;
 import io.ozone.common.acl.GatewayMetadata;
@@ -8,8 +10,6 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.s3.auth.Identity;
 import io.ozone.s3.http.Exchange;
 import io.ozone.s3.http.UploadForm;
-import io.ozone.s3.policy.ConditionKey;
-import io.ozone.s3.policy.Question;
 import io.ozone.s3.store.ObjectStore;
 import io.ozone.wire.om.Retention;
 import io.ozone.wire.om.RetentionMode;

@@ -1,5 +1,6 @@
 package io.ozone.s3.auth;
 
+import io.ozone.access.Rights;
 import io.ozone.client.S3Secret;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.S3Settings;
@@ -11,7 +12,6 @@ import io.ozone.s3.http.Parameter;
 import io.ozone.s3.http.QueryHeaders;
 import io.ozone.s3.http.RequestTarget;
 import io.ozone.s3.iam.Kind;
-import io.ozone.s3.iam.Rights;
 import io.ozone.s3.iam.Rows;
 import io.ozone.s3.store.ObjectStore;
 import io.ozone.wire.om.IamProvider;

@@ -1,5 +1,6 @@
 package io.ozone.s3.auth;
 
+import io.ozone.access.Rights;
 import io.ozone.client.Identities;
 import io.ozone.client.S3Secret;
 import io.ozone.common.error.ErrorCode;
@@ -8,7 +9,6 @@ import io.ozone.common.time.Clock;
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.iam.Iam;
 import io.ozone.s3.iam.Kind;
-import io.ozone.s3.iam.Rights;
 import io.ozone.s3.store.ObjectStore;
 import io.ozone.s3.store.RecentAnswers;
 import io.ozone.wire.om.IamAccessKey;

@@ -1,15 +1,15 @@
 package io.ozone.s3.auth;
 
+import io.ozone.access.Principal;
+import io.ozone.access.Rights;
+import io.ozone.access.policy.Arns;
+import io.ozone.access.policy.Question;
 import io.ozone.client.RequestOrigin;
 import io.ozone.client.S3Secret;
 import io.ozone.s3.auth.Credentials.Credential;
 import io.ozone.s3.http.AccessBasis;
 import io.ozone.s3.http.Exchange;
 import io.ozone.s3.iam.Paths;
-import io.ozone.s3.iam.Rights;
-import io.ozone.s3.policy.Arns;
-import io.ozone.s3.policy.BucketPolicy.Verdict;
-import io.ozone.s3.policy.Question;
 import io.ozone.s3.store.ObjectStore;
 import io.ozone.wire.om.IdentityRow;
 import java.time.Instant;
@@ -137,17 +137,18 @@ public final class Identity {
         return session == null ? "" : session.name();
     }
 
+    public Principal asPrincipal() {
+        return new Principal(rights(), session == null ? null : session.policy());
+    }
+
     /** Whether the session policy allows it. The user's own permissions are checked elsewhere. */
     public boolean isWithinSession(Question question) {
-        return session == null || session.policy() == null || session.policy().allows(question);
+        return asPrincipal().isWithinSession(question);
     }
 
     /** Whether a Deny statement of the caller's own policies or of the session policy applies. */
     public boolean isDenied(Question question) {
-        return rights().decide(question) == Verdict.DENIED
-                || (session != null
-                        && session.policy() != null
-                        && session.policy().decide(question) == Verdict.DENIED);
+        return asPrincipal().isDenied(question);
     }
 
     /** The user's secret; for a session, the one that created it. Null for roles. */

@@ -1,7 +1,8 @@
 package io.ozone.s3.auth;
 
+import io.ozone.access.policy.IdentityPolicy;
 import io.ozone.client.S3Secret;
-import io.ozone.s3.policy.IdentityPolicy;
+import io.ozone.s3.error.PolicyErrors;
 import java.nio.charset.StandardCharsets;
 import javax.crypto.SecretKey;
 
@@ -52,7 +53,7 @@ record Session(
                 expiresMillis,
                 name,
                 policyText,
-                policyText.isEmpty() ? null : IdentityPolicy.parse(policyText),
+                policyText.isEmpty() ? null : PolicyErrors.read(() -> IdentityPolicy.parse(policyText)),
                 null,
                 false,
                 0);

@@ -1,8 +1,8 @@
 package io.ozone.s3.bucketlogging;
 
 import com.google.protobuf.ByteString;
-import io.ozone.s3.access.Acl.Grant;
-import io.ozone.s3.access.Acl.Permission;
+import io.ozone.access.Acl.Grant;
+import io.ozone.access.action.Permission;
 import io.ozone.s3.access.GranteeElement;
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.xml.XmlElement;
@@ -74,6 +74,7 @@ public record BucketLogging(String bucket, String prefix, List<Grant> grants, Ke
     /**
      * @return empty when the document says that nothing is to be logged
      * @throws io.ozone.s3.error.S3Exception MalformedXML, InvalidArgument, UnresolvableGrantByEmailAddress
+     * @throws io.ozone.common.error.OzoneException INVALID_ARGUMENT for an invalid grantee
      */
     public static Optional<BucketLogging> read(ByteBuffer document) {
         return XmlElement.read(document, ROOT).holding(ENABLED).find(ENABLED).map(BucketLogging::enabled);

@@ -1,9 +1,9 @@
 package io.ozone.s3.bucketlogging;
 
+import io.ozone.access.Acl;
+import io.ozone.access.Acl.Grant;
 import io.ozone.client.PutOptions;
 import io.ozone.common.time.Clock;
-import io.ozone.s3.access.Acl;
-import io.ozone.s3.access.Acl.Grant;
 import io.ozone.s3.access.BucketAuthorizer;
 import io.ozone.s3.access.Owners;
 import io.ozone.s3.auth.Crypto;

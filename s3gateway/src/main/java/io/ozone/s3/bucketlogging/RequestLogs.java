@@ -110,7 +110,7 @@ public final class RequestLogs implements AutoCloseable {
     private static Optional<BucketLogging> read(LoggedBucket source) {
         try {
             return Optional.of(BucketLogging.of(source.configuration()));
-        } catch (S3Exception e) {
+        } catch (S3Exception | OzoneException e) {
             LOG.warn(
                     "Where the requests of bucket {} are logged can't be read, so they are not; set it again",
                     source.bucket(),

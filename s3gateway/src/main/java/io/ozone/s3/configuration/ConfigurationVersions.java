@@ -1,7 +1,8 @@
 package io.ozone.s3.configuration;
 
+import io.ozone.access.policy.NewerNames;
 import io.ozone.common.version.ClusterVersion;
-import io.ozone.s3.policy.NewerNames;
+import io.ozone.s3.error.PolicyErrors;
 import io.ozone.wire.om.BucketConfiguration;
 import io.ozone.wire.om.BucketConfigurationKind;
 import java.util.function.IntSupplier;
@@ -17,7 +18,7 @@ public final class ConfigurationVersions {
         String document = configuration.getDocument().toStringUtf8();
         BucketConfigurationKind kind = configuration.getKind();
         if (kind == BucketConfigurationKind.POLICY) {
-            NewerNames.requireReadable(document, active);
+            PolicyErrors.check(() -> NewerNames.requireReadable(document, active));
         }
         if (kind == BucketConfigurationKind.ENCRYPTION && document.contains(DefaultEncryption.BLOCKED)) {
             ClusterVersion.requireActive(DefaultEncryption.BLOCKED, ClusterVersion.PROVISIONING, active.getAsInt());

@@ -3,6 +3,7 @@ package io.ozone.s3.console;
 import static io.ozone.s3.console.ConsoleAction.number;
 import static io.ozone.s3.console.ConsoleAction.text;
 
+import io.ozone.access.action.Action;
 import io.ozone.client.BucketChange;
 import io.ozone.client.BucketInfo;
 import io.ozone.client.BucketSnapshots;
@@ -14,7 +15,6 @@ import io.ozone.s3.access.BucketAuthorizer;
 import io.ozone.s3.auth.Identity;
 import io.ozone.s3.http.Exchange;
 import io.ozone.s3.http.Level;
-import io.ozone.s3.policy.S3Actions;
 import io.ozone.wire.om.SnapshotSchedule;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +38,9 @@ record BucketActions(BucketAuthorizer authorizer) {
 
     private ConsoleAction action(String method, String name, ConsoleAction.Work work, String... parameters) {
         String permission = "ozone:" + name;
-        if (!S3Actions.isKnown(permission) || S3Actions.isManaging(permission) == method.equals("GET")) {
-            throw new IllegalStateException(permission + " is missing or misplaced in S3Actions");
+        if (!Action.of(permission).isKnown()
+                || Action.of(permission).has(Action.Trait.MANAGES) == method.equals("GET")) {
+            throw new IllegalStateException(permission + " is missing or misplaced in ActionTable");
         }
         return new ConsoleAction(
                 ConsoleAction.match(method, Level.BUCKET, name, parameters),

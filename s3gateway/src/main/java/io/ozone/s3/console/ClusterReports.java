@@ -1,6 +1,7 @@
 package io.ozone.s3.console;
 
 import io.grpc.StatusRuntimeException;
+import io.ozone.access.policy.Json;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Channels;
@@ -10,7 +11,6 @@ import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.Units;
 import io.ozone.common.time.Clock;
-import io.ozone.s3.policy.Json;
 import io.ozone.server.console.OtherConsoles;
 import io.ozone.server.status.ClusterWatch;
 import io.ozone.wire.recon.ApiRequest;

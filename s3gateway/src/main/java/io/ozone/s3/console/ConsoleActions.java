@@ -1,5 +1,9 @@
 package io.ozone.s3.console;
 
+import io.ozone.access.policy.BucketPolicy;
+import io.ozone.access.policy.BucketPolicy.Verdict;
+import io.ozone.access.policy.MalformedPolicy;
+import io.ozone.access.policy.Question;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
@@ -19,9 +23,6 @@ import io.ozone.s3.http.Level;
 import io.ozone.s3.iam.Kind;
 import io.ozone.s3.iam.Policies;
 import io.ozone.s3.operation.Operation;
-import io.ozone.s3.policy.BucketPolicy;
-import io.ozone.s3.policy.BucketPolicy.Verdict;
-import io.ozone.s3.policy.Question;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -143,7 +144,7 @@ public final class ConsoleActions {
             BucketPolicy policy = BucketPolicy.parse(document, bucket);
             policy.requireSupported();
             return Map.of("isPublic", policy.isPublic());
-        } catch (S3Exception e) {
+        } catch (S3Exception | MalformedPolicy e) {
             return Map.of("problem", String.valueOf(e.getMessage()));
         }
     }

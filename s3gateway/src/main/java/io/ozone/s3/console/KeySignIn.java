@@ -1,5 +1,6 @@
 package io.ozone.s3.console;
 
+import io.ozone.access.policy.Json;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.auth.Authenticator;
 import io.ozone.s3.auth.Identity;
@@ -7,7 +8,6 @@ import io.ozone.s3.auth.SessionTokens;
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.error.S3Exception;
 import io.ozone.s3.http.Transport;
-import io.ozone.s3.policy.Json;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

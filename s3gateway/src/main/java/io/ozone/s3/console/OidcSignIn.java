@@ -1,5 +1,6 @@
 package io.ozone.s3.console;
 
+import io.ozone.access.policy.ConditionKey;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.auth.SessionTokens;
@@ -13,7 +14,6 @@ import io.ozone.s3.oidc.SignInSecret;
 import io.ozone.s3.oidc.WebIdentities;
 import io.ozone.s3.oidc.WebIdentities.Admission;
 import io.ozone.s3.oidc.WebIdentity;
-import io.ozone.s3.policy.ConditionKey;
 import io.ozone.server.audit.AuditLine;
 import io.ozone.server.audit.AuditLog;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.ozone.s3.console;
 
+import io.ozone.access.policy.Json;
 import io.ozone.common.error.OzoneException;
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.error.S3Exception;
-import io.ozone.s3.policy.Json;
 import io.ozone.s3.xml.XmlWriter;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,8 @@
 package io.ozone.s3.console;
 
+import io.ozone.access.action.Action;
+import io.ozone.access.policy.BucketPolicy.Verdict;
+import io.ozone.access.policy.Question;
 import io.ozone.client.BucketInfo;
 import io.ozone.client.Page;
 import io.ozone.common.error.ErrorCode;
@@ -12,9 +15,6 @@ import io.ozone.s3.auth.Identity;
 import io.ozone.s3.http.Exchange;
 import io.ozone.s3.http.Level;
 import io.ozone.s3.operation.listing.ListBuckets;
-import io.ozone.s3.policy.BucketPolicy.Verdict;
-import io.ozone.s3.policy.Question;
-import io.ozone.s3.policy.S3Actions;
 import io.ozone.wire.om.KeyLock;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -105,7 +105,7 @@ record UsableBuckets(BucketAuthorizer authorizer, Clock clock) {
 
     /** The conditions of the policies only suggest the prefixes. The authorizer decides about each. */
     private List<String> folders(Exchange exchange, Identity caller, String bucket) {
-        Question question = new ActionContext(exchange, caller, S3Actions.LIST_BUCKET, bucket, clock.millis());
+        Question question = new ActionContext(exchange, caller, Action.LIST_BUCKET, bucket, clock.millis());
         List<String> suggested = new ArrayList<>(authorizer.prefixesOfPolicy(bucket, question));
         caller.rights()
                 .grants()
@@ -121,11 +121,11 @@ record UsableBuckets(BucketAuthorizer authorizer, Clock clock) {
 
     private static AccessRequest listing(String bucket, String prefix) {
         return new AccessRequest(
-                S3Actions.LIST_BUCKET, bucket, "", "", Map::of, KeyLock.getDefaultInstance(), null, prefix, false);
+                Action.LIST_BUCKET, bucket, "", "", Map::of, KeyLock.getDefaultInstance(), null, prefix, false);
     }
 
     /** Stands for the upload of any file to the top of the bucket. */
     private static AccessRequest writing(String bucket) {
-        return AccessRequest.making(S3Actions.PUT_OBJECT, bucket, "file", Map::of, KeyLock.getDefaultInstance());
+        return AccessRequest.making(Action.PUT_OBJECT, bucket, "file", Map::of, KeyLock.getDefaultInstance());
     }
 }

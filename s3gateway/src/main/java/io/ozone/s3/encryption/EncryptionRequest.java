@@ -1,8 +1,8 @@
 package io.ozone.s3.encryption;
 
+import io.ozone.access.policy.Json;
 import io.ozone.s3.configuration.DefaultEncryption;
 import io.ozone.s3.error.S3Error;
-import io.ozone.s3.policy.Json;
 import io.ozone.wire.om.Encryption;
 import io.ozone.wire.om.EncryptionScheme;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 package io.ozone.s3.encryption;
 
+import io.ozone.access.policy.Json;
 import io.ozone.common.text.TextFile;
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.error.S3Exception;
-import io.ozone.s3.policy.Json;
 import io.ozone.wire.om.Encryption;
 import java.io.IOException;
 import java.io.InterruptedIOException;

@@ -1,9 +1,10 @@
 package io.ozone.s3.iam;
 
+import io.ozone.access.BuiltInPolicy;
+import io.ozone.access.policy.Arns;
 import io.ozone.common.identity.IdentityNames;
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.keys.Sealed;
-import io.ozone.s3.policy.Arns;
 import io.ozone.wire.om.IdentityRow;
 import java.util.regex.Pattern;
 

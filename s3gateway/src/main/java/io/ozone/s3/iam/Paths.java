@@ -1,7 +1,7 @@
 package io.ozone.s3.iam;
 
+import io.ozone.access.policy.Arns;
 import io.ozone.s3.error.S3Error;
-import io.ozone.s3.policy.Arns;
 import io.ozone.wire.om.IdentityRow;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,10 +1,12 @@
 package io.ozone.s3.iam;
 
+import io.ozone.access.BuiltInPolicy;
+import io.ozone.access.policy.Arns;
+import io.ozone.access.policy.IdentityPolicy;
+import io.ozone.access.policy.NewerNames;
 import io.ozone.common.identity.IdentityNames;
+import io.ozone.s3.error.PolicyErrors;
 import io.ozone.s3.error.S3Error;
-import io.ozone.s3.policy.Arns;
-import io.ozone.s3.policy.IdentityPolicy;
-import io.ozone.s3.policy.NewerNames;
 import io.ozone.wire.om.IamPolicy;
 import io.ozone.wire.om.IamPolicyVersion;
 import io.ozone.wire.om.IdentityRow;
@@ -51,7 +53,7 @@ public final class Policies {
 
     /** The ARN by which rows refer to it, which has no path. */
     public static String arn(IdentityRow policy) {
-        return policy.getId().startsWith(BuiltInPolicy.ARN_PREFIX) ? policy.getId() : Kind.POLICY.arn(policy.getName());
+        return BuiltInPolicy.arnOf(policy);
     }
 
     /** @throws io.ozone.s3.error.S3Exception UnmodifiableEntity for a built-in policy */
@@ -141,11 +143,11 @@ public final class Policies {
     /** @throws io.ozone.s3.error.S3Exception MalformedPolicy, LimitExceeded */
     public static void check(String document) {
         checkSize(document);
-        IdentityPolicy.parse(document).requireSupported();
+        PolicyErrors.check(() -> IdentityPolicy.parse(document).requireSupported());
     }
 
     static void requireReadable(Rows rows, String document) {
-        NewerNames.requireReadable(document, rows::clusterVersion);
+        PolicyErrors.check(() -> NewerNames.requireReadable(document, rows::clusterVersion));
     }
 
     static void checkSize(String document) {

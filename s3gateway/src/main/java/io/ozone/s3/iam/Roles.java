@@ -1,8 +1,9 @@
 package io.ozone.s3.iam;
 
+import io.ozone.access.policy.TrustPolicy;
 import io.ozone.common.identity.IdentityNames;
+import io.ozone.s3.error.PolicyErrors;
 import io.ozone.s3.error.S3Error;
-import io.ozone.s3.policy.TrustPolicy;
 import io.ozone.wire.om.IamRole;
 import io.ozone.wire.om.IdentityRow;
 import java.util.Optional;
@@ -47,7 +48,8 @@ public final class Roles {
     }
 
     public static TrustPolicy trustOf(IdentityRow role) {
-        TrustPolicy trust = TrustPolicy.parse(role.getRole().getTrustPolicy());
+        TrustPolicy trust =
+                PolicyErrors.read(() -> TrustPolicy.parse(role.getRole().getTrustPolicy()));
         return role.getRole().getSessionTags() ? trust : trust.withoutTagging();
     }
 
@@ -87,6 +89,6 @@ public final class Roles {
     /** @throws io.ozone.s3.error.S3Exception MalformedPolicy, LimitExceeded */
     public static void check(String trustPolicy) {
         Policies.checkSize(trustPolicy);
-        TrustPolicy.parse(trustPolicy).requireSupported();
+        PolicyErrors.check(() -> TrustPolicy.parse(trustPolicy).requireSupported());
     }
 }

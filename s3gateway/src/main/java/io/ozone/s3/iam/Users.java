@@ -1,5 +1,6 @@
 package io.ozone.s3.iam;
 
+import io.ozone.access.BuiltInPolicy;
 import io.ozone.common.identity.IdentityNames;
 import io.ozone.s3.error.S3Error;
 import io.ozone.wire.om.IamUser;

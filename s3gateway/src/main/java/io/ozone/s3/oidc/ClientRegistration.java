@@ -1,12 +1,12 @@
 package io.ozone.s3.oidc;
 
+import io.ozone.access.policy.Arns;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.Environment;
 import io.ozone.common.settings.Settings;
 import io.ozone.s3.S3Settings;
 import io.ozone.s3.iam.Kind;
 import io.ozone.s3.iam.Providers;
-import io.ozone.s3.policy.Arns;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

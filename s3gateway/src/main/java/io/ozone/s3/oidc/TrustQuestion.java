@@ -1,9 +1,9 @@
 package io.ozone.s3.oidc;
 
+import io.ozone.access.policy.ConditionKey;
+import io.ozone.access.policy.Question;
 import io.ozone.s3.iam.Kind;
 import io.ozone.s3.iam.Tags;
-import io.ozone.s3.policy.ConditionKey;
-import io.ozone.s3.policy.Question;
 import io.ozone.wire.om.IdentityRow;
 import java.util.List;
 import java.util.stream.Stream;

@@ -2,6 +2,8 @@ package io.ozone.s3.oidc;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
+import io.ozone.access.policy.ConditionKey;
+import io.ozone.access.policy.TrustPolicy;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.S3Settings;
@@ -10,8 +12,6 @@ import io.ozone.s3.auth.Authenticator;
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.iam.Kind;
 import io.ozone.s3.iam.Roles;
-import io.ozone.s3.policy.ConditionKey;
-import io.ozone.s3.policy.TrustPolicy;
 import io.ozone.wire.om.IamProvider;
 import io.ozone.wire.om.IdentityRow;
 import java.time.Duration;

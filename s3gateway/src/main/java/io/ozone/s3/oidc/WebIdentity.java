@@ -1,9 +1,9 @@
 package io.ozone.s3.oidc;
 
+import io.ozone.access.policy.Arns;
+import io.ozone.access.policy.ConditionKey;
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.iam.Providers;
-import io.ozone.s3.policy.Arns;
-import io.ozone.s3.policy.ConditionKey;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.ozone.s3.operation;
 
+import io.ozone.access.action.Action;
 import io.ozone.client.KeyInfo;
 import io.ozone.s3.access.AccessRequest;
 import io.ozone.s3.access.BucketAuthorizer;
@@ -19,7 +20,6 @@ import io.ozone.s3.operation.object.ObjectVersion;
 import io.ozone.s3.operation.object.PostObject;
 import io.ozone.s3.operation.object.WriteConditions;
 import io.ozone.s3.operation.tagging.ObjectTags;
-import io.ozone.s3.policy.S3Actions;
 import io.ozone.wire.om.KeyLock;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -82,8 +82,8 @@ public final class Permissions {
         // Conditions can name what the body has, so the operation calls requireNewBucket.
         rule("CreateBucket", KNOWN);
 
-        rule("GetObject", versioned(S3Actions.GET_OBJECT, GET_VERSION));
-        rule("HeadObject", versioned(S3Actions.GET_OBJECT, GET_VERSION));
+        rule("GetObject", versioned(Action.GET_OBJECT, GET_VERSION));
+        rule("HeadObject", versioned(Action.GET_OBJECT, GET_VERSION));
         rule("GetObjectAttributes", (AccessNeeds) Permissions::attributes);
         rule("DeleteObject", bypassing(comparing(versioned("s3:DeleteObject", "s3:DeleteObjectVersion"))));
         rule("DeleteObjects", LATER);
@@ -107,9 +107,9 @@ public final class Permissions {
         rule("AbortMultipartUpload", plain("s3:AbortMultipartUpload"));
         rule("ListParts", plain("s3:ListMultipartUploadParts"));
 
-        rule("HeadBucket", plain(S3Actions.LIST_BUCKET));
-        rule("ListObjects", plain(S3Actions.LIST_BUCKET));
-        rule("ListObjectsV2", plain(S3Actions.LIST_BUCKET));
+        rule("HeadBucket", plain(Action.LIST_BUCKET));
+        rule("ListObjects", plain(Action.LIST_BUCKET));
+        rule("ListObjectsV2", plain(Action.LIST_BUCKET));
         rule("ListObjectVersions", plain("s3:ListBucketVersions"));
         rule("ListMultipartUploads", plain("s3:ListBucketMultipartUploads"));
         rule("DeleteBucket", plain("s3:DeleteBucket"));
@@ -140,9 +140,9 @@ public final class Permissions {
         rule("PutBucketWebsite", plain("s3:PutBucketWebsite"));
         rule("GetBucketWebsite", plain("s3:GetBucketWebsite"));
         rule("DeleteBucketWebsite", plain("s3:DeleteBucketWebsite"));
-        rule("GetBucketPolicy", plain(S3Actions.GET_BUCKET_POLICY));
-        rule("PutBucketPolicy", plain(S3Actions.PUT_BUCKET_POLICY));
-        rule("DeleteBucketPolicy", plain(S3Actions.DELETE_BUCKET_POLICY));
+        rule("GetBucketPolicy", plain(Action.GET_BUCKET_POLICY));
+        rule("PutBucketPolicy", plain(Action.PUT_BUCKET_POLICY));
+        rule("DeleteBucketPolicy", plain(Action.DELETE_BUCKET_POLICY));
         rule("GetBucketPolicyStatus", plain("s3:GetBucketPolicyStatus"));
     }
 
@@ -203,7 +203,7 @@ public final class Permissions {
         return exchange -> {
             List<AccessRequest> requests = new ArrayList<>(others.of(exchange));
             if (ObjectLocks.bypassesGovernance(exchange)) {
-                requests.add(request(exchange, S3Actions.BYPASS_GOVERNANCE));
+                requests.add(request(exchange, Action.BYPASS_GOVERNANCE));
             }
             return requests;
         };
@@ -223,12 +223,12 @@ public final class Permissions {
 
     /** Reading an object as part of another operation. */
     public static AccessRequest reading(String bucket, String key, String versionId) {
-        return AccessRequest.aside(versionId.isEmpty() ? S3Actions.GET_OBJECT : GET_VERSION, bucket, key, versionId);
+        return AccessRequest.aside(versionId.isEmpty() ? Action.GET_OBJECT : GET_VERSION, bucket, key, versionId);
     }
 
     /** Policies can only name the actions of S3. */
     private static void requireKnown(String action) {
-        if (!S3Actions.isKnown(action)) {
+        if (!Action.of(action).isKnown()) {
             throw new IllegalStateException(action + " is no action of S3");
         }
     }
@@ -236,7 +236,7 @@ public final class Permissions {
     private static List<AccessRequest> attributes(Exchange exchange) {
         boolean version = exchange.target().has(ObjectVersion.PARAMETER);
         return List.of(
-                request(exchange, version ? GET_VERSION : S3Actions.GET_OBJECT),
+                request(exchange, version ? GET_VERSION : Action.GET_OBJECT),
                 request(exchange, version ? "s3:GetObjectVersionAttributes" : "s3:GetObjectAttributes"));
     }
 
@@ -287,7 +287,7 @@ public final class Permissions {
         RequestTarget target = exchange.target();
         List<AccessRequest> requests = new ArrayList<>();
         requests.add(reading(target.bucket(), source, ""));
-        requests.add(AccessRequest.aside(S3Actions.DELETE_OBJECT, target.bucket(), source, ""));
+        requests.add(AccessRequest.aside(Action.DELETE_OBJECT, target.bucket(), source, ""));
         if (!tags.isEmpty()) {
             requests.add(AccessRequest.aside(readingTags(""), target.bucket(), source, ""));
         }
@@ -358,7 +358,7 @@ public final class Permissions {
             Supplier<Map<String, String>> tags,
             KeyLock lock) {
         List<String> actions = new ArrayList<>();
-        actions.add(S3Actions.PUT_OBJECT);
+        actions.add(Action.PUT_OBJECT);
         if (tagged) {
             actions.add(PUT_TAGGING);
         }

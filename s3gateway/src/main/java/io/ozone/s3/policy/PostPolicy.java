@@ -1,5 +1,6 @@
 package io.ozone.s3.policy;
 
+import io.ozone.access.policy.Json;
 import io.ozone.s3.error.S3Error;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;

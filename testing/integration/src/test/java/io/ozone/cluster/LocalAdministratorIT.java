@@ -2,15 +2,15 @@ package io.ozone.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ozone.access.BuiltInPolicy;
+import io.ozone.access.Rights;
 import io.ozone.client.OzoneClient;
 import io.ozone.cluster.node.FirstAdministrator;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.iam.AccessKeys;
-import io.ozone.s3.iam.BuiltInPolicy;
 import io.ozone.s3.iam.Grants;
 import io.ozone.s3.iam.Iam;
 import io.ozone.s3.iam.Kind;
-import io.ozone.s3.iam.Rights;
 import io.ozone.s3.iam.Users;
 import java.io.IOException;
 import java.nio.file.Path;

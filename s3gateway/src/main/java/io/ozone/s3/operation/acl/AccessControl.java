@@ -1,12 +1,12 @@
 package io.ozone.s3.operation.acl;
 
+import io.ozone.access.Acl;
+import io.ozone.access.Acl.Grant;
+import io.ozone.access.Acl.Grantee;
+import io.ozone.access.action.Permission;
 import io.ozone.client.KeyInfo;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
-import io.ozone.s3.access.Acl;
-import io.ozone.s3.access.Acl.Grant;
-import io.ozone.s3.access.Acl.Grantee;
-import io.ozone.s3.access.Acl.Permission;
 import io.ozone.s3.access.GranteeElement;
 import io.ozone.s3.access.Owners;
 import io.ozone.s3.auth.Identity;

@@ -1,7 +1,7 @@
 package io.ozone.s3.operation.acl;
 
+import io.ozone.access.Acl;
 import io.ozone.client.KeyInfo;
-import io.ozone.s3.access.Acl;
 import io.ozone.s3.access.BucketAuthorizer;
 import io.ozone.s3.access.Owners;
 import io.ozone.s3.auth.Identity;

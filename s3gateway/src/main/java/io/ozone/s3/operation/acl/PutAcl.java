@@ -1,10 +1,10 @@
 package io.ozone.s3.operation.acl;
 
 import com.google.protobuf.ByteString;
+import io.ozone.access.Acl;
 import io.ozone.client.KeyInfo;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
-import io.ozone.s3.access.Acl;
 import io.ozone.s3.access.BucketAuthorizer;
 import io.ozone.s3.access.Owners;
 import io.ozone.s3.auth.Identity;

@@ -1,10 +1,10 @@
 package io.ozone.s3.operation.bucket;
 
 import com.google.protobuf.ByteString;
+import io.ozone.access.Acl;
+import io.ozone.access.Acl.Grant;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
-import io.ozone.s3.access.Acl;
-import io.ozone.s3.access.Acl.Grant;
 import io.ozone.s3.operation.acl.AccessControl;
 import io.ozone.s3.store.ObjectStore;
 import io.ozone.wire.om.BucketConfiguration;

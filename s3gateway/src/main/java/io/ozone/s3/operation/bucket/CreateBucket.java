@@ -1,8 +1,8 @@
 package io.ozone.s3.operation.bucket;
 
+import io.ozone.access.Acl;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
-import io.ozone.s3.access.Acl;
 import io.ozone.s3.access.BucketAuthorizer;
 import io.ozone.s3.auth.Identity;
 import io.ozone.s3.body.Payload;

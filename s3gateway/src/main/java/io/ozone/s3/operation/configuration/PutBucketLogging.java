@@ -1,9 +1,9 @@
 package io.ozone.s3.operation.configuration;
 
+import io.ozone.access.Acl;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
-import io.ozone.s3.access.Acl;
 import io.ozone.s3.access.BucketAuthorizer;
 import io.ozone.s3.access.LoggedBucket;
 import io.ozone.s3.access.Owners;

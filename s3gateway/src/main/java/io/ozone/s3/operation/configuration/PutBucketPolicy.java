@@ -1,17 +1,18 @@
 package io.ozone.s3.operation.configuration;
 
 import com.google.protobuf.ByteString;
+import io.ozone.access.policy.BucketPolicy;
+import io.ozone.access.policy.Json;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.s3.auth.Identity;
 import io.ozone.s3.configuration.PublicAccessBlock;
+import io.ozone.s3.error.PolicyErrors;
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.http.Exchange;
 import io.ozone.s3.http.Level;
 import io.ozone.s3.operation.Match;
 import io.ozone.s3.operation.Operation;
-import io.ozone.s3.policy.BucketPolicy;
-import io.ozone.s3.policy.Json;
 import io.ozone.s3.store.ObjectStore;
 import io.ozone.wire.om.BucketConfiguration;
 import io.ozone.wire.om.BucketConfigurationKind;
@@ -37,8 +38,8 @@ public final class PutBucketPolicy implements Operation {
         String bucket = exchange.target().bucket();
         // S3 requires no checksum for policies, and some clients send none.
         ByteBuffer document = Json.utf8(PutConfiguration.document(exchange, caller, false));
-        BucketPolicy policy = BucketPolicy.parse(document, bucket);
-        policy.requireSupported();
+        BucketPolicy policy = PolicyErrors.read(() -> BucketPolicy.parse(document, bucket));
+        PolicyErrors.check(policy::requireSupported);
         if (policy.isPublic() && publicAccess(caller.store(), bucket).blocksPublicPolicy()) {
             throw S3Error.ACCESS_DENIED.failure(
                     "Access Denied: the policy is public, and the bucket %s blocks public policies", bucket);

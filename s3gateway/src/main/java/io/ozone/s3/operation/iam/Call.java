@@ -1,5 +1,6 @@
 package io.ozone.s3.operation.iam;
 
+import io.ozone.access.policy.Arns;
 import io.ozone.client.Page;
 import io.ozone.s3.auth.Identity;
 import io.ozone.s3.error.S3Error;
@@ -9,7 +10,6 @@ import io.ozone.s3.iam.Kind;
 import io.ozone.s3.iam.Paths;
 import io.ozone.s3.iam.Policies;
 import io.ozone.s3.iam.Rows;
-import io.ozone.s3.policy.Arns;
 import io.ozone.wire.om.IdentityRow;
 import java.util.Comparator;
 import java.util.List;

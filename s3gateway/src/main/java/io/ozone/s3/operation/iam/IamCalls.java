@@ -1,5 +1,7 @@
 package io.ozone.s3.operation.iam;
 
+import io.ozone.access.policy.BucketPolicy.Verdict;
+import io.ozone.access.policy.Question;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.time.Clock;
@@ -14,8 +16,6 @@ import io.ozone.s3.iam.Iam;
 import io.ozone.s3.iam.Kind;
 import io.ozone.s3.iam.Paths;
 import io.ozone.s3.iam.Rows;
-import io.ozone.s3.policy.BucketPolicy.Verdict;
-import io.ozone.s3.policy.Question;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.ozone.s3.operation.iam;
 
+import io.ozone.access.BuiltInPolicy;
 import io.ozone.client.Page;
 import io.ozone.s3.error.S3Error;
-import io.ozone.s3.iam.BuiltInPolicy;
 import io.ozone.s3.iam.Grants;
 import io.ozone.s3.iam.Kind;
 import io.ozone.s3.iam.Paths;

@@ -1,5 +1,6 @@
 package io.ozone.s3.operation.listing;
 
+import io.ozone.access.policy.BucketPolicy.Verdict;
 import io.ozone.client.BucketInfo;
 import io.ozone.client.Page;
 import io.ozone.s3.access.AccessRequest;
@@ -11,7 +12,6 @@ import io.ozone.s3.http.Level;
 import io.ozone.s3.http.RequestTarget;
 import io.ozone.s3.operation.Match;
 import io.ozone.s3.operation.Operation;
-import io.ozone.s3.policy.BucketPolicy.Verdict;
 import io.ozone.s3.xml.XmlWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.ozone.s3.operation.lock;
 
+import io.ozone.access.action.Action;
 import io.ozone.s3.access.AccessRequest;
 import io.ozone.s3.access.BucketAuthorizer;
 import io.ozone.s3.auth.Identity;
@@ -10,7 +11,6 @@ import io.ozone.s3.http.Exchange;
 import io.ozone.s3.http.RequestTarget;
 import io.ozone.s3.operation.listing.Listing;
 import io.ozone.s3.operation.object.ObjectVersion;
-import io.ozone.s3.policy.S3Actions;
 import io.ozone.s3.xml.XmlElement;
 import io.ozone.wire.om.KeyLock;
 import io.ozone.wire.om.Retention;
@@ -114,7 +114,7 @@ public final class ObjectLocks {
         authorizer.require(exchange, caller, request);
         boolean bypassGovernance = bypassesGovernance(exchange);
         if (bypassGovernance) {
-            authorizer.require(exchange, caller, request.withAction(S3Actions.BYPASS_GOVERNANCE));
+            authorizer.require(exchange, caller, request.withAction(Action.BYPASS_GOVERNANCE));
         }
         exchange.throttle().admit();
         caller.store()

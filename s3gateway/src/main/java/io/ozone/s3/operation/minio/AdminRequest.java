@@ -1,10 +1,10 @@
 package io.ozone.s3.operation.minio;
 
+import io.ozone.access.policy.Json;
 import io.ozone.s3.auth.Identity;
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.http.Exchange;
 import io.ozone.s3.http.Parameter;
-import io.ozone.s3.policy.Json;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.ozone.s3.operation.minio;
 
+import io.ozone.access.action.Action;
 import io.ozone.client.BucketChange;
 import io.ozone.client.BucketInfo;
 import io.ozone.client.Page;
@@ -9,7 +10,6 @@ import io.ozone.s3.access.BucketAuthorizer;
 import io.ozone.s3.auth.Identity;
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.operation.listing.ListBuckets;
-import io.ozone.s3.policy.S3Actions;
 import io.ozone.s3.store.ObjectStore;
 import io.ozone.wire.Replication;
 import java.lang.management.ManagementFactory;
@@ -32,7 +32,7 @@ record BucketCalls(BucketAuthorizer authorizer) {
     }
 
     private void setQuota(AdminRequest request) {
-        BucketInfo bucket = bucket(request, S3Actions.PUT_BUCKET_QUOTA);
+        BucketInfo bucket = bucket(request, Action.PUT_BUCKET_QUOTA);
         long size = Math.max(number(request, "size"), number(request, "quota"));
         if (number(request, "rate") + number(request, "requests") > 0) {
             throw S3Error.NOT_IMPLEMENTED.failure("Rates are not implemented here; use 'ozone iam limit set'");

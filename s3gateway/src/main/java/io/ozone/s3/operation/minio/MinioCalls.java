@@ -1,5 +1,6 @@
 package io.ozone.s3.operation.minio;
 
+import io.ozone.access.policy.Json;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.access.BucketAuthorizer;
 import io.ozone.s3.auth.Authenticator;
@@ -10,7 +11,6 @@ import io.ozone.s3.http.RequestTarget;
 import io.ozone.s3.iam.Kind;
 import io.ozone.s3.iam.Rows;
 import io.ozone.s3.operation.Operation;
-import io.ozone.s3.policy.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

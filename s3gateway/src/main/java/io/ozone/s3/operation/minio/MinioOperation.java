@@ -1,5 +1,6 @@
 package io.ozone.s3.operation.minio;
 
+import io.ozone.access.policy.Json;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.auth.Authenticator;
 import io.ozone.s3.auth.Identity;
@@ -10,7 +11,6 @@ import io.ozone.s3.http.Level;
 import io.ozone.s3.operation.Match;
 import io.ozone.s3.operation.Operation;
 import io.ozone.s3.operation.iam.IamCalls;
-import io.ozone.s3.policy.Json;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

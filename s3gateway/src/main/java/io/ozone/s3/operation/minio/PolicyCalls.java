@@ -1,13 +1,13 @@
 package io.ozone.s3.operation.minio;
 
+import io.ozone.access.BuiltInPolicy;
+import io.ozone.access.policy.Arns;
+import io.ozone.access.policy.Json;
 import io.ozone.s3.error.S3Error;
-import io.ozone.s3.iam.BuiltInPolicy;
 import io.ozone.s3.iam.Grants;
 import io.ozone.s3.iam.Kind;
 import io.ozone.s3.iam.Policies;
 import io.ozone.s3.operation.iam.IamCalls;
-import io.ozone.s3.policy.Arns;
-import io.ozone.s3.policy.Json;
 import io.ozone.wire.om.IamPolicy;
 import io.ozone.wire.om.IdentityRow;
 import java.util.List;

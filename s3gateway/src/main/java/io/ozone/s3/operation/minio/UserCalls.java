@@ -1,9 +1,9 @@
 package io.ozone.s3.operation.minio;
 
+import io.ozone.access.Rights;
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.iam.AccessKeys;
 import io.ozone.s3.iam.Kind;
-import io.ozone.s3.iam.Rights;
 import io.ozone.s3.iam.Tags;
 import io.ozone.s3.operation.iam.IamCalls;
 import io.ozone.wire.om.IdentityRow;

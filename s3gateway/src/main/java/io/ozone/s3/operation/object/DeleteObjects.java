@@ -1,5 +1,6 @@
 package io.ozone.s3.operation.object;
 
+import io.ozone.access.action.Action;
 import io.ozone.client.DeleteOptions;
 import io.ozone.client.DeleteResult;
 import io.ozone.client.DeletedVersion;
@@ -19,7 +20,6 @@ import io.ozone.s3.operation.Match;
 import io.ozone.s3.operation.Operation;
 import io.ozone.s3.operation.Permissions;
 import io.ozone.s3.operation.lock.ObjectLocks;
-import io.ozone.s3.policy.S3Actions;
 import io.ozone.s3.store.ObjectStore;
 import io.ozone.s3.xml.XmlReader;
 import io.ozone.s3.xml.XmlWriter;
@@ -129,7 +129,7 @@ public final class DeleteObjects implements Operation {
 
     private static List<AccessRequest> requests(
             String bucket, VersionName name, Condition condition, boolean bypassGovernance) {
-        String action = name.versionId().isEmpty() ? S3Actions.DELETE_OBJECT : "s3:DeleteObjectVersion";
+        String action = name.versionId().isEmpty() ? Action.DELETE_OBJECT : "s3:DeleteObjectVersion";
         AccessRequest deletion = AccessRequest.aside(action, bucket, name.key(), name.versionId());
         if (condition.getExists()) {
             deletion = deletion.withIfMatch("*");
@@ -139,7 +139,7 @@ public final class DeleteObjects implements Operation {
         List<AccessRequest> requests = new ArrayList<>();
         requests.add(deletion);
         if (bypassGovernance) {
-            requests.add(deletion.withAction(S3Actions.BYPASS_GOVERNANCE));
+            requests.add(deletion.withAction(Action.BYPASS_GOVERNANCE));
         }
         if (WriteConditions.looksInside(condition)) {
             requests.add(Permissions.reading(bucket, name.key(), name.versionId()));

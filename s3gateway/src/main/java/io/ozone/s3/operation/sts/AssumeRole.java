@@ -1,5 +1,8 @@
 package io.ozone.s3.operation.sts;
 
+import io.ozone.access.policy.BucketPolicy.Verdict;
+import io.ozone.access.policy.Question;
+import io.ozone.access.policy.TrustPolicy;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.access.ActionContext;
 import io.ozone.s3.auth.AssumedRole;
@@ -17,9 +20,6 @@ import io.ozone.s3.iam.Roles;
 import io.ozone.s3.iam.Tags;
 import io.ozone.s3.operation.Match;
 import io.ozone.s3.operation.Operation;
-import io.ozone.s3.policy.BucketPolicy.Verdict;
-import io.ozone.s3.policy.Question;
-import io.ozone.s3.policy.TrustPolicy;
 import io.ozone.s3.xml.XmlWriter;
 import io.ozone.wire.om.IdentityRow;
 import java.time.Duration;

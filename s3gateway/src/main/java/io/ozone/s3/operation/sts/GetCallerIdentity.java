@@ -1,11 +1,11 @@
 package io.ozone.s3.operation.sts;
 
+import io.ozone.access.policy.Arns;
 import io.ozone.s3.auth.AssumedRole;
 import io.ozone.s3.auth.Identity;
 import io.ozone.s3.http.Exchange;
 import io.ozone.s3.operation.Match;
 import io.ozone.s3.operation.Operation;
-import io.ozone.s3.policy.Arns;
 import io.ozone.s3.xml.XmlWriter;
 import java.util.Objects;
 

@@ -1,10 +1,10 @@
 package io.ozone.s3.operation.sts;
 
+import io.ozone.access.policy.Arns;
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.http.RequestTarget;
 import io.ozone.s3.iam.Roles;
 import io.ozone.s3.operation.Match;
-import io.ozone.s3.policy.Arns;
 import io.ozone.s3.xml.XmlWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.ozone.access.BuiltInPolicy;
+import io.ozone.access.Rights;
 import io.ozone.client.OzoneClient;
 import io.ozone.cluster.EmbeddedCluster;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.iam.AccessKeys;
-import io.ozone.s3.iam.BuiltInPolicy;
 import io.ozone.s3.iam.Grants;
 import io.ozone.s3.iam.Iam;
 import io.ozone.s3.iam.Kind;
-import io.ozone.s3.iam.Rights;
 import io.ozone.s3.iam.Users;
 import io.ozone.wire.om.PrincipalRows;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.ozone.integration.operations;
 
+import io.ozone.access.BuiltInPolicy;
 import io.ozone.client.OzoneClient;
 import io.ozone.cluster.EmbeddedCluster;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.iam.AccessKeys;
-import io.ozone.s3.iam.BuiltInPolicy;
 import io.ozone.s3.iam.Grants;
 import io.ozone.s3.iam.Iam;
 import io.ozone.s3.iam.Kind;

@@ -38,6 +38,7 @@ class ArchitectureTest {
     /** Each module and the modules it may use; {@code common} and {@code wire} are open to all. */
     private static final Map<String, List<String>> ARROWS = new TreeMap<>(Map.ofEntries(
             Map.entry("common", List.of()),
+            Map.entry("access", List.of()),
             Map.entry("kv", List.of()),
             Map.entry("raft", List.of("kv")),
             Map.entry("server", List.of()),
@@ -49,8 +50,8 @@ class ArchitectureTest {
             Map.entry("datanode", List.of("raft", "kv", "server")),
             Map.entry("recon", List.of("om", "raft", "kv", "server")),
             Map.entry("backup", List.of("om", "scm", "raft", "kv", "server")),
-            Map.entry("s3", List.of("client", "server")),
-            Map.entry("cli", List.of("client", "kv", "s3", "server"))));
+            Map.entry("s3", List.of("access", "client", "server")),
+            Map.entry("cli", List.of("access", "client", "kv", "s3", "server"))));
 
     static Stream<String> modules() {
         return ARROWS.keySet().stream();

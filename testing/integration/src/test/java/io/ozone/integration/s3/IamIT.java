@@ -3,9 +3,9 @@ package io.ozone.integration.s3;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ozone.access.BuiltInPolicy;
 import io.ozone.client.OzoneClient;
 import io.ozone.common.time.Clock;
-import io.ozone.s3.iam.BuiltInPolicy;
 import io.ozone.s3.iam.Grants;
 import io.ozone.s3.iam.Iam;
 import io.ozone.s3.iam.Kind;

@@ -1,0 +1,136 @@
+package io.ozone.access;
+
+import io.ozone.access.Resource.Kind;
+import io.ozone.access.Resource.ObjectRules;
+import io.ozone.access.action.Action;
+import io.ozone.access.action.Action.Trait;
+import io.ozone.access.action.Permission;
+import io.ozone.access.policy.BucketPolicy;
+import io.ozone.access.policy.BucketPolicy.Verdict;
+import io.ozone.access.policy.Question;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the {@link Rule} that decides a request. The result depends only on the arguments. */
+public final class Access {
+    /** Stands for an authenticated caller whom no grant names. */
+    private static final String UNNAMED = "";
+
+    private Access() {}
+
+    /**
+     * For an action on an existing bucket, or on one of its objects.
+     *
+     * @param strict whether {@code ozone.acl.enabled} is on
+     */
+    public static Rule decide(Principal principal, Question question, Resource resource, boolean strict) {
+        // This comes before the bucket is looked up, so a session can't find out which other buckets exist.
+        if (!principal.isWithinSession(question)) {
+            return Rule.SESSION_LIMIT;
+        }
+        Action action = Action.of(question.action());
+        Rule rule = byPolicies(principal.rights(), action, question, resource.bucket(), strict);
+        if (rule == Rule.NO_GRANT) {
+            rule = byAcls(principal.rights(), action, question.user(), resource);
+        }
+        return rule == Rule.NO_GRANT && action.has(Trait.OF_INITIATOR) && resource.isOwnUpload()
+                ? Rule.INITIATOR
+                : rule;
+    }
+
+    /** For creating a bucket, and for listing buckets. */
+    public static Rule decideWithoutBucket(Principal principal, Question question) {
+        if (!principal.isWithinSession(question)) {
+            return Rule.SESSION_LIMIT;
+        }
+        return switch (principal.rights().decide(question)) {
+            case DENIED -> Rule.IDENTITY_DENY;
+            case ALLOWED -> Rule.IDENTITY_ALLOW;
+            case OPEN -> principal.rights().hasDefaultRights() ? Rule.DEFAULT_RIGHTS : Rule.NO_GRANT;
+        };
+    }
+
+    /** Whether a Deny of any policy applies. */
+    public static boolean isDenied(Principal principal, Question question, BucketRules bucket) {
+        return principal.isDenied(question)
+                || isDeniedForSource(principal.rights(), question, bucket)
+                || bucket.verdict(question) == Verdict.DENIED;
+    }
+
+    private static Rule byPolicies(
+            Rights rights, Action action, Question question, BucketRules bucket, boolean strict) {
+        Verdict own = rights.decide(question);
+        if (own == Verdict.DENIED || isDeniedForSource(rights, question, bucket)) {
+            return Rule.IDENTITY_DENY;
+        }
+        boolean owner = rights.hasDefaultRights() && bucket.owner().equals(question.user());
+        if ((owner || rights.isAdministrator()) && action.has(Trait.OF_POLICY)) {
+            return Rule.POLICY_RECOVERY;
+        }
+        Verdict ofBucket = bucket.verdict(question);
+        if (ofBucket == Verdict.DENIED) {
+            return Rule.BUCKET_DENY;
+        }
+        if (own == Verdict.ALLOWED) {
+            return Rule.IDENTITY_ALLOW;
+        }
+        if (action.has(Trait.MANAGES)) {
+            return owner && action.name().equals(Action.PUT_BUCKET_QUOTA) ? Rule.DEFAULT_RIGHTS : Rule.NO_GRANT;
+        }
+        if (ofBucket == Verdict.ALLOWED) {
+            return Rule.BUCKET_ALLOW;
+        }
+        if (owner) {
+            return Rule.DEFAULT_RIGHTS;
+        }
+        boolean open = !strict
+                && rights.hasDefaultRights()
+                && (!action.has(Trait.CONFIGURES) || bucket.volumeOwner().equals(question.user()));
+        return open ? Rule.ACLS_OFF : Rule.NO_GRANT;
+    }
+
+    /** Whether an identity policy denies it for the bucket that a link stands for. */
+    private static boolean isDeniedForSource(Rights rights, Question question, BucketRules bucket) {
+        return !bucket.source().isEmpty()
+                && rights.decide(BucketPolicy.inBucket(question, bucket.source())) == Verdict.DENIED;
+    }
+
+    /** @param user null = anonymous */
+    private static Rule byAcls(Rights rights, Action action, @Nullable String user, Resource resource) {
+        BucketRules bucket = resource.bucket();
+        if (bucket.aclsAreOff()) {
+            return Rule.NO_GRANT;
+        }
+        String grantee = grantee(user, rights, bucket.owner());
+        Permission ofBucket = resource.kind() == Kind.NEW_OBJECT && action.has(Trait.OF_WRITER)
+                ? Permission.WRITE
+                : action.ofBucketAcl();
+        if (ofBucket != null
+                && bucket.acl() != null
+                && bucket.acl().grants(grantee, ofBucket, bucket.ignoresPublicAcls())) {
+            return Rule.BUCKET_ACL;
+        }
+        Permission ofObject = action.ofObjectAcl();
+        if (ofObject == null || resource.kind() != Kind.OBJECT) {
+            return Rule.NO_GRANT;
+        }
+        ObjectRules object = resource.object();
+        return object != null
+                        && grants(
+                                object, grantee(grantee, rights, object.owner()), ofObject, bucket.ignoresPublicAcls())
+                ? Rule.OBJECT_ACL
+                : Rule.NO_GRANT;
+    }
+
+    /** Without default rights, ownership grants nothing. Otherwise a writer would keep access when its policy goes. */
+    private static @Nullable String grantee(@Nullable String user, Rights rights, String owner) {
+        return !rights.hasDefaultRights() && owner.equals(user) ? UNNAMED : user;
+    }
+
+    private static boolean grants(ObjectRules object, @Nullable String user, Permission wanted, boolean ignorePublic) {
+        boolean owner = object.owner().equals(user) && !UNNAMED.equals(user);
+        if (owner && (object.acl() == null || wanted == Permission.READ_ACP || wanted == Permission.WRITE_ACP)) {
+            return true;
+        }
+        return object.acl() != null && Acl.parse(object.acl()).grants(user, wanted, ignorePublic);
+    }
+}
