@@ -2,7 +2,7 @@ package io.ozone.access;
 
 import org.jspecify.annotations.Nullable;
 
-/** The facts about a bucket or an object. A decision asks only for those that it needs, because each may cost a call. */
+/** The facts about a bucket or an object. A decision asks only for those it needs, because each may cost a call. */
 public interface Resource {
     /** How a request meets its resource. */
     enum Kind {

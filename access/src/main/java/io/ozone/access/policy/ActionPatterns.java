@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The names of actions in policies, which may have wildcards. Unknown names are refused, as they would have no effect. */
+/** The names of actions in policies, with wildcards. Unknown names are refused, as they would have no effect. */
 final class ActionPatterns {
     private static final String PREFIX = "s3:";
     /** Actions of other services. A wildcard before the colon is not one of these, since it may include S3. */
