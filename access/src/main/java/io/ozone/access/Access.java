@@ -23,7 +23,7 @@ public final class Access {
      * @param strict whether {@code ozone.acl.enabled} is on
      */
     public static Rule decide(Principal principal, Question question, Resource resource, boolean strict) {
-        // This comes before the bucket is looked up, so a session can't find out which other buckets exist.
+        // This comes before the bucket is looked up, so the answer does not depend on whether the bucket exists.
         if (!principal.isWithinSession(question)) {
             return Rule.SESSION_LIMIT;
         }
