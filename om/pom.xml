@@ -12,6 +12,7 @@
   <description>Ozone Manager: volumes, buckets, keys.</description>
 
   <dependencies>
+    <dependency><groupId>io.ozone</groupId><artifactId>ozone-access</artifactId></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-raft</artifactId></dependency>
     <dependency><groupId>io.ozone</groupId><artifactId>ozone-server</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

@@ -1,12 +1,13 @@
 package io.ozone.access;
 
+import io.ozone.access.Principal.SignIn;
 import io.ozone.access.Resource.Kind;
 import io.ozone.access.Resource.ObjectRules;
 import io.ozone.access.action.Action;
 import io.ozone.access.action.Action.Trait;
 import io.ozone.access.action.Permission;
-import io.ozone.access.policy.BucketPolicy;
 import io.ozone.access.policy.BucketPolicy.Verdict;
+import io.ozone.access.policy.IdentityPolicy;
 import io.ozone.access.policy.Question;
 import org.jspecify.annotations.Nullable;
 
@@ -23,18 +24,27 @@ public final class Access {
      * @param strict whether {@code ozone.acl.enabled} is on
      */
     public static Rule decide(Principal principal, Question question, Resource resource, boolean strict) {
+        if (principal.signIn() == SignIn.ADMINISTRATOR) {
+            return Rule.ADMINISTRATOR;
+        }
+        if (principal.signIn() == SignIn.NATIVE && !resource.bucket().unified()) {
+            return resource.byNativeRules();
+        }
         // This comes before the bucket is looked up, so the answer does not depend on whether the bucket exists.
-        if (!principal.isWithinSession(question)) {
+        IdentityPolicy session = principal.sessionPolicy();
+        if (session != null
+                && Aliases.inTrashOf(question, resource::bucket).verdict(session::decide) != Verdict.ALLOWED) {
             return Rule.SESSION_LIMIT;
         }
         Action action = Action.of(question.action());
-        Rule rule = byPolicies(principal.rights(), action, question, resource.bucket(), strict);
+        Rule rule = byPolicies(principal, action, question, resource.bucket(), strict);
         if (rule == Rule.NO_GRANT) {
-            rule = byAcls(principal.rights(), action, question.user(), resource);
+            rule = byAcls(principal, action, question.user(), resource);
         }
-        return rule == Rule.NO_GRANT && action.has(Trait.OF_INITIATOR) && resource.isOwnUpload()
-                ? Rule.INITIATOR
-                : rule;
+        if (rule == Rule.NO_GRANT && action.has(Trait.OF_INITIATOR) && resource.isOwnUpload()) {
+            return Rule.INITIATOR;
+        }
+        return rule == Rule.NO_GRANT && resource.bucket().unified() ? resource.byNativeRules() : rule;
     }
 
     /** For creating a bucket, and for listing buckets. */
@@ -51,22 +61,25 @@ public final class Access {
 
     /** Whether a Deny of any policy applies. */
     public static boolean isDenied(Principal principal, Question question, BucketRules bucket) {
+        Aliases names = Aliases.of(question, bucket);
         return principal.isDenied(question)
-                || isDeniedForSource(principal.rights(), question, bucket)
-                || bucket.verdict(question) == Verdict.DENIED;
+                || names.verdict(principal.rights()::decide) == Verdict.DENIED
+                || names.verdict(bucket::verdict) == Verdict.DENIED;
     }
 
     private static Rule byPolicies(
-            Rights rights, Action action, Question question, BucketRules bucket, boolean strict) {
-        Verdict own = rights.decide(question);
-        if (own == Verdict.DENIED || isDeniedForSource(rights, question, bucket)) {
+            Principal principal, Action action, Question question, BucketRules bucket, boolean strict) {
+        Rights rights = principal.rights();
+        Aliases names = Aliases.of(question, bucket);
+        Verdict own = names.verdict(rights::decide);
+        if (own == Verdict.DENIED) {
             return Rule.IDENTITY_DENY;
         }
-        boolean owner = rights.hasDefaultRights() && bucket.owner().equals(question.user());
+        boolean owner = principal.hasRightsOfOwners() && bucket.owner().equals(question.user());
         if ((owner || rights.isAdministrator()) && action.has(Trait.OF_POLICY)) {
             return Rule.POLICY_RECOVERY;
         }
-        Verdict ofBucket = bucket.verdict(question);
+        Verdict ofBucket = names.verdict(bucket::verdict);
         if (ofBucket == Verdict.DENIED) {
             return Rule.BUCKET_DENY;
         }
@@ -88,19 +101,13 @@ public final class Access {
         return open ? Rule.ACLS_OFF : Rule.NO_GRANT;
     }
 
-    /** Whether an identity policy denies it for the bucket that a link stands for. */
-    private static boolean isDeniedForSource(Rights rights, Question question, BucketRules bucket) {
-        return !bucket.source().isEmpty()
-                && rights.decide(BucketPolicy.inBucket(question, bucket.source())) == Verdict.DENIED;
-    }
-
     /** @param user null = anonymous */
-    private static Rule byAcls(Rights rights, Action action, @Nullable String user, Resource resource) {
+    private static Rule byAcls(Principal principal, Action action, @Nullable String user, Resource resource) {
         BucketRules bucket = resource.bucket();
         if (bucket.aclsAreOff()) {
             return Rule.NO_GRANT;
         }
-        String grantee = grantee(user, rights, bucket.owner());
+        String grantee = grantee(user, principal, bucket.owner());
         Permission ofBucket = resource.kind() == Kind.NEW_OBJECT && action.has(Trait.OF_WRITER)
                 ? Permission.WRITE
                 : action.ofBucketAcl();
@@ -116,14 +123,17 @@ public final class Access {
         ObjectRules object = resource.object();
         return object != null
                         && grants(
-                                object, grantee(grantee, rights, object.owner()), ofObject, bucket.ignoresPublicAcls())
+                                object,
+                                grantee(grantee, principal, object.owner()),
+                                ofObject,
+                                bucket.ignoresPublicAcls())
                 ? Rule.OBJECT_ACL
                 : Rule.NO_GRANT;
     }
 
     /** Without default rights, ownership grants nothing. Otherwise a writer would keep access when its policy goes. */
-    private static @Nullable String grantee(@Nullable String user, Rights rights, String owner) {
-        return !rights.hasDefaultRights() && owner.equals(user) ? UNNAMED : user;
+    private static @Nullable String grantee(@Nullable String user, Principal principal, String owner) {
+        return !principal.hasRightsOfOwners() && owner.equals(user) ? UNNAMED : user;
     }
 
     private static boolean grants(ObjectRules object, @Nullable String user, Permission wanted, boolean ignorePublic) {

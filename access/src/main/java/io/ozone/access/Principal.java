@@ -10,7 +10,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param sessionPolicy null = the caller's credentials have no limit of their own
  */
-public record Principal(Rights rights, @Nullable IdentityPolicy sessionPolicy) {
+public record Principal(Rights rights, @Nullable IdentityPolicy sessionPolicy, SignIn signIn) {
+    /** In a split bucket, the sign-in selects the rules. */
+    public enum SignIn {
+        /** Also a session, a web identity, and a request to S3 without a signature. */
+        ACCESS_KEY,
+        /** Kerberos, a certificate, or a token that one of these has got. */
+        NATIVE,
+        /** The native sign-in of a user whom the settings name. */
+        ADMINISTRATOR
+    }
+
+    /** A caller of a gateway. */
+    public Principal(Rights rights, @Nullable IdentityPolicy sessionPolicy) {
+        this(rights, sessionPolicy, SignIn.ACCESS_KEY);
+    }
+
     public boolean isWithinSession(Question question) {
         return sessionPolicy == null || sessionPolicy.allows(question);
     }
@@ -19,5 +34,10 @@ public record Principal(Rights rights, @Nullable IdentityPolicy sessionPolicy) {
     public boolean isDenied(Question question) {
         return rights.decide(question) == Verdict.DENIED
                 || (sessionPolicy != null && sessionPolicy.decide(question) == Verdict.DENIED);
+    }
+
+    /** The access keys of IAM's users get nothing by ownership, so detaching a policy ends their access. */
+    boolean hasRightsOfOwners() {
+        return rights.hasDefaultRights() || signIn != SignIn.ACCESS_KEY;
     }
 }

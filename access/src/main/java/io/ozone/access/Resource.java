@@ -25,4 +25,7 @@ public interface Resource {
 
     /** Whether the request names an upload that its caller has begun. */
     boolean isOwnUpload();
+
+    /** What OM's own rules say: {@link Rule#NATIVE_GRANT}, {@link Rule#NATIVE_CREATE} or {@link Rule#NO_GRANT}. */
+    Rule byNativeRules();
 }

@@ -2,6 +2,7 @@ package io.ozone.access;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.ozone.access.policy.Arns;
 import io.ozone.access.policy.BucketPolicy.Verdict;
 import io.ozone.access.policy.IdentityPolicy;
 import io.ozone.access.policy.MalformedPolicy;
@@ -33,6 +34,9 @@ public final class Rights {
 
     /** Of anonymous callers. */
     public static final Rights NONE = new Rights(IdentityRow.getDefaultInstance(), false, false, List.of());
+
+    /** Of a user whom IAM does not know. */
+    public static final Rights DEFAULT = new Rights(IdentityRow.getDefaultInstance(), true, false, List.of());
 
     /** @param source such as "the inline policy read of the group team" */
     public record Grant(String source, IdentityPolicy policy) {}
@@ -90,6 +94,11 @@ public final class Rights {
                 .orElse(DENIES_ALL);
     }
 
+    /** Parses the policy of a session. One that can't be read denies everything. */
+    public static IdentityPolicy sessionPolicy(String document) {
+        return grant("a session policy", document).policy();
+    }
+
     private static Grant grant(String source, String document) {
         try {
             return new Grant(source, PARSED.get(document, IdentityPolicy::parse));
@@ -129,6 +138,14 @@ public final class Rights {
     /** Whether the built-in policy for administrators is attached. */
     public boolean isAdministrator() {
         return administrator;
+    }
+
+    /** The ARN of a user or role with its path, and without the account; empty without a row. */
+    public Optional<String> arn() {
+        String name = (principal.getPath().isEmpty() ? "" : principal.getPath().substring(1)) + principal.getName();
+        return principal.getName().isEmpty()
+                ? Optional.empty()
+                : Optional.of(principal.hasRole() ? Arns.role(name) : Arns.user(name));
     }
 
     public Optional<String> tag(String key) {

@@ -2,6 +2,8 @@ package io.ozone.access;
 
 /** The rule that decides a request. The first that applies, in this order, counts. */
 public enum Rule {
+    /** The settings name the administrators of OM. No access key is one. */
+    ADMINISTRATOR(true),
     /** Temporary credentials allow only what their session policy allows. */
     SESSION_LIMIT(false),
     /** A Deny in a policy of the user, of one of its groups, or of the role; also one for a link's bucket. */
@@ -20,6 +22,10 @@ public enum Rule {
     OBJECT_ACL(true),
     /** The user who began an upload may list its parts and abort it. */
     INITIATOR(true),
+    /** A native entry. After a native sign-in, also owning the bucket or its volume. */
+    NATIVE_GRANT(true),
+    /** The native right to create a key, which does not allow replacing one. */
+    NATIVE_CREATE(true),
     NO_GRANT(false);
 
     private final boolean allows;
@@ -30,6 +36,11 @@ public enum Rule {
 
     public boolean allows() {
         return allows;
+    }
+
+    /** Whether no grant could allow the request. */
+    public boolean denies() {
+        return !allows && this != NO_GRANT;
     }
 
     public boolean isOfAcl() {

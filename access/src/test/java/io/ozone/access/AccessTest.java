@@ -46,11 +46,16 @@ final class AccessTest {
         }
     }
 
-    private record Facts(Kind kind, BucketRules bucket, ObjectRules object, boolean isOwnUpload) implements Resource {}
+    private record Facts(Kind kind, BucketRules bucket, ObjectRules object, boolean isOwnUpload) implements Resource {
+        @Override
+        public Rule byNativeRules() {
+            throw new AssertionError("native rules don't count for an access key in a split bucket");
+        }
+    }
 
     @Test
     void randomRulesGetTheAnswersOfTheFormerEvaluators() {
-        Set<Rule> seen = EnumSet.noneOf(Rule.class);
+        Set<Rule> seen = EnumSet.of(Rule.ADMINISTRATOR, Rule.NATIVE_GRANT, Rule.NATIVE_CREATE);
         for (int world = 0; world < 2_000; world++) {
             String user = mostly(() -> any(USERS));
             Principal principal = user == null ? new Principal(Rights.NONE, null) : principal(user);
@@ -98,7 +103,8 @@ final class AccessTest {
 
     private BucketRules bucket() {
         return new BucketRules(
-                any(List.of("", "", "source")),
+                any(List.of(List.<String>of(), List.<String>of(), List.of("source"))),
+                false,
                 any(USERS),
                 any(USERS),
                 mostly(() -> BucketPolicy.parse(ByteBuffer.wrap(policy(true).getBytes(UTF_8)), "pail")),

@@ -3,9 +3,9 @@ package io.ozone.access;
 import io.ozone.access.Resource.Kind;
 import io.ozone.access.Resource.ObjectRules;
 import io.ozone.access.action.Permission;
-import io.ozone.access.policy.BucketPolicy;
 import io.ozone.access.policy.BucketPolicy.Verdict;
 import io.ozone.access.policy.Question;
+import io.ozone.access.policy.Rephrased;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -61,8 +61,10 @@ final class FormerEvaluator {
         String action = question.action();
         Verdict own = rights.decide(question);
         if (own == Verdict.DENIED
-                || (!bucket.source().isEmpty()
-                        && rights.decide(BucketPolicy.inBucket(question, bucket.source())) == Verdict.DENIED)) {
+                || (!bucket.otherNames().isEmpty()
+                        && rights.decide(Rephrased.inBucket(
+                                        question, bucket.otherNames().get(0)))
+                                == Verdict.DENIED)) {
             return false;
         }
         boolean owner = rights.hasDefaultRights() && bucket.owner().equals(question.user());

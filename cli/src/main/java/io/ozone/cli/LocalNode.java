@@ -53,7 +53,7 @@ public final class LocalNode {
 
     public static boolean namesCluster(Settings settings) {
         return OF_A_CLUSTER.stream().anyMatch(name -> settings.text(name).isPresent())
-                || ClientCredentials.tokenFile(settings).isPresent();
+                || ClientCredentials.nameCluster(settings);
     }
 
     /** @param configuration the directory of the node's site file */

@@ -32,6 +32,12 @@ import java.util.function.Supplier;
 final class OmCalls {
     private static final int CLIENT_ID_BYTES = 16;
 
+    private enum Kind {
+        CLIENT,
+        GATEWAY,
+        GATEWAY_FOR_USER
+    }
+
     private final LeaderCalls peers;
     /** The same peers with a short timeout, for calls whose failure the caller can work around. */
     private final LeaderCalls briefPeers;
@@ -41,7 +47,7 @@ final class OmCalls {
 
     private final String user;
     private final RequestOrigin origin;
-    private final boolean gateway;
+    private final Kind kind;
     private final long baseGeneration;
     private final long bucketId;
     private final Client client;
@@ -62,7 +68,7 @@ final class OmCalls {
                 anyPeer,
                 user,
                 RequestOrigin.NONE,
-                false,
+                Kind.CLIENT,
                 0,
                 0,
                 new Client(randomId(random), new AtomicLong(), new AtomicInteger(ClusterVersion.OLDEST), ownDatanode));
@@ -74,7 +80,7 @@ final class OmCalls {
             Optional<LeaderCalls> anyPeer,
             String user,
             RequestOrigin origin,
-            boolean gateway,
+            Kind kind,
             long baseGeneration,
             long bucketId,
             Client client) {
@@ -83,19 +89,28 @@ final class OmCalls {
         this.anyPeer = anyPeer;
         this.user = user;
         this.origin = origin;
-        this.gateway = gateway;
+        this.kind = kind;
         this.baseGeneration = baseGeneration;
         this.bucketId = bucketId;
         this.client = client;
     }
 
     OmCalls as(String other) {
-        return new OmCalls(peers, briefPeers, anyPeer, other, origin, gateway, baseGeneration, bucketId, client);
+        return new OmCalls(
+                peers,
+                briefPeers,
+                anyPeer,
+                other,
+                origin,
+                kind == Kind.CLIENT ? kind : Kind.GATEWAY_FOR_USER,
+                baseGeneration,
+                bucketId,
+                client);
     }
 
     /** The same calls, whose commands also name the request that they are made for. */
     OmCalls madeFor(RequestOrigin request) {
-        return new OmCalls(peers, briefPeers, anyPeer, user, request, gateway, baseGeneration, bucketId, client);
+        return new OmCalls(peers, briefPeers, anyPeer, user, request, kind, baseGeneration, bucketId, client);
     }
 
     /** The same calls, as those of a gateway. Only gateways use OM's lane, which has a thread for each connection. */
@@ -106,7 +121,7 @@ final class OmCalls {
                 anyPeer.map(any -> any.preferring(lane)),
                 user,
                 origin,
-                true,
+                Kind.GATEWAY,
                 baseGeneration,
                 bucketId,
                 client);
@@ -114,12 +129,12 @@ final class OmCalls {
 
     /** The same calls, whose commands hold only for this generation of their key. */
     OmCalls basedOn(long generation) {
-        return new OmCalls(peers, briefPeers, anyPeer, user, origin, gateway, generation, bucketId, client);
+        return new OmCalls(peers, briefPeers, anyPeer, user, origin, kind, generation, bucketId, client);
     }
 
     /** The same calls, which hold only for the bucket with this id. */
     OmCalls boundTo(long id) {
-        return new OmCalls(peers, briefPeers, anyPeer, user, origin, gateway, baseGeneration, id, client);
+        return new OmCalls(peers, briefPeers, anyPeer, user, origin, kind, baseGeneration, id, client);
     }
 
     /** The active cluster version. OM is asked until it is the latest, because a version is never lowered. */
@@ -138,7 +153,7 @@ final class OmCalls {
     }
 
     boolean isGateway() {
-        return gateway;
+        return kind != Kind.CLIENT;
     }
 
     String user() {
@@ -176,7 +191,8 @@ final class OmCalls {
         OmQuery request = query.setCaller(Caller.newBuilder()
                         .setUser(user)
                         .setClientId(client.id())
-                        .setGateway(gateway))
+                        .setGateway(isGateway())
+                        .setOwn(kind == Kind.GATEWAY))
                 .setAllowFollower(followers.isPresent())
                 .setBucketId(bucketId)
                 .build();
@@ -206,7 +222,8 @@ final class OmCalls {
                         .setSourceAddress(origin.sourceAddress())
                         .setRequestId(origin.requestId())
                         .setOperation(origin.operation())
-                        .setGateway(gateway))
+                        .setGateway(isGateway())
+                        .setOwn(kind == Kind.GATEWAY))
                 .setBaseGeneration(baseGeneration)
                 .setBucketId(bucketId)
                 .build();

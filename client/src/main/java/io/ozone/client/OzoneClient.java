@@ -629,6 +629,11 @@ public final class OzoneClient implements AutoCloseable {
         return om.query(OmQuery.newBuilder().setExplainAccess(query)).getExplained();
     }
 
+    /** Unified buckets, and the calls of gateways about access. */
+    public AccessCalls access() {
+        return new AccessCalls(om);
+    }
+
     /** The stored users, groups, roles and policies of the S3 endpoint. */
     public Identities identities() {
         return new OmIdentities(om);

@@ -17,6 +17,7 @@ import java.util.List;
 
 /** Builds the {@link Authorizer} that the settings ask for. */
 final class Authorization implements AutoCloseable {
+    private static final Duration RULES_CACHE_TIME = Duration.ofSeconds(1);
     private static final Duration GROUPS_TIMEOUT = Duration.ofSeconds(30);
 
     /** Name of {@link NativeAuthorizer} in settings that were written for other releases. */
@@ -29,8 +30,9 @@ final class Authorization implements AutoCloseable {
     Authorization(Settings settings) {
         List<String> administrators = new ArrayList<>(settings.get(SecuritySettings.ADMINISTRATORS));
         administrators.add(System.getProperty("user.name"));
+        String s3Volume = settings.get(OmSettings.S3_VOLUME);
         if (!SecuritySettings.checksRights(settings, OmSettings.ACL_ENABLED)) {
-            authorizer = Authorizer.withoutAcls(administrators);
+            authorizer = Authorizer.of(AccessOptions.withoutAcls(administrators).with(s3Volume, RULES_CACHE_TIME));
             groups = () -> {};
             return;
         }
@@ -40,12 +42,13 @@ final class Authorization implements AutoCloseable {
                 Duration.ofSeconds(settings.get(OmSettings.USER_GROUPS_SECONDS)),
                 new SystemGroups("id", GROUPS_TIMEOUT),
                 Ticker.systemTicker());
-        authorizer = Authorizer.withAcls(new AccessOptions(
-                rights,
-                users,
-                new Administrators(administrators, settings.get(OmSettings.ADMINISTRATOR_GROUPS)),
-                new Administrators(settings.get(OmSettings.READERS), settings.get(OmSettings.READER_GROUPS)),
-                settings.get(OmSettings.LIST_ALL_VOLUMES)));
+        authorizer = Authorizer.of(new AccessOptions(
+                        rights,
+                        users,
+                        new Administrators(administrators, settings.get(OmSettings.ADMINISTRATOR_GROUPS)),
+                        new Administrators(settings.get(OmSettings.READERS), settings.get(OmSettings.READER_GROUPS)),
+                        settings.get(OmSettings.LIST_ALL_VOLUMES))
+                .with(s3Volume, RULES_CACHE_TIME));
         groups = users;
     }
 

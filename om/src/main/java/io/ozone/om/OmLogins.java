@@ -11,10 +11,12 @@ import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.TokenSettings;
 import io.ozone.common.settings.Units;
 import io.ozone.common.time.Clock;
+import io.ozone.om.secret.StoredSecrets;
 import io.ozone.om.service.AccessTokens;
 import io.ozone.om.service.DelegatedCalls;
 import io.ozone.om.service.DelegationTokens;
 import io.ozone.om.service.KerberosLogins;
+import io.ozone.om.service.KeyLogins;
 import io.ozone.om.service.LoginService;
 import io.ozone.om.service.TokenRules;
 import io.ozone.raft.CommandLog;
@@ -53,6 +55,7 @@ final class OmLogins {
             String serviceId,
             Clock clock,
             Map<String, String> addresses,
+            StoredSecrets secrets,
             Executor threads) {
         if (!security.isOn()) {
             return List.copyOf(services);
@@ -72,7 +75,13 @@ final class OmLogins {
         Optional<KerberosLogins> kerberos = names.map(known -> new KerberosLogins(acceptor(settings), known, threads));
         String principal = names.isEmpty() ? "" : settings.get(KerberosSettings.OM_PRINCIPAL);
         LoginService logins = new LoginService(
-                node, tokens, kerberos, access, () -> template(serviceId, principal, addresses), addresses);
+                node,
+                tokens,
+                kerberos,
+                new KeyLogins(node, secrets, access),
+                access,
+                () -> template(serviceId, principal, addresses),
+                addresses);
         DelegatedCalls check = new DelegatedCalls(node, tokens, addresses);
         return Stream.concat(services.stream(), Stream.of(logins))
                 .<BindableService>map(service -> () -> ServerInterceptors.intercept(service, check))

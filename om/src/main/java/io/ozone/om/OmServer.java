@@ -17,6 +17,7 @@ import io.ozone.om.admission.KeyAdmission;
 import io.ozone.om.admission.Limits;
 import io.ozone.om.admission.NotificationTargets;
 import io.ozone.om.admission.Replications;
+import io.ozone.om.background.LinkRecording;
 import io.ozone.om.background.Proposals;
 import io.ozone.om.background.VersionFollower;
 import io.ozone.om.block.BlockSource;
@@ -307,6 +308,7 @@ public final class OmServer implements AutoCloseable {
                             configured.serviceId(),
                             clock,
                             addresses,
+                            secrets,
                             listThreads)));
             peers = configured.withOwnAddress(server.address());
             addresses.putAll(peers.addresses());
@@ -322,7 +324,11 @@ public final class OmServer implements AutoCloseable {
             tasks.add(STORE_SIZE, Duration.ofMinutes(1), callThreads::update);
             tasks.trigger(STORE_SIZE);
             tasks.add(SERVICE_CLAIM, CLAIM_INTERVAL, claim::renew);
-            tasks.add(CLUSTER_VERSION, VERSION_INTERVAL, this::followVersion);
+            LinkRecording links = new LinkRecording(proposals, authorizer, node::version);
+            tasks.add(CLUSTER_VERSION, VERSION_INTERVAL, () -> {
+                followVersion();
+                links.run();
+            });
             onLeading = () -> {
                 leases.renew(List.of());
                 claimSoon();

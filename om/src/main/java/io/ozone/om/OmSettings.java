@@ -437,6 +437,12 @@ public final class OmSettings {
                     + " ACLs, and S3 users may do everything that no policy explicitly denies. Set the same value for OM"
                     + " and the S3 gateways.");
 
+    public static final Setting<String> S3_VOLUME = Setting.text(
+            "ozone.s3g.volume.name",
+            "s3v",
+            "This volume holds the S3 buckets. The gateway creates the volume when it is first needed. Set the same"
+                    + " value for OM and the S3 gateways.");
+
     public static final Setting<String> ACL_AUTHORIZER = Setting.text(
             "ozone.acl.authorizer.class",
             "",
@@ -555,6 +561,7 @@ public final class OmSettings {
             NOTIFICATION_LAST_RETRY,
             NOTIFICATION_REGION,
             ACL_ENABLED,
+            S3_VOLUME,
             ACL_AUTHORIZER,
             ADMINISTRATOR_GROUPS,
             READERS,

@@ -10,9 +10,10 @@ import io.ozone.om.security.AccessOptions;
 import io.ozone.om.security.Administrators;
 import io.ozone.om.security.Authorizer;
 import io.ozone.om.security.NativeAuthorizer;
-import io.ozone.om.security.Subject;
+import io.ozone.om.security.Origin;
 import io.ozone.om.security.UserGroups;
 import io.ozone.om.state.BucketLinks;
+import io.ozone.wire.Caller;
 import io.ozone.wire.om.BucketAccess;
 import io.ozone.wire.om.BucketName;
 import io.ozone.wire.om.GetBucketAccessQuery;
@@ -80,20 +81,33 @@ class BucketLimitTest {
 
     @Test
     void notEvenTheOwnerMaySetOrRemoveALimitButOnlyAdministrators() {
-        try (UserGroups groups = new UserGroups("", Duration.ofHours(1), user -> List.of(), Ticker.systemTicker())) {
-            Authorizer authorizer = Authorizer.withAcls(new AccessOptions(
+        try (UserGroups groups = new UserGroups(
+                "admin=;auditor=;" + om.bucket(V, B).getOwner() + "=",
+                Duration.ofHours(1),
+                user -> List.of(),
+                Ticker.systemTicker())) {
+            Authorizer authorizer = Authorizer.of(new AccessOptions(
                     new NativeAuthorizer(),
                     groups,
                     new Administrators(List.of("admin"), List.of()),
                     new Administrators(List.of("auditor"), List.of()),
                     true));
             for (OmCommand command : List.of(Commands.limit(V, B, 7), Commands.limit(V, B, 0))) {
-                authorizer.checkRights(new Subject("admin", List.of()), om.reader(), command);
+                permit(authorizer, "admin", command);
                 for (String user : List.of(om.bucket(V, B).getOwner(), "auditor")) {
-                    assertThatThrownBy(() -> authorizer.checkRights(new Subject(user, List.of()), om.reader(), command))
+                    assertThatThrownBy(() -> permit(authorizer, user, command))
                             .hasMessageContaining("may not call SetBucketLimit. That takes an administrator");
                 }
             }
         }
+    }
+
+    private void permit(Authorizer authorizer, String user, OmCommand command) {
+        authorizer
+                .begin(
+                        authorizer.newCache(om.store()::snapshot),
+                        Caller.newBuilder().setUser(user).build(),
+                        Origin.ofCall())
+                .permit(om.reader(), command, false);
     }
 }

@@ -72,7 +72,8 @@ public final class S3Settings {
     public static final Setting<String> VOLUME_NAME = Setting.text(
             "ozone.s3g.volume.name",
             "s3v",
-            "This volume holds the S3 buckets. The gateway creates the volume when it is first needed.");
+            "This volume holds the S3 buckets. The gateway creates the volume when it is first needed. Set the same"
+                    + " value for OM and the S3 gateways.");
 
     public static final Setting<List<String>> DOMAIN_NAME = Setting.list(
             "ozone.s3g.domain.name",

@@ -30,15 +30,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
 
 /** A small OpenID Connect provider on a free port. A test can replace each of its pages. */
-final class LoopbackProvider implements AutoCloseable {
-    static final String CLIENT = "ozone";
+public final class LoopbackProvider implements AutoCloseable {
+    public static final String CLIENT = "ozone";
     static final String DISCOVERY = "/realm/.well-known/openid-configuration";
     static final String KEYS = "/realm/keys";
     static final RSAKey KEY = rsa("first", 2048);
 
-    final String issuer;
+    public final String issuer;
     /** As in ARNs and condition keys. */
-    final String name;
+    public final String name;
 
     final Map<String, Object> discovery = new ConcurrentHashMap<>();
     final Map<String, HttpHandler> pages = new ConcurrentHashMap<>();
@@ -47,7 +47,7 @@ final class LoopbackProvider implements AutoCloseable {
 
     private final HttpServer server;
 
-    LoopbackProvider() throws IOException {
+    public LoopbackProvider() throws IOException {
         this(HttpServer.create(), "http://");
     }
 
@@ -86,7 +86,7 @@ final class LoopbackProvider implements AutoCloseable {
     }
 
     /** Valid for an hour. @param changes pairs of name and value; null removes a claim */
-    Map<String, Object> claims(Clock clock, Object... changes) {
+    public Map<String, Object> claims(Clock clock, Object... changes) {
         Map<String, Object> claims =
                 new HashMap<>(Map.of("iss", issuer, "sub", "u-1", "aud", CLIENT, "exp", clock.millis() / 1000 + 3600));
         for (int i = 0; i < changes.length; i += 2) {
@@ -96,7 +96,7 @@ final class LoopbackProvider implements AutoCloseable {
         return claims;
     }
 
-    static String sign(Map<String, Object> claims) {
+    public static String sign(Map<String, Object> claims) {
         try {
             return sign(claims, JWSAlgorithm.RS256, KEY.getKeyID(), new RSASSASigner(KEY));
         } catch (JOSEException e) {

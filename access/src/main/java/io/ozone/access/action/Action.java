@@ -1,5 +1,6 @@
 package io.ozone.access.action;
 
+import io.ozone.common.acl.Right;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -11,16 +12,23 @@ import org.jspecify.annotations.Nullable;
  * @param name such as {@code s3:GetObject}
  * @param ofBucketAcl the permission in a bucket's ACL that allows it; null = none
  * @param ofObjectAcl the same for an object's ACL
+ * @param ofEntry the right of a native entry that allows it, on the key or on the bucket; null = none
  */
 public record Action(
         String name,
         Scope scope,
         Set<Trait> traits,
         @Nullable Permission ofBucketAcl,
-        @Nullable Permission ofObjectAcl) {
+        @Nullable Permission ofObjectAcl,
+        @Nullable Right ofEntry) {
     public static final String GET_OBJECT = "s3:GetObject";
     public static final String GET_OBJECT_VERSION = "s3:GetObjectVersion";
     public static final String PUT_OBJECT = "s3:PutObject";
+    public static final String PUT_OBJECT_ACL = "s3:PutObjectAcl";
+    public static final String PUT_OBJECT_TAGGING = "s3:PutObjectTagging";
+    public static final String GET_OBJECT_TAGGING = "s3:GetObjectTagging";
+    public static final String CREATE_BUCKET = "s3:CreateBucket";
+    public static final String LIST_BUCKETS = "s3:ListAllMyBuckets";
     public static final String DELETE_OBJECT = "s3:DeleteObject";
     public static final String BYPASS_GOVERNANCE = "s3:BypassGovernanceRetention";
     public static final String LIST_BUCKET = "s3:ListBucket";
@@ -68,7 +76,7 @@ public record Action(
     /** @param name in its usual spelling */
     public static Action of(String name) {
         Action known = ActionTable.BY_NAME.get(name);
-        return known != null ? known : new Action(name, Scope.UNKNOWN, Set.of(), null, null);
+        return known != null ? known : new Action(name, Scope.UNKNOWN, Set.of(), null, null, null);
     }
 
     public static Stream<Action> all() {
@@ -84,6 +92,11 @@ public record Action(
 
     public boolean has(Trait trait) {
         return traits.contains(trait);
+    }
+
+    /** The right of a native entry that allows it as part of a write. Such a write gets neither an ACL nor a lock. */
+    public @Nullable Right ofEntryForNewObject() {
+        return name.equals(PUT_OBJECT) || name.equals(PUT_OBJECT_TAGGING) ? Right.WRITE : null;
     }
 
     public boolean isKnown() {

@@ -2,6 +2,7 @@ package io.ozone.access.action;
 
 import io.ozone.access.action.Action.Scope;
 import io.ozone.access.action.Action.Trait;
+import io.ozone.common.acl.Right;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -10,67 +11,98 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * All actions of S3, also those of operations that the gateway lacks, so that existing policies remain valid. The
- * actions with {@code ozone:} are the console's, for which S3 has no names.
+ * actions with {@code ozone:} are those of the console and of native calls, for which S3 has no names.
  */
 final class ActionTable {
     static final Map<String, Action> BY_NAME = Stream.of(
                     row(Scope.OBJECT, Trait.READS_DATA)
                             .byObjectAcl(Permission.READ)
+                            .byEntry(Right.READ)
                             .named("GetObject GetObjectVersion"),
+                    row(Scope.OBJECT).byEntry(Right.READ).named("""
+                    GetObjectAttributes GetObjectLegalHold GetObjectRetention GetObjectTagging
+                    GetObjectVersionAttributes GetObjectVersionTagging"""),
                     row(Scope.OBJECT).byObjectAcl(Permission.READ_ACP).named("GetObjectAcl GetObjectVersionAcl"),
                     row(Scope.OBJECT, Trait.CREATES, Trait.OF_WRITER)
                             .byBucketAcl(Permission.WRITE)
+                            .byEntry(Right.WRITE)
                             .named("PutObject"),
-                    row(Scope.OBJECT, Trait.CREATES, Trait.OF_WRITER).named("PutObjectTagging"),
+                    row(Scope.OBJECT, Trait.CREATES, Trait.OF_WRITER)
+                            .byEntry(Right.WRITE)
+                            .named("PutObjectTagging"),
+                    row(Scope.OBJECT).byEntry(Right.WRITE).named("""
+                    DeleteObjectTagging DeleteObjectVersionTagging PutObjectVersionTagging"""),
                     row(Scope.OBJECT, Trait.CREATES, Trait.OF_WRITER)
                             .byObjectAcl(Permission.WRITE_ACP)
                             .named("PutObjectAcl"),
                     row(Scope.OBJECT).byObjectAcl(Permission.WRITE_ACP).named("PutObjectVersionAcl"),
                     row(Scope.OBJECT, Trait.CREATES).named("PutObjectLegalHold PutObjectRetention"),
-                    row(Scope.OBJECT).byBucketAcl(Permission.WRITE).named("DeleteObject"),
-                    row(Scope.OBJECT, Trait.OF_INITIATOR).named("AbortMultipartUpload ListMultipartUploadParts"),
+                    row(Scope.OBJECT)
+                            .byBucketAcl(Permission.WRITE)
+                            .byEntry(Right.DELETE)
+                            .named("DeleteObject"),
+                    row(Scope.OBJECT).byEntry(Right.DELETE).named("DeleteObjectVersion"),
+                    row(Scope.OBJECT, Trait.OF_INITIATOR)
+                            .byEntry(Right.WRITE)
+                            .named("AbortMultipartUpload ListMultipartUploadParts"),
                     row(Scope.OBJECT).named("""
-                    BypassGovernanceRetention DeleteObjectAnnotation DeleteObjectTagging DeleteObjectVersion
-                    DeleteObjectVersionAnnotation DeleteObjectVersionTagging GetObjectAnnotation
-                    GetObjectAttributes GetObjectLegalHold GetObjectRetention GetObjectTagging GetObjectTorrent
-                    GetObjectVersionAnnotation GetObjectVersionAnnotationForReplication
-                    GetObjectVersionAttributes GetObjectVersionForReplication GetObjectVersionTagging
+                    BypassGovernanceRetention DeleteObjectAnnotation DeleteObjectVersionAnnotation
+                    GetObjectAnnotation GetObjectTorrent GetObjectVersionAnnotation
+                    GetObjectVersionAnnotationForReplication GetObjectVersionForReplication
                     GetObjectVersionTorrent InitiateReplication ListObjectAnnotations
                     ListObjectVersionAnnotations ObjectOwnerOverrideToBucketOwner PutObjectAnnotation
-                    PutObjectVersionAnnotation PutObjectVersionTagging ReplicateDelete ReplicateObject
+                    PutObjectVersionAnnotation ReplicateDelete ReplicateObject
                     ReplicateObjectAnnotation ReplicateTags RestoreObject UpdateObjectEncryption"""),
-                    row(Scope.BUCKET, Trait.LISTS).byBucketAcl(Permission.READ).named("ListBucket ListBucketVersions"),
-                    row(Scope.BUCKET).byBucketAcl(Permission.READ).named("ListBucketMultipartUploads"),
-                    row(Scope.BUCKET).byBucketAcl(Permission.READ_ACP).named("GetBucketAcl"),
+                    row(Scope.BUCKET, Trait.LISTS)
+                            .byBucketAcl(Permission.READ)
+                            .byEntry(Right.LIST)
+                            .named("ListBucket ListBucketVersions"),
+                    row(Scope.BUCKET)
+                            .byBucketAcl(Permission.READ)
+                            .byEntry(Right.LIST)
+                            .named("ListBucketMultipartUploads"),
+                    row(Scope.BUCKET)
+                            .byBucketAcl(Permission.READ_ACP)
+                            .byEntry(Right.READ_ACL)
+                            .named("GetBucketAcl"),
                     row(Scope.BUCKET, Trait.CONFIGURES)
                             .byBucketAcl(Permission.WRITE_ACP)
+                            .byEntry(Right.WRITE_ACL)
                             .named("PutBucketAcl"),
-                    row(Scope.BUCKET, Trait.OF_POLICY).named("GetBucketPolicy"),
-                    row(Scope.BUCKET, Trait.OF_POLICY, Trait.CONFIGURES).named("DeleteBucketPolicy PutBucketPolicy"),
-                    row(Scope.BUCKET, Trait.CONFIGURES).named("""
+                    row(Scope.BUCKET, Trait.OF_POLICY).byEntry(Right.READ_ACL).named("GetBucketPolicy"),
+                    row(Scope.BUCKET, Trait.OF_POLICY, Trait.CONFIGURES)
+                            .byEntry(Right.WRITE_ACL)
+                            .named("DeleteBucketPolicy PutBucketPolicy"),
+                    row(Scope.BUCKET, Trait.CONFIGURES).byEntry(Right.WRITE_ACL).named("""
                     DeleteBucketWebsite PutBucketCORS PutBucketLogging PutBucketNotification
                     PutBucketObjectLockConfiguration PutBucketOwnershipControls PutBucketPublicAccessBlock
                     PutBucketTagging PutBucketWebsite PutEncryptionConfiguration PutLifecycleConfiguration"""),
+                    row(Scope.BUCKET).byEntry(Right.READ_ACL).named("""
+                    GetBucketCORS GetBucketLogging GetBucketNotification GetBucketObjectLockConfiguration
+                    GetBucketOwnershipControls GetBucketPolicyStatus GetBucketPublicAccessBlock GetBucketTagging
+                    GetBucketWebsite GetEncryptionConfiguration GetLifecycleConfiguration"""),
+                    row(Scope.BUCKET)
+                            .byEntry(Right.READ)
+                            .named("GetBucketLocation GetBucketVersioning ozone:GetBucketInfo"),
+                    row(Scope.BUCKET).byEntry(Right.WRITE).named("PutBucketVersioning"),
+                    row(Scope.BUCKET).byEntry(Right.DELETE).named("DeleteBucket"),
+                    row(Scope.BUCKET).byEntry(Right.LIST).named("ozone:ListSnapshots"),
                     row(Scope.BUCKET).named("""
-                    AllowVendedLogDeliveryForResource CreateBucketMetadataTableConfiguration DeleteBucket
+                    AllowVendedLogDeliveryForResource CreateBucketMetadataTableConfiguration
                     DeleteBucketMetadataTableConfiguration DeleteBucketOwnershipControls
-                    GetAccelerateConfiguration GetAnalyticsConfiguration GetBucketAbac GetBucketCORS
-                    GetBucketLocation GetBucketLogging GetBucketMetadataTableConfiguration GetBucketNotification
-                    GetBucketObjectLockConfiguration GetBucketOwnershipControls GetBucketPolicyStatus
-                    GetBucketPublicAccessBlock GetBucketRequestPayment GetBucketTagging GetBucketVersioning
-                    GetBucketWebsite GetEncryptionConfiguration GetIntelligentTieringConfiguration
-                    GetInventoryConfiguration GetLifecycleConfiguration GetMetricsConfiguration
+                    GetAccelerateConfiguration GetAnalyticsConfiguration GetBucketAbac
+                    GetBucketMetadataTableConfiguration GetBucketRequestPayment GetIntelligentTieringConfiguration
+                    GetInventoryConfiguration GetMetricsConfiguration
                     GetReplicationConfiguration ListTagsForResource PauseReplication PutAccelerateConfiguration
-                    PutAnalyticsConfiguration PutBucketAbac PutBucketRequestPayment PutBucketVersioning
+                    PutAnalyticsConfiguration PutBucketAbac PutBucketRequestPayment
                     PutIntelligentTieringConfiguration PutInventoryConfiguration PutMetricsConfiguration
                     PutReplicationConfiguration TagResource UntagResource
                     UpdateBucketMetadataAnnotationTableConfiguration
                     UpdateBucketMetadataInventoryTableConfiguration
                     UpdateBucketMetadataJournalTableConfiguration"""),
-                    row(Scope.BUCKET).named("ozone:GetBucketInfo ozone:ListSnapshots"),
                     row(Scope.BUCKET, Trait.MANAGES).named("""
-                    ozone:CreateSnapshot ozone:DeleteSnapshot ozone:PutBucketQuota ozone:PutBucketReplication
-                    ozone:PutSnapshotSchedule ozone:RestoreSnapshot"""),
+                    ozone:CreateSnapshot ozone:DeleteSnapshot ozone:PutBucketOwner ozone:PutBucketQuota
+                    ozone:PutBucketReplication ozone:PutNativeAcl ozone:PutSnapshotSchedule ozone:RestoreSnapshot"""),
                     row(Scope.NO_BUCKET).named("CreateBucket ListAllMyBuckets"))
             .flatMap(actions -> actions)
             .collect(Collectors.toUnmodifiableMap(Action::name, action -> action));
@@ -79,25 +111,30 @@ final class ActionTable {
             Scope scope,
             Set<Trait> traits,
             @Nullable Permission ofBucket,
-            @Nullable Permission ofObject) {
+            @Nullable Permission ofObject,
+            @Nullable Right ofEntry) {
         Row byBucketAcl(Permission permission) {
-            return new Row(scope, traits, permission, ofObject);
+            return new Row(scope, traits, permission, ofObject, ofEntry);
         }
 
         Row byObjectAcl(Permission permission) {
-            return new Row(scope, traits, ofBucket, permission);
+            return new Row(scope, traits, ofBucket, permission, ofEntry);
+        }
+
+        Row byEntry(Right right) {
+            return new Row(scope, traits, ofBucket, ofObject, right);
         }
 
         Stream<Action> named(String names) {
             return Stream.of(names.strip().split("\\s+"))
-                    .map(name ->
-                            new Action(name.contains(":") ? name : "s3:" + name, scope, traits, ofBucket, ofObject));
+                    .map(name -> new Action(
+                            name.contains(":") ? name : "s3:" + name, scope, traits, ofBucket, ofObject, ofEntry));
         }
     }
 
     private ActionTable() {}
 
     private static Row row(Scope scope, Trait... traits) {
-        return new Row(scope, Set.of(traits), null, null);
+        return new Row(scope, Set.of(traits), null, null, null);
     }
 }

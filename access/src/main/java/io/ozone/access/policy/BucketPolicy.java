@@ -3,6 +3,7 @@ package io.ozone.access.policy;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A bucket policy. Parsing is strict: unknown elements are refused, since ignoring them could allow what the author
@@ -17,33 +18,6 @@ public final class BucketPolicy {
         DENIED,
         /** No statement applies. */
         OPEN
-    }
-
-    private record Renamed(Question question, String resource) implements Question {
-        @Override
-        public String user() {
-            return question.user();
-        }
-
-        @Override
-        public String service() {
-            return question.service();
-        }
-
-        @Override
-        public String action() {
-            return question.action();
-        }
-
-        @Override
-        public List<String> values(ConditionKey key, String name) {
-            return question.values(key, name);
-        }
-
-        @Override
-        public boolean hasOutdatedTags() {
-            return question.hasOutdatedTags();
-        }
     }
 
     private final String bucket;
@@ -65,19 +39,22 @@ public final class BucketPolicy {
 
     /** A Deny statement overrides every Allow. The result is the same for each name that links give the bucket. */
     public Verdict decide(Question question) {
-        return rules.decide(inBucket(question, bucket));
+        return rules.decide(Rephrased.inBucket(question, bucket));
     }
 
     /** Names the first Allow, or the first Deny, that applies. */
     public Optional<String> statement(Question question, boolean allows) {
-        return rules.applying(inBucket(question, bucket), allows);
+        return rules.applying(Rephrased.inBucket(question, bucket), allows);
     }
 
-    /** The same question, with another name for its bucket. */
-    public static Question inBucket(Question question, String name) {
-        String resource = question.resource();
-        int slash = resource.indexOf('/');
-        return new Renamed(question, slash < 0 ? name : name + resource.substring(slash));
+    /** What the statements name in the bucket. */
+    public Stream<NamePattern> patterns(Question question) {
+        return rules.patterns(Rephrased.inBucket(question, bucket));
+    }
+
+    /** The users and the ARNs of roles that the statements name. */
+    public Stream<String> principals() {
+        return rules.statements().stream().flatMap(Statement::users);
     }
 
     /**

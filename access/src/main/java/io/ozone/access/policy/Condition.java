@@ -110,15 +110,23 @@ final class Condition {
 
     /** The beginnings of the values of a condition on {@code s3:prefix}; none for other keys. */
     Stream<String> prefixes(Question question) {
-        return key == ConditionKey.PREFIX ? values.stream().flatMap(value -> start(value, question)) : Stream.empty();
+        return prefixPatterns().map(pattern -> pattern.start(question));
     }
 
-    private static Stream<String> start(String value, Question question) {
+    Stream<Glob> prefixPatterns(Question question) {
+        return prefixPatterns().flatMap(pattern -> pattern.filled(variable -> variable.in(question)).stream());
+    }
+
+    private Stream<Glob> prefixPatterns() {
+        return key == ConditionKey.PREFIX ? values.stream().map(Condition::pattern) : Stream.empty();
+    }
+
+    private static Glob pattern(String value) {
         try {
-            return Stream.of(Glob.pattern(value, true, false).start(question));
+            return Glob.pattern(value, true, false);
         } catch (MalformedPolicy e) {
             // In a policy of the old version, the dollar is a plain character.
-            return Stream.of(Glob.pattern(value, false, false).start(question));
+            return Glob.pattern(value, false, false);
         }
     }
 
@@ -133,6 +141,10 @@ final class Condition {
 
     /** @param allows whether the condition's statement is an Allow */
     boolean holds(Question question, boolean allows) {
+        Boolean assumed = key.isOfRequest() ? question.assumed(key, tag, allows) : null;
+        if (assumed != null) {
+            return assumed;
+        }
         List<String> actual = key.valuesIn(question, tag);
         if (operator == ConditionOperator.NULL) {
             return passes(Boolean.toString(actual.isEmpty()), question);

@@ -172,6 +172,15 @@ public enum ConditionKey {
         };
     }
 
+    /** Whether {@link #valuesIn} takes its values from the question. */
+    boolean isOfRequest() {
+        return switch (this) {
+            case ABSENT, RESOURCE_ACCOUNT, BUCKET_ACCOUNT, PRINCIPAL_ACCOUNT -> false;
+            case IS_SERVICE, SERVICE_NAME, SERVICE_NAMES, VIA_SERVICE, HAS_MFA -> false;
+            default -> true;
+        };
+    }
+
     private static boolean isService(Question question) {
         return Question.LOGGING_SERVICE.equals(question.service());
     }

@@ -2,6 +2,7 @@ package io.ozone.access.policy;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -158,6 +159,14 @@ final class Glob {
 
     /** @param values returns null for a variable without a value */
     boolean matchesWith(String text, Function<Variable, String> values) {
+        return filled(values).filter(plain -> plain.matches(text)).isPresent();
+    }
+
+    /** The same pattern with values in place of its variables; empty = one has no value. */
+    Optional<Glob> filled(Function<Variable, String> values) {
+        if (!hasVariable) {
+            return Optional.of(this);
+        }
         List<Token> filled = new ArrayList<>();
         for (Token token : tokens) {
             if (token.kind() != Kind.VARIABLE) {
@@ -166,11 +175,40 @@ final class Glob {
             }
             String value = values.apply(token.variable());
             if (value == null) {
-                return false;
+                return Optional.empty();
             }
             value.codePoints().forEach(character -> filled.add(literal(character)));
         }
-        return new Glob(filled, ignoreCase).matches(text);
+        return Optional.of(new Glob(filled, ignoreCase));
+    }
+
+    /** A text that a pattern without variables matches. A star at the end stands for nothing. */
+    String example() {
+        StringBuilder text = new StringBuilder();
+        for (int i = 0; i < tokens.size(); i++) {
+            Token token = tokens.get(i);
+            if (token.kind() == Kind.CHARACTER) {
+                text.appendCodePoint(token.character());
+            } else if (token == ONE || i < tokens.size() - 1) {
+                text.append('*');
+            }
+        }
+        return text.toString();
+    }
+
+    /** Whether it matches every text with this prefix. May be false for a pattern that ends with a question mark. */
+    boolean matchesAllBehind(String prefix, Question question) {
+        return !tokens.isEmpty() && tokens.getLast() == ANY && matches(prefix, question);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Glob glob && tokens.equals(glob.tokens) && ignoreCase == glob.ignoreCase;
+    }
+
+    @Override
+    public int hashCode() {
+        return tokens.hashCode();
     }
 
     /** For a pattern without variables. */

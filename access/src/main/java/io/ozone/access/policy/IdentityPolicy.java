@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The policy of a user, a group, a role or temporary credentials. It has no principals, and applies to all buckets and
@@ -26,6 +27,11 @@ public final class IdentityPolicy {
     /** The prefixes that the policy's conditions name. Whether the caller may list them is not decided. */
     public List<String> prefixes(Question question) {
         return rules.prefixes(question);
+    }
+
+    /** What the statements name in the question's bucket. */
+    public Stream<NamePattern> patterns(Question question) {
+        return rules.patterns(question);
     }
 
     public boolean allows(Question question) {

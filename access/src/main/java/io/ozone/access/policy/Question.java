@@ -37,4 +37,18 @@ public interface Question {
     default boolean hasOutdatedTags() {
         return false;
     }
+
+    /** Whether the resource stands for all names that begin with it. An Allow must cover each, and a Deny any. */
+    default boolean isPrefix() {
+        return false;
+    }
+
+    /**
+     * Whether a condition on a key with an unknown value is taken to hold; null = its values decide.
+     *
+     * @param allows whether the condition's statement is an Allow
+     */
+    default Boolean assumed(ConditionKey key, String name, boolean allows) {
+        return null;
+    }
 }

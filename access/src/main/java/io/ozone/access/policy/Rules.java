@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The statements of a policy. Unknown elements are refused. */
 final class Rules {
@@ -123,6 +124,11 @@ final class Rules {
             }
         }
         return allowed ? Verdict.ALLOWED : Verdict.OPEN;
+    }
+
+    Stream<NamePattern> patterns(Question question) {
+        String bucket = question.resource().split("/", 2)[0] + "/";
+        return statements.stream().flatMap(statement -> statement.patterns(bucket, question));
     }
 
     List<String> prefixes(Question question) {

@@ -296,14 +296,15 @@ final class Statement {
     boolean appliesTo(Question question) {
         boolean matches = matches(question);
         // Outdated tags can take a permission away, but never give one.
-        return matches == allows && question.hasOutdatedTags() ? matches(new Untagged(question)) : matches;
+        return matches == allows && question.hasOutdatedTags()
+                ? matches(Rephrased.with(question, ConditionKey.EXISTING_TAG, List.of()))
+                : matches;
     }
 
     private boolean matches(Question question) {
         String action = question.action();
         boolean ofIdentities = action.startsWith("iam:") || action.startsWith("sts:");
-        return (ofIdentities ? namesIdentity(question) : any(resources, question.resource(), question))
-                        != otherResources
+        return (ofIdentities ? namesIdentity(question) : namesResource(question)) != otherResources
                 && principals.hold(question, allows)
                 && (conditions.isEmpty()
                         || conditions.stream().allMatch(condition -> condition.holds(question, allows)));
@@ -323,13 +324,34 @@ final class Statement {
         return conditions.stream().flatMap(condition -> condition.prefixes(question));
     }
 
-    private static boolean any(List<Glob> patterns, String text, Question question) {
-        for (Glob pattern : patterns) {
-            if (pattern.matches(text, question)) {
+    private boolean namesResource(Question question) {
+        String name = question.resource();
+        for (Glob pattern : resources) {
+            boolean matches = !question.isPrefix()
+                    ? pattern.matches(name, question)
+                    : allows != otherResources
+                            ? pattern.matchesAllBehind(name, question)
+                            : pattern.matchesSomeBehind(name);
+            if (matches) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** @param bucket with a slash at its end */
+    Stream<NamePattern> patterns(String bucket, Question question) {
+        Stream<Glob> listed = conditions.stream().flatMap(condition -> condition.prefixPatterns(question));
+        return Stream.concat(
+                resources.stream()
+                        .flatMap(pattern -> pattern.filled(variable -> variable.in(question)).stream())
+                        .filter(pattern -> pattern.matchesSomeBehind(bucket))
+                        .map(pattern -> new NamePattern(bucket, pattern)),
+                listed.map(pattern -> new NamePattern("", pattern)));
+    }
+
+    Stream<String> users() {
+        return principals.users().stream();
     }
 
     /** Whether it grants public access. */

@@ -24,6 +24,7 @@ import io.ozone.wire.om.EncryptionKey;
 import io.ozone.wire.om.FileClaim;
 import io.ozone.wire.om.IdentityRow;
 import io.ozone.wire.om.Key;
+import io.ozone.wire.om.LinkRecord;
 import io.ozone.wire.om.Notification;
 import io.ozone.wire.om.NotificationTarget;
 import io.ozone.wire.om.OwnerQuota;
@@ -92,6 +93,7 @@ final class RowForm {
             Map.entry("notificationTargetTable", NotificationTarget.getDefaultInstance()),
             Map.entry(ENCRYPTION_KEYS, EncryptionKey.getDefaultInstance()),
             Map.entry("ownerQuotaTable", OwnerQuota.getDefaultInstance()),
+            Map.entry("linkTable", LinkRecord.getDefaultInstance()),
             Map.entry("identityTable", IdentityRow.getDefaultInstance()),
             Map.entry(S3_SECRETS, S3Secret.getDefaultInstance()),
             Map.entry("dTokenTable", DelegationTokenRow.getDefaultInstance()),

@@ -1,32 +1,34 @@
 package io.ozone.cli.iam;
 
+import io.ozone.access.Reasons;
+import io.ozone.access.Request;
 import io.ozone.access.Rights;
+import io.ozone.access.Rule;
+import io.ozone.access.Sender;
 import io.ozone.access.action.Action;
 import io.ozone.cli.ShellWords;
-import io.ozone.client.KeyInfo;
 import io.ozone.client.OzoneClient;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.snapshot.SnapshotPath;
 import io.ozone.common.time.Clock;
 import io.ozone.s3.S3Settings;
-import io.ozone.s3.access.Asker;
-import io.ozone.s3.access.Explanation;
+import io.ozone.s3.error.PolicyErrors;
 import io.ozone.s3.iam.AccessKeys;
 import io.ozone.s3.iam.Iam;
 import io.ozone.s3.iam.Kind;
 import io.ozone.s3.iam.Paths;
 import io.ozone.s3.operation.iam.IamOperations;
-import io.ozone.s3.store.OzoneObjectStore;
+import io.ozone.wire.KeyValue;
+import io.ozone.wire.om.AccessVerdict;
 import io.ozone.wire.om.ExplainAccessQuery;
 import io.ozone.wire.om.ExplainedAccess;
-import io.ozone.wire.om.NativeOperation;
 import io.ozone.wire.om.PrincipalRows;
+import io.ozone.wire.security.IamGrant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -34,8 +36,9 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         description = {
-            "Show whether a user may do something through S3, and through the native interface, and why. The command"
-                    + " changes nothing. Its exit code is 0 for both answers.",
+            "Show whether a user may do something, and which rule decides it: with an access key through S3 and the"
+                    + " native interface, and after a sign-in with Kerberos or a token. The command changes nothing."
+                    + " Its exit code is 0 for all answers.",
             "",
             "It assumes that the gateways have the same value of ozone.acl.enabled as OM. It does not consider session"
                     + " policies, object locks, quotas, or the permissions of whoever began a multipart upload."
@@ -44,12 +47,12 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  ozone iam explain alice read photos/cat.jpg",
             "  ozone iam explain role/backup list photos/2030/",
+            "  ozone iam explain alice write /vol1/bucket1/report.csv",
             "  ozone iam explain anonymous read photos/cat.jpg --context aws:SourceIp=10.0.0.7",
             "  ozone iam explain alice iam:CreateAccessKey arn:aws:iam:::user/bob"
         })
 final class Explain extends IamAction {
     private static final String ANONYMOUS = "anonymous";
-    private static final String LIST_BUCKETS = "s3:ListAllMyBuckets";
 
     @Parameters(
             index = "0",
@@ -67,7 +70,9 @@ final class Explain extends IamAction {
             index = "2",
             arity = "0..1",
             paramLabel = "BUCKET[/KEY]",
-            description = "The bucket or object. For a listing, KEY is the prefix. For an action of IAM, give an ARN.")
+            description =
+                    "The bucket or object, also as /VOLUME/BUCKET/KEY. For a listing, KEY is the prefix. For an action of"
+                            + " IAM, give an ARN.")
     private String target = "";
 
     @Option(
@@ -84,34 +89,35 @@ final class Explain extends IamAction {
         Kind kind = who.startsWith(Kind.ROLE.row("")) ? Kind.ROLE : Kind.USER;
         String name = who.startsWith(kind.row("")) ? who.substring(kind.row("").length()) : who;
         Place place = place(action);
-        ExplainAccessQuery query = ExplainAccessQuery.newBuilder()
-                .setUser(name)
-                .setOperation(kind == Kind.ROLE ? NativeOperation.NO_OPERATION : Actions.counterpart(action))
-                .setVolume(volume())
-                .setBucket(place.bucket())
-                .setKey(place.key())
-                .build();
-        Optional<Rights> rights = rights(client, iam, kind, name);
-        ExplainedAccess ofOm = client.explainAccess(query);
-        Explanation s3;
-        if (rights.isPresent()) {
-            s3 = decide(
-                    client,
-                    new Asker(rights.get(), context(), Clock.SYSTEM.millis()),
-                    action,
-                    place,
-                    ofOm.getAclsEnabled());
-            if (s3.lacksGrant()) {
-                notes.add(remedy(action, place, kind, name));
-            }
-        } else {
-            s3 = new Explanation(false, "S3 has no user " + name, false, List.of());
-            notes.add("To create the user: ozone iam user create " + ShellWords.quote(name));
+        String user = who.equals(ANONYMOUS) ? "" : name;
+        Rights rights = user.isEmpty() ? Rights.NONE : rights(client, iam, kind, name);
+        ExplainedAccess answer = action.startsWith("iam:")
+                ? ofIam(iam, rights, kind == Kind.ROLE ? kind.arn(name) : user, action)
+                : client.explainAccess(ExplainAccessQuery.newBuilder()
+                        .setUser(user)
+                        .setRole(kind == Kind.ROLE)
+                        .setAction(action)
+                        .addAllContext(context())
+                        .setS3Volume(s3Volume())
+                        .setVolume(Place.volumeOf(target).orElse(s3Volume()))
+                        .setBucket(place.bucket())
+                        .setKey(place.key())
+                        .build());
+        if (!answer.hasS3()) {
+            throw ErrorCode.NOT_IMPLEMENTED.failure(
+                    "OM runs an earlier release; use the 'ozone iam explain' of that one");
         }
-        print(action, s3, query.getOperation() == NativeOperation.NO_OPERATION ? null : ofOm);
+        if (Action.of(action).isInspecting()) {
+            noteIfMissing(client, place);
+        }
+        if (answer.getS3().getLacksGrant()
+                && Place.volumeOf(target).orElse(s3Volume()).equals(s3Volume())) {
+            notes.add(remedy(action, place, kind, name));
+        }
+        print(action, answer);
     }
 
-    private String volume() {
+    private String s3Volume() {
         return settings().get(S3Settings.VOLUME_NAME);
     }
 
@@ -122,10 +128,10 @@ final class Explain extends IamAction {
             }
             return new Place("", "");
         }
-        if (action.equals(LIST_BUCKETS)) {
+        if (action.equals(Action.LIST_BUCKETS)) {
             return new Place("*", "");
         }
-        Place place = Place.parse(target);
+        Place place = Place.parseWithVolume(target);
         if (Action.of(action).isOfObjects() && place.key().isEmpty()) {
             throw ErrorCode.INVALID_ARGUMENT.failure(
                     "%s is an action on an object; write %s/KEY", action, place.bucket());
@@ -143,76 +149,82 @@ final class Explain extends IamAction {
         return place;
     }
 
-    private Map<String, List<String>> context() {
-        Map<String, List<String>> values = new LinkedHashMap<>();
+    private List<KeyValue> context() {
+        List<KeyValue> values = new ArrayList<>();
         for (String pair : context) {
             int equals = pair.indexOf('=');
             if (equals < 1) {
                 throw ErrorCode.INVALID_ARGUMENT.failure(
                         "--context is '%s'; write KEY=VALUE, as in aws:SourceIp=10.0.0.7", pair);
             }
-            values.computeIfAbsent(pair.substring(0, equals), key -> new ArrayList<>())
-                    .add(pair.substring(equals + 1));
+            values.add(KeyValue.newBuilder()
+                    .setKey(pair.substring(0, equals))
+                    .setValue(pair.substring(equals + 1))
+                    .build());
         }
         return values;
     }
 
-    /** Empty = S3 has no such user. The native interface may still know the name. */
-    private Optional<Rights> rights(OzoneClient client, Iam iam, Kind kind, String name) {
-        if (who.equals(ANONYMOUS)) {
-            return Optional.of(Rights.NONE);
-        }
+    /** Also notes what keeps the user from signing requests. */
+    private Rights rights(OzoneClient client, Iam iam, Kind kind, String name) {
         PrincipalRows principal = client.identities().principal(kind.row(name));
         if (!principal.hasPrincipal()) {
             if (kind == Kind.ROLE) {
                 throw ErrorCode.IDENTITY_NOT_FOUND.failure(
                         "There is no role %s; 'ozone iam role list' shows the names", name);
             }
-            return Optional.empty();
-        }
-        if (kind == Kind.USER
+            notes.add("To create the user: ozone iam user create " + ShellWords.quote(name));
+        } else if (kind == Kind.USER
                 && iam.run(rows -> AccessKeys.of(rows, name)).stream()
                         .noneMatch(key -> KeyCommands.isActive(key.getKey()))) {
             notes.add("The user has no active key, so it can't sign requests. To create one: ozone iam key create "
                     + ShellWords.quote(name));
         }
-        return Optional.of(Rights.of(principal));
+        return Rights.of(principal);
     }
 
-    private Explanation decide(OzoneClient client, Asker asker, String action, Place place, boolean aclsEnabled) {
-        if (action.startsWith("iam:")) {
-            return Explanation.ofIam(
-                    asker,
-                    action,
-                    new Iam(client.identities(), Clock.SYSTEM).run(rows -> Paths.spellings(rows, target)),
-                    IamOperations.isSelfService(action));
-        }
-        if (Action.of(action).isOfNoBucket()) {
-            return Explanation.withoutBucket(asker, action, place.bucket());
-        }
-        return Explanation.onBucket(
-                asker,
-                action,
-                new Explanation.Target(
-                        place.bucket(),
-                        OzoneObjectStore.asSeenIn(
-                                volume(), place.bucket(), client.asGateway().bucketAccess(volume(), place.bucket())),
-                        place.key(),
-                        Action.of(action).isOfObjects() ? find(client, action, place) : null),
-                aclsEnabled);
+    /** Only gateways serve IAM, and only the caller's own policies decide there. */
+    private ExplainedAccess ofIam(Iam iam, Rights rights, String name, String action) {
+        Paths.Spellings arn = iam.run(rows -> Paths.spellings(rows, target));
+        Sender.Values given = PolicyErrors.read(() -> Sender.Values.given(context()));
+        Sender sender = new Sender(
+                name.isEmpty() ? null : name, rights, IamGrant.getDefaultInstance(), Clock.SYSTEM.millis(), given);
+        Request request = new Request(sender, action, arn.whole(), Sender.Values.NONE) {
+            @Override
+            public String resourceByName() {
+                return arn.byName();
+            }
+        };
+        Rule rule = switch (rights.decide(request)) {
+            case DENIED -> Rule.IDENTITY_DENY;
+            case ALLOWED -> Rule.IDENTITY_ALLOW;
+            case OPEN -> Rule.NO_GRANT;
+        };
+        boolean onItself = rule == Rule.NO_GRANT
+                && IamOperations.isSelfService(action)
+                && rights.principal().hasUser()
+                && rights.arn().filter(arn.whole()::equals).isPresent();
+        return ExplainedAccess.newBuilder()
+                .setS3(AccessVerdict.newBuilder()
+                        .setAllowed(rule.allows() || onItself)
+                        .setLacksGrant(rule == Rule.NO_GRANT && !onItself)
+                        .setReason(
+                                onItself
+                                        ? "Users may see themselves, and list, create, deactivate and delete their own keys"
+                                        : Reasons.withoutBucket(rule, rights, request)))
+                .addAllMissingKeys(request.missingKeys())
+                .build();
     }
 
-    private @Nullable KeyInfo find(OzoneClient client, String action, Place place) {
+    private void noteIfMissing(OzoneClient client, Place place) {
         try {
-            return client.asGateway().bucket(volume(), place.bucket()).head(place.key());
+            client.bucket(Place.volumeOf(target).orElse(s3Volume()), place.bucket())
+                    .head(place.key());
         } catch (OzoneException e) {
             if (e.code() != ErrorCode.KEY_NOT_FOUND && e.code() != ErrorCode.IS_DELETE_MARKER) {
                 throw e;
             }
-            if (Action.of(action).isInspecting()) {
-                notes.add("There is no object " + place + ".");
-            }
-            return null;
+            notes.add("There is no object " + place + ".");
         }
     }
 
@@ -231,36 +243,50 @@ final class Explain extends IamAction {
                         + ", and run: ozone iam policy attach POLICY" + holder);
     }
 
-    /** @param ofOm null = the native interface has no such operation, or no such caller */
-    private void print(String action, Explanation s3, @Nullable ExplainedAccess ofOm) {
+    private void print(String action, ExplainedAccess answer) {
+        AccessVerdict s3 = answer.getS3();
+        AccessVerdict withKey = answer.getNativeWithKey();
         if (wantsJson()) {
             Map<String, @Nullable Object> fields = new LinkedHashMap<>();
             fields.put("action", action);
-            fields.put("s3", verdict(s3.allowed(), s3.reason()));
-            fields.put("missingContext", s3.missingKeys());
+            fields.put("s3", verdict(s3.getAllowed(), s3.getReason()));
+            fields.put("missingContext", answer.getMissingKeysList());
             fields.put("notes", notes);
-            fields.put("native", ofOm == null ? null : verdict(ofOm.getAllowed(), ofOm.getReason()));
+            fields.put(
+                    "native", answer.getReason().isEmpty() ? null : verdict(answer.getAllowed(), answer.getReason()));
+            fields.put(
+                    "nativeWithKey",
+                    answer.hasNativeWithKey() ? verdict(withKey.getAllowed(), withKey.getReason()) : null);
+            fields.put("unified", answer.getUnified());
             output().record(fields);
             return;
         }
         // Each line is printed by itself, so that a line break in a name is escaped.
-        line("S3:     %s %s. %s.", action, s3.allowed() ? "is allowed" : "is denied", s3.reason());
-        if (!s3.missingKeys().isEmpty()) {
+        line("S3:     %s %s. %s.", action, s3.getAllowed() ? "is allowed" : "is denied", s3.getReason());
+        if (answer.hasNativeWithKey()) {
+            line(
+                    "        With its access key, %s",
+                    withKey.getAllowed() == s3.getAllowed()
+                            ? "the user gets the same answer from ofs://, ozone sh and the Java client."
+                            : "ofs://, ozone sh and the Java client " + (withKey.getAllowed() ? "allow" : "deny")
+                                    + " it. " + withKey.getReason() + ".");
+        }
+        if (answer.getMissingKeysCount() > 0) {
             line(
                     "        Policies ask for %s. This answer assumes no value; --context KEY=VALUE gives one.",
-                    String.join(", ", s3.missingKeys()));
+                    String.join(", ", answer.getMissingKeysList()));
         }
         notes.forEach(note -> line("        %s", note));
-        if (ofOm == null) {
+        if (answer.getReason().isEmpty()) {
             line(
                     "Native: not checked, because %s.",
                     who.startsWith(Kind.ROLE.row(""))
-                            ? "roles exist only in S3"
+                            ? "roles have only temporary keys"
                             : "no single operation matches this action");
         } else {
             line(
-                    "Native: %s. %s",
-                    ofOm.getAllowed() ? "allowed" : "denied", ofOm.getReason() + (ofOm.getAllowed() ? "." : ""));
+                    "Native: %s. With Kerberos or a token: %s",
+                    answer.getAllowed() ? "allowed" : "denied", answer.getReason() + (answer.getAllowed() ? "." : ""));
         }
     }
 

@@ -33,7 +33,7 @@ final class GrantCommands {
 
     @Command(
             description = {
-                "Give a user, group or role access to a bucket or prefix through S3, as an inline policy.",
+                "Give a user, group or role access to a bucket or prefix, as an inline policy.",
                 "",
                 "Read access allows listing and reading objects and their versions. Write access also allows"
                         + " storing, tagging and deleting objects, and multipart uploads. Neither allows deleting"

@@ -7,15 +7,14 @@ import java.util.Set;
  */
 public final class GatewayMetadata {
     public static final String ACL = "ozone-acl";
-    public static final String OWNER = "ozone-owner";
 
-    /** OM's record that the ACL is not from the bucket's owner. It names the content and that owner at the time. */
-    public static final String GUEST_OF = "ozone-acl-guest-of";
+    /** Names the owner in a gateway's writes and lookups. Only rows from before cluster version 4 store it. */
+    public static final String OWNER = "ozone-owner";
 
     /** OM's record of the content for which the key's tags were set. */
     public static final String TAGGED_FOR = "ozone-tagged-for";
 
-    public static final Set<String> NAMES = Set.of(ACL, OWNER, GUEST_OF, TAGGED_FOR);
+    public static final Set<String> NAMES = Set.of(ACL, OWNER, TAGGED_FOR);
 
     /** Marks tags that were set for earlier content. It only takes permissions away, so any client may copy it. */
     public static final String OUTDATED_TAGS = "ozone-outdated-tags";

@@ -37,6 +37,26 @@ public final class SecuritySettings {
             "Commands and programs sign in with the token in this file, which 'ozone sh token get' writes. Or"
                     + " name the file in the environment variable OZONE_TOKEN_FILE.");
 
+    public static final Setting<List<String>> S3_ENDPOINT = Setting.list(
+            "ozone.client.s3.endpoint",
+            "",
+            "Commands and programs sign in with an access key, a session or a web identity at these S3 endpoints,"
+                    + " such as https://node1:9879. They find the credentials in the usual environment variables of"
+                    + " AWS. Or name the endpoints in the environment variable OZONE_S3_ENDPOINT.");
+
+    public static final Setting<String> S3_ACCESS_KEY = Setting.text(
+            "ozone.client.s3.access.key",
+            "",
+            "A program signs in with this access key, and ignores the environment variables of AWS.");
+
+    public static final Setting<String> S3_SECRET_KEY =
+            Setting.text("ozone.client.s3.secret.key", "", "This is the secret of ozone.client.s3.access.key.");
+
+    public static final Setting<String> S3_SESSION_TOKEN = Setting.text(
+            "ozone.client.s3.session.token",
+            "",
+            "This is the session token of ozone.client.s3.access.key, if that key is temporary.");
+
     public static final Setting<List<String>> ADMINISTRATORS = Setting.list(
             "ozone.administrators",
             "",
@@ -54,6 +74,10 @@ public final class SecuritySettings {
             CLUSTER_SECRET_FILE,
             CERTIFICATE_FILE,
             TOKEN_FILE,
+            S3_ENDPOINT,
+            S3_ACCESS_KEY,
+            S3_SECRET_KEY,
+            S3_SESSION_TOKEN,
             ADMINISTRATORS,
             REFRESH_INTERVAL);
 

@@ -4,6 +4,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.kerberos.KerberosLogin;
 import io.ozone.common.login.DelegationToken;
+import io.ozone.common.settings.Environment;
 import io.ozone.common.settings.KerberosSettings;
 import io.ozone.common.settings.OmEndpoints;
 import io.ozone.common.settings.SecuritySettings;
@@ -43,8 +44,9 @@ public final class ClientCredentials {
     private ClientCredentials() {}
 
     /**
-     * The first of these that there is: a delegation token, a daemon's certificate that this user can read, a Kerberos
-     * login. Null when security is off, which a token overrules unless the settings say so.
+     * The first of these that there is: a delegation token, an access key with an S3 endpoint, a daemon's certificate
+     * that this user can read, a Kerberos login. Null when security is off, which a token or an endpoint overrules
+     * unless the settings say so.
      *
      * @throws io.ozone.common.error.OzoneException PERMISSION_DENIED when this user has nothing to show
      */
@@ -52,7 +54,8 @@ public final class ClientCredentials {
         return of(settings, System.getenv());
     }
 
-    static Credentials of(Settings settings, Map<String, String> environment) {
+    /** The same with these environment variables. */
+    public static Credentials of(Settings settings, Map<String, String> environment) {
         boolean secure = settings.get(SecuritySettings.ENABLED);
         if (!secure && settings.isSet(SecuritySettings.ENABLED)) {
             return null;
@@ -61,7 +64,12 @@ public final class ClientCredentials {
         if (token.isPresent()) {
             return Logins.with(DelegationToken.read(token.get()), OmEndpoints.named(settings));
         }
-        if (!secure) {
+        Environment variables = new Environment(environment);
+        Optional<KeyProof> key = KeyProof.find(settings, variables);
+        if (key.isPresent()) {
+            return Logins.with(key.get(), OmEndpoints.named(settings));
+        }
+        if (!secure && KeyProof.endpoints(settings, variables).isEmpty()) {
             return null;
         }
         List<Path> certificates = certificates(settings);
@@ -101,6 +109,12 @@ public final class ClientCredentials {
                 addresses.isEmpty() ? List.of(OmEndpoints.LOCAL) : addresses);
     }
 
+    /** Whether a token or an S3 endpoint says where the cluster is. */
+    public static boolean nameCluster(Settings settings) {
+        return tokenFile(settings).isPresent()
+                || !KeyProof.endpoints(settings, Environment.ofProcess()).isEmpty();
+    }
+
     /** The file with the user's delegation token, when one is named. */
     public static Optional<Path> tokenFile(Settings settings) {
         return tokenFile(settings, System.getenv());
@@ -129,7 +143,9 @@ public final class ClientCredentials {
     private static OzoneException nothing(List<Path> certificates, OzoneException kerberos) {
         String user = System.getProperty("user.name");
         return ErrorCode.PERMISSION_DENIED.failure(
-                "The cluster is secure, and '%s' has nothing to sign in with. There is no token: neither %s nor %s"
+                "The cluster is secure, and '%s' has nothing to sign in with. There is no access key: it needs"
+                        + " OZONE_S3_ENDPOINT, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY."
+                        + " There is no token: neither %s nor %s"
                         + " names a file. There is no certificate that '%s' can read%s. %s. Or have an"
                         + " administrator run 'ozone sh token get --user %s -t FILE', and set %s=FILE",
                 user,

@@ -10,6 +10,7 @@ import io.ozone.common.rpc.LeaderCalls;
 import io.ozone.common.rpc.RetryPolicy;
 import io.ozone.common.time.Clock;
 import io.ozone.common.tls.Credentials;
+import io.ozone.wire.security.KeyLoginReply;
 import io.ozone.wire.security.LoginGrpc;
 import io.ozone.wire.security.LoginReply;
 import io.ozone.wire.security.LoginRequest;
@@ -17,6 +18,7 @@ import io.ozone.wire.security.UserAccess;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The ways to sign in. */
 public final class Logins {
@@ -50,6 +52,22 @@ public final class Logins {
         KnownPeers addresses = KnownPeers.discovering(() -> given, Clock.SYSTEM);
         UserLogin login =
                 new UserLogin(new KerberosProof(kerberos, principal, addresses), addresses, null, Clock.SYSTEM);
+        return Credentials.knowing(login.access().getRootFingerprint().toByteArray())
+                .withLogin(login);
+    }
+
+    /**
+     * Signs in at an S3 gateway, now and whenever it is due.
+     *
+     * @param omAddresses host:port of the OMs; empty = those that the gateway names
+     */
+    static Credentials with(KeyProof key, List<String> omAddresses) {
+        KeyLoginReply first = key.signIn();
+        KnownPeers addresses = KnownPeers.discoveringAtAnyNode(
+                omAddresses.isEmpty() ? first.getAddressesList() : omAddresses, first.getAddressesList(), Clock.SYSTEM);
+        AtomicBoolean isFirst = new AtomicBoolean(true);
+        UserLogin login = new UserLogin(
+                () -> (isFirst.getAndSet(false) ? first : key.signIn()).getAccess(), addresses, null, Clock.SYSTEM);
         return Credentials.knowing(login.access().getRootFingerprint().toByteArray())
                 .withLogin(login);
     }

@@ -6,6 +6,7 @@ import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.time.Clock;
+import io.ozone.wire.security.AccessGrant;
 import io.ozone.wire.security.SecretKey;
 import io.ozone.wire.security.Token;
 import java.nio.charset.StandardCharsets;
@@ -140,11 +141,24 @@ public final class SecretKeys {
      *     purpose; BLOCK_TOKEN_EXPIRED when the key of a block token is gone; NOT_READY while there is no key
      */
     public <T> T verify(Purpose purpose, ByteString encoded, Parser<T> parser) {
+        Token token = parse(purpose, encoded, Token.parser());
+        requireSigned(purpose, token);
+        return parse(purpose, token.getContent(), parser);
+    }
+
+    /** As {@link #verify}, for an access token, whose content decides for which purpose it must be signed. */
+    public AccessGrant verifyAccess(ByteString encoded) {
+        Token token = parse(Purpose.ACCESS, encoded, Token.parser());
+        AccessGrant grant = parse(Purpose.ACCESS, token.getContent(), AccessGrant.parser());
+        requireSigned(Purpose.ofAccess(grant), token);
+        return grant;
+    }
+
+    private void requireSigned(Purpose purpose, Token token) {
         NavigableMap<Long, Map<Purpose, SecretKeySpec>> current = generation.keys;
         if (current.isEmpty()) {
             throw noKeys();
         }
-        Token token = parse(purpose, encoded, Token.parser());
         SecretKeySpec key = current.getOrDefault(token.getKeyId(), Map.of()).get(purpose);
         if (key == null && token.getKeyId() > current.lastKey()) {
             throw ErrorCode.NOT_READY.failure(
@@ -163,7 +177,6 @@ public final class SecretKeys {
                     "The signature of the %s token is wrong: it was changed, or another cluster signed it",
                     purpose.label());
         }
-        return parse(purpose, token.getContent(), parser);
     }
 
     /** The id of the key that a token names. */

@@ -6,6 +6,7 @@ import io.ozone.client.KeyInfo;
 import io.ozone.client.KeyOutputStream;
 import io.ozone.client.OzoneBucket;
 import io.ozone.client.OzoneClient;
+import io.ozone.common.acl.Trash;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.settings.SecuritySettings;
@@ -98,8 +99,8 @@ public abstract class ClusterFileSystem extends SnapshotCalls implements Recover
             namespace =
                     new Namespace(client, settings.get(ClientSettings.DEFAULT_BUCKET_LAYOUT), top.isRoot(), openFiles);
             defaults = new FileDefaults(client, settings);
-            user = client.user();
-            isSecure = caller.token() != null || settings.get(SecuritySettings.ENABLED);
+            user = Trash.directoryName(client.user());
+            isSecure = client.signsIn() || settings.get(SecuritySettings.ENABLED);
             service = ProgramUser.service(settings);
             temporary = TemporaryDirectory.of(user, settings.get(ClientSettings.SHARED_TMP));
             blockSize = settings.get(ClientSettings.BLOCK_SIZE);

@@ -2,7 +2,6 @@ package io.ozone.om.admission;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.identity.RateLimits;
-import io.ozone.om.owner.WriteRecords;
 import io.ozone.om.security.Authorizer;
 import io.ozone.om.state.Names;
 import io.ozone.om.state.Refusal;
@@ -19,6 +18,7 @@ import io.ozone.wire.om.SetBucketLimitCommand;
 import io.ozone.wire.om.SetBucketPropertyCommand;
 import io.ozone.wire.om.SetS3SecretCommand;
 import io.ozone.wire.om.SetVolumePropertyCommand;
+import io.ozone.wire.om.UnifyCommand;
 import io.ozone.wire.om.Versioning;
 import java.util.concurrent.CompletableFuture;
 
@@ -54,10 +54,7 @@ public final class Admission {
      *     blocks
      */
     public CompletableFuture<Prepared> prepare(OmCommand command) {
-        // The records come last, so that they don't count against the limit of the user's metadata.
-        WriteRecords records = new WriteRecords(keys.rows(), command.getCaller(), authorizer.hasAcls());
-        return admit(command)
-                .thenApply(ready -> new Prepared(records.addTo(withoutHint(ready.command())), ready.blocks()));
+        return admit(command).thenApply(ready -> new Prepared(withoutHint(ready.command()), ready.blocks()));
     }
 
     private static OmCommand withoutHint(OmCommand command) {
@@ -100,8 +97,8 @@ public final class Admission {
             case CREATE_VOLUME -> ready(createVolume(command));
             case SET_VOLUME_PROPERTY -> ready(setVolumeProperty(command));
             case DELETE_VOLUME -> ready(deleteVolume(command));
-            case CREATE_BUCKET ->
-                authorizer.recordOrigin(keys.rows(), createBucket(command)).thenApply(Prepared::of);
+            case CREATE_BUCKET -> ready(createBucket(command));
+            case UNIFY -> ready(unify(command));
             case SET_BUCKET_PROPERTY -> ready(setBucketProperty(command));
             case SET_BUCKET_LIMIT -> ready(setBucketLimit(command));
             case SET_OWNER_QUOTA -> ready(setOwnerQuota(command));
@@ -130,6 +127,7 @@ public final class Admission {
                     RENEW_DELEGATION_TOKEN,
                     DELETE_DELEGATION_TOKENS,
                     SEAL_SECRETS,
+                    RECORD_LINK,
                     SET_VERSION,
                     HOLD_DELETIONS,
                     RELEASE_HOLD,
@@ -242,6 +240,15 @@ public final class Admission {
         names.checkVolume(request.getVolume());
         names.checkBucket(request.getVolume(), request.getBucket());
         RateLimits.check(request.getRateLimit());
+        return command;
+    }
+
+    private OmCommand unify(OmCommand command) {
+        UnifyCommand request = command.getUnify();
+        if (!request.getVolume().isEmpty() || !request.getBucket().isEmpty()) {
+            names.checkVolume(request.getVolume());
+            names.checkBucket(request.getVolume(), request.getBucket());
+        }
         return command;
     }
 

@@ -6,9 +6,11 @@ import io.ozone.om.command.bucket.CreateBucket;
 import io.ozone.om.command.bucket.DeleteBucket;
 import io.ozone.om.command.bucket.DeleteBucketConfiguration;
 import io.ozone.om.command.bucket.PutBucketConfiguration;
+import io.ozone.om.command.bucket.RecordLink;
 import io.ozone.om.command.bucket.SetBucketLimit;
 import io.ozone.om.command.bucket.SetBucketProperty;
 import io.ozone.om.command.bucket.SetOwnerQuota;
+import io.ozone.om.command.bucket.Unify;
 import io.ozone.om.command.identity.ChangeIdentities;
 import io.ozone.om.command.identity.SecretUsers;
 import io.ozone.om.command.key.AbortKey;
@@ -70,6 +72,7 @@ import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmCommand.CommandCase;
 import io.ozone.wire.om.OmReply;
+import io.ozone.wire.raft.SetVersionCommand;
 
 /**
  * OM's state machine: it dispatches every command to its {@code apply}, and turns a {@link Refusal} into an error
@@ -81,7 +84,9 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
                     .on(CommandCase.CREATE_VOLUME, OmCommand::getCreateVolume, CreateVolume::apply)
                     .on(CommandCase.SET_VOLUME_PROPERTY, OmCommand::getSetVolumeProperty, SetVolumeProperty::apply)
                     .on(CommandCase.DELETE_VOLUME, OmCommand::getDeleteVolume, DeleteVolume::apply)
-                    .on(CommandCase.CREATE_BUCKET, OmCommand::getCreateBucket, CreateBucket::apply)
+                    .on(CommandCase.CREATE_BUCKET, CreateBucket::apply)
+                    .on(CommandCase.RECORD_LINK, OmCommand::getRecordLink, RecordLink::apply)
+                    .on(CommandCase.UNIFY, OmCommand::getUnify, Unify::apply)
                     .on(CommandCase.SET_BUCKET_PROPERTY, OmCommand::getSetBucketProperty, SetBucketProperty::apply)
                     .on(CommandCase.SET_BUCKET_LIMIT, OmCommand::getSetBucketLimit, SetBucketLimit::apply)
                     .on(CommandCase.SET_OWNER_QUOTA, OmCommand::getSetOwnerQuota, SetOwnerQuota::apply)
@@ -149,7 +154,7 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
                             CommandCase.DELETE_DELEGATION_TOKENS,
                             OmCommand::getDeleteDelegationTokens,
                             DeleteDelegationTokens::apply)
-                    .on(CommandCase.SET_VERSION, OmCommand::getSetVersion, SecretUsers::onVersion)
+                    .on(CommandCase.SET_VERSION, OmCommand::getSetVersion, OmStateMachine::onVersion)
                     .on(CommandCase.CHANGE_IDENTITIES, OmCommand::getChangeIdentities, ChangeIdentities::apply)
                     .on(CommandCase.RECORD_KEY_USE, OmCommand::getRecordKeyUse, ChangeIdentities::recordUse)
                     .on(CommandCase.HOLD_DELETIONS, OmCommand::getHoldDeletions, HoldCommands::hold)
@@ -189,6 +194,11 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
                     .setMessage(refusal.getMessage())
                     .build();
         }
+    }
+
+    private static OmReply onVersion(Tx tx, Stamp stamp, SetVersionCommand command) {
+        Unify.onVersion(tx, stamp, command);
+        return SecretUsers.onVersion(tx, stamp, command);
     }
 
     @Override

@@ -43,6 +43,7 @@ final class ReadOnly {
                     RENEW_DELEGATION_TOKEN,
                     DELETE_DELEGATION_TOKENS,
                     SEAL_SECRETS,
+                    RECORD_LINK,
                     SET_VERSION,
                     HOLD_DELETIONS,
                     RELEASE_HOLD,

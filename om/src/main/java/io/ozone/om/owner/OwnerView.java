@@ -1,12 +1,10 @@
 package io.ozone.om.owner;
 
-import static io.ozone.common.acl.GatewayMetadata.ACL;
-import static io.ozone.common.acl.GatewayMetadata.GUEST_OF;
 import static io.ozone.common.acl.GatewayMetadata.OUTDATED_TAGS;
 import static io.ozone.common.acl.GatewayMetadata.OWNER;
 import static io.ozone.common.acl.GatewayMetadata.TAGGED_FOR;
-import static io.ozone.om.owner.ObjectOwners.value;
-import static io.ozone.om.owner.ObjectOwners.with;
+import static io.ozone.om.owner.KeyMetadata.value;
+import static io.ozone.om.owner.KeyMetadata.with;
 
 import io.ozone.kv.Reader;
 import io.ozone.om.state.BucketLinks;
@@ -19,7 +17,8 @@ import io.ozone.wire.om.OmQuery;
 import io.ozone.wire.om.OmReply;
 
 /**
- * Shows keys with the S3 owner and ACL that are in force, so that gateways of every release decide by them. Other
+ * Shows keys with the S3 rights that are in force, so that gateways of every release decide by them. To a gateway,
+ * content that the key's owner has not stored belongs to the bucket's owner. Other
  * clients get neither the leader's records nor outdated entries, which they would store again in a rewrite.
  *
  * @param hasAcls without ACLs, every writer may do everything natively, and remains the owner of what it wrote there
@@ -52,11 +51,6 @@ public record OwnerView(boolean forGateway, boolean hasAcls) {
                 versions.getVersionsBuilderList().forEach(version -> version.setKey(show(bucket, version.getKey())));
                 return answer.toBuilder().setVersions(versions).build();
             }
-            case LIST_BUCKETS -> {
-                var buckets = answer.getBuckets().toBuilder().clearBuckets();
-                answer.getBuckets().getBucketsList().forEach(bucket -> buckets.addBuckets(withoutRecords(bucket)));
-                return answer.toBuilder().setBuckets(buckets).build();
-            }
             default -> {
                 if (answer.getKey().getKey().getMetadataCount() > 0) {
                     Key key = withoutRecords(answer.getKey().getKey());
@@ -64,11 +58,7 @@ public record OwnerView(boolean forGateway, boolean hasAcls) {
                             .setKey(answer.getKey().toBuilder().setKey(key))
                             .build();
                 }
-                return answer.hasBucket()
-                        ? answer.toBuilder()
-                                .setBucket(withoutRecords(answer.getBucket()))
-                                .build()
-                        : answer;
+                return answer;
             }
         }
     }
@@ -77,43 +67,35 @@ public record OwnerView(boolean forGateway, boolean hasAcls) {
         if (!forGateway && reply.getKey().getMetadataCount() > 0) {
             return reply.toBuilder().setKey(withoutRecords(reply.getKey())).build();
         }
-        return reply.hasBucket()
-                ? reply.toBuilder().setBucket(withoutRecords(reply.getBucket())).build()
-                : reply;
+        return reply;
     }
 
-    Key show(Bucket bucket, Key key) {
-        Key shown = withoutRecords(ObjectOwners.isOutdated(bucket, key) ? with(with(key, ACL, ""), OWNER, "") : key);
-        shown = with(shown, OUTDATED_TAGS, TagRecords.areOutdated(bucket, key) ? "true" : "");
-        if (!forGateway) {
+    public Key show(Bucket bucket, Key row) {
+        Key key = KeyOwners.inForce(bucket, row);
+        Key shown = with(withoutRecords(key), OUTDATED_TAGS, TagRecords.areOutdated(bucket, key) ? "true" : "");
+        if (!forGateway || !hasAcls) {
             return shown;
         }
-        String host = ObjectOwners.hostOf(key);
-        String owner = ObjectOwners.ownerOf(bucket, key, hasAcls);
-        if (!host.isEmpty() && !host.equals(bucket.getOwner())) {
-            shown = with(shown, ACL, S3Acls.without(value(shown, ACL), host));
-        }
-        return owner.equals(ObjectOwners.namedOwner(shown)) ? shown : with(shown, OWNER, owner);
+        boolean ofHost = !key.getStoredByOwner() && !key.getOwner().equals(bucket.getOwner());
+        return with(shown, OWNER, ofHost ? bucket.getOwner() : "");
     }
 
     /** Saves most lookups the read of the bucket's row. */
     private boolean isPlain(Key key) {
+        boolean needsOwner = forGateway && hasAcls && !key.getStoredByOwner();
         return key.getReopenedId() == 0
-                && !(forGateway && (key.hasAttributes() || (hasAcls && ObjectOwners.lacksEtag(key))))
+                && !key.hasAclOrigin()
+                && !(needsOwner
+                        && (key.hasStoredByOwner()
+                                || key.hasAttributes()
+                                || key.getEtag().isEmpty()))
                 && value(key, OWNER).isEmpty()
-                && value(key, GUEST_OF).isEmpty()
                 && value(key, TAGGED_FOR).isEmpty();
     }
 
     private Key withoutRecords(Key key) {
         boolean hidesOwner = (hasAcls && !forGateway) || value(key, OWNER).equals(key.getOwner());
-        return with(with(hidesOwner ? with(key, OWNER, "") : key, GUEST_OF, ""), TAGGED_FOR, "");
-    }
-
-    private static Bucket withoutRecords(Bucket bucket) {
-        var named = bucket.getMetadataList().stream()
-                .filter(entry -> !entry.getKey().isEmpty());
-        return bucket.toBuilder().clearMetadata().addAllMetadata(named.toList()).build();
+        return with(hidesOwner ? with(key, OWNER, "") : key, TAGGED_FOR, "");
     }
 
     private static Bucket bucket(Reader rows, String volume, String name) {

@@ -6,10 +6,6 @@ import java.util.stream.Collectors;
 final class S3Acls {
     private S3Acls() {}
 
-    static String privateTo(String user) {
-        return "FULL_CONTROL user:" + user;
-    }
-
     static String without(String acl, String user) {
         return acl.lines()
                 .filter(grant -> !grant.substring(grant.indexOf(' ') + 1).equals("user:" + user))

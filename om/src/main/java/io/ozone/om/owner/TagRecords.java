@@ -2,7 +2,7 @@ package io.ozone.om.owner;
 
 import static io.ozone.common.acl.GatewayMetadata.OUTDATED_TAGS;
 import static io.ozone.common.acl.GatewayMetadata.TAGGED_FOR;
-import static io.ozone.om.owner.ObjectOwners.value;
+import static io.ozone.om.owner.KeyMetadata.value;
 
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;

@@ -1,19 +1,22 @@
 package io.ozone.om.query;
 
 import io.ozone.kv.Reader;
+import io.ozone.om.state.LinkRecords;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
+import io.ozone.wire.om.AclEntry;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.BucketAccess;
 import io.ozone.wire.om.BucketConfigurationKind;
 import io.ozone.wire.om.BucketName;
 import io.ozone.wire.om.GetBucketAccessQuery;
 import io.ozone.wire.om.OmAnswer;
+import io.ozone.wire.om.Volume;
 import java.util.List;
 
 /** The owners, access configurations and rate limit of a bucket, which the S3 gateway needs for each request. */
-final class GetBucketAccess {
+public final class GetBucketAccess {
     private static final List<BucketConfigurationKind> KINDS = List.of(
             BucketConfigurationKind.POLICY,
             BucketConfigurationKind.ACL,
@@ -26,14 +29,26 @@ final class GetBucketAccess {
     private GetBucketAccess() {}
 
     static OmAnswer answer(Reader reader, GetBucketAccessQuery query) {
-        String volume = query.getVolume();
-        String bucket = query.getBucket();
+        return OmAnswer.newBuilder()
+                .setBucketAccess(of(reader, query.getVolume(), query.getBucket()))
+                .build();
+    }
+
+    public static BucketAccess of(Reader reader, String volume, String bucket) {
+        Volume around = Namespace.volume(reader, volume);
         Bucket row = Namespace.bucket(reader, volume, bucket);
         BucketAccess.Builder access = BucketAccess.newBuilder()
                 .setBucketId(row.getObjectId())
                 .setSource(BucketName.newBuilder().setVolume(volume).setBucket(bucket))
                 .setOwner(row.getOwner())
-                .setVolumeOwner(Namespace.volume(reader, volume).getOwner());
+                .setVolumeOwner(around.getOwner());
+        if (row.getUnified()) {
+            access.setUnified(true)
+                    .addAllLinks(LinkRecords.of(reader, row))
+                    .setHasEntries(row.getKeyAcls()
+                            || row.getAclsCount() > 0
+                            || around.getAclsList().stream().anyMatch(AclEntry::getDefaultScope));
+        }
         if (row.hasLimit()) {
             access.setLimit(row.getLimit());
         }
@@ -41,6 +56,6 @@ final class GetBucketAccess {
             reader.get(OmTables.BUCKET_CONFIGURATIONS, Rows.bucketConfiguration(volume, bucket, kind))
                     .ifPresent(access::addConfigurations);
         }
-        return OmAnswer.newBuilder().setBucketAccess(access).build();
+        return access.build();
     }
 }

@@ -15,18 +15,23 @@ import org.jspecify.annotations.NullMarked;
 
 /** A user or role with its groups and policies. The gateway denies everything when one of these is missing. */
 @NullMarked
-final class GetPrincipal {
+public final class GetPrincipal {
     private GetPrincipal() {}
 
     static OmAnswer answer(Reader reader, GetPrincipalQuery query) {
-        PrincipalRows.Builder rows = rows(reader, query.getName());
+        return OmAnswer.newBuilder().setPrincipal(of(reader, query.getName())).build();
+    }
+
+    /** @param name of the row */
+    public static PrincipalRows of(Reader reader, String name) {
+        PrincipalRows.Builder rows = rows(reader, name);
         // A session that a revived trust policy admits would outlast the correction of that policy.
         if (rows.getPrincipal().hasRole() && reader.contains(OmTables.META, OmTables.RESTORED)) {
             throw new Refusal(
                     ErrorCode.READ_ONLY,
                     "OM was restored from a backup, and no role works until 'ozone admin restore confirm'");
         }
-        return OmAnswer.newBuilder().setPrincipal(rows).build();
+        return rows.build();
     }
 
     static PrincipalRows.Builder rows(Reader reader, String name) {

@@ -83,6 +83,7 @@ public final class OmQueries {
         return switch (query.getQueryCase()) {
             case LIST_VOLUMES, LIST_BUCKETS, LIST_KEYS, LIST_KEY_VERSIONS, LIST_MULTIPART_UPLOADS, LIST_PARTS -> true;
             case GET_BUCKET_ACCESS, LIST_DIRECTORY, LIST_OPEN_FILES, LIST_SNAPSHOTS, LIST_CHANGES, PLAN_RESTORE -> true;
+            case CHECK_ENTRIES, EXPLAIN_ACCESS, PLAN_UNIFICATION -> true;
             case GET_S3_SECRET, READ_IDENTITIES, GET_PRINCIPAL, LIST_OWNER_QUOTAS -> true;
             case LOOKUP_KEY ->
                 !query.getLookupKey().getVersionId().isEmpty()

@@ -55,16 +55,16 @@ public final class StoredSecrets {
         SetS3SecretCommand set = command.getSetS3Secret();
         return rows.get(OmTables.S3_SECRETS, set.getAccessId())
                 .map(S3Secret::getSealed)
-                .filter(stored -> isSecret(set, stored))
+                .filter(stored -> isSecret(set.getAccessId(), stored, set.getSecret()))
                 .map(stored -> sealed.toBuilder()
                         .setSetS3Secret(sealed.getSetS3Secret().toBuilder().setSealed(stored))
                         .build())
                 .orElse(sealed);
     }
 
-    private boolean isSecret(SetS3SecretCommand set, ByteString stored) {
+    public boolean isSecret(String accessId, ByteString stored, String candidate) {
         try {
-            return !stored.isEmpty() && openSecret(set.getAccessId(), stored).equals(set.getSecret());
+            return !stored.isEmpty() && openSecret(accessId, stored).equals(candidate);
         } catch (OzoneException unreadable) {
             // Setting a new secret is how operators replace one that can't be decrypted.
             return false;

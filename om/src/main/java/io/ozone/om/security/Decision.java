@@ -1,6 +1,8 @@
 package io.ozone.om.security;
 
 import com.google.protobuf.Message;
+import io.ozone.access.BucketRules;
+import io.ozone.common.acl.AclText;
 import io.ozone.common.acl.Right;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Reader;
@@ -17,6 +19,7 @@ import io.ozone.om.tree.AclPath;
 import io.ozone.om.tree.PathEntry;
 import io.ozone.wire.om.AclEntry;
 import io.ozone.wire.om.AclObject;
+import io.ozone.wire.om.AclType;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.BucketName;
 import io.ozone.wire.om.CreateKeyCommand;
@@ -25,26 +28,41 @@ import io.ozone.wire.om.SetAttributesCommand;
 import io.ozone.wire.om.SetBucketPropertyCommand;
 import io.ozone.wire.om.Upload;
 import io.ozone.wire.om.Volume;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
- * Whether one caller has the rights that one message needs. Where a name has no row, the right must be inherited;
- * without it the decision itself answers, and the operation does not run.
+ * What native entries, owners and modes say about one message of one caller. Where a name has no row, the right must be
+ * inherited; without it the decision itself answers, and the operation does not run.
  */
 final class Decision {
     private final AccessOptions options;
+    private final Actor actor;
     private final Subject subject;
     private final Reader rows;
     private final Message message;
+    private final boolean voidsPublicEntries;
+    private final List<AccessRequest> granted = new ArrayList<>(2);
+    private String owned = "";
     private boolean onlyNew;
     private boolean onlyOwn;
 
-    Decision(AccessOptions options, Subject subject, Reader rows, Message message) {
-        this.options = options;
-        this.subject = subject;
+    /** For a native sign-in, outside of unified buckets. */
+    Decision(Actor actor, Reader rows, Message message) {
+        this(actor, rows, message, null);
+    }
+
+    /** @param rules of the bucket; null = they are not known, and don't count */
+    Decision(Actor actor, Reader rows, Message message, BucketRules rules) {
+        boolean unified = rules != null && rules.unified();
+        this.options = actor.options();
+        this.actor = actor;
+        this.subject = actor.subject(unified || !actor.isNative());
         this.rows = rows;
         this.message = message;
+        this.voidsPublicEntries = unified && rules.ignoresPublicAcls();
     }
 
     /** Whether the caller was admitted for a key that does not exist, and may not replace one that appears. */
@@ -66,7 +84,7 @@ final class Decision {
         if (demand.target() == Target.VOLUME
                 || AclObject.VOLUME_ACL.getValueDescriptor().equals(named)) {
             Volume volume = Namespace.volume(rows, Demand.text(message, "volume"));
-            if (!isUser(volume.getOwner())) {
+            if (!owns(volume)) {
                 require(new AccessRequest(
                         subject,
                         demand.right(),
@@ -82,7 +100,7 @@ final class Decision {
         }
         Bucket bucket = bucket(demand.right());
         Volume volume = Namespace.volume(rows, bucket.getVolume());
-        if (isUser(bucket.getOwner()) || isUser(volume.getOwner())) {
+        if (owns(bucket) || owns(volume)) {
             return;
         }
         if (demand.target() == Target.OWNED_BUCKET) {
@@ -117,15 +135,26 @@ final class Decision {
                 }
                 default -> require(bucket, demand, name, path.to(name));
             }
-            requireModes(bucket, demand, name);
         }
     }
 
-    /** After the ACLs, because its refusals tell owners and modes. */
-    private void requireModes(Bucket bucket, Demand demand, String name) {
-        if (bucket.getAttributes().getEnforced()
-                && !(isReading(demand.right()) && options.readers().include(subject))) {
-            ModeCheck modes = new ModeCheck(subject, rows, bucket);
+    /** Call it after all grants were checked, because its refusals tell owners and modes. */
+    void requireModes(Demand demand) {
+        Object named = demand.target() == Target.NAMED ? Demand.field(message, "object") : null;
+        if (demand.fields().isEmpty()
+                || !demand.condition().test(message)
+                || AclObject.VOLUME_ACL.getValueDescriptor().equals(named)
+                || AclObject.BUCKET_ACL.getValueDescriptor().equals(named)) {
+            return;
+        }
+        Bucket bucket = bucket(demand.right());
+        if (!bucket.getAttributes().getEnforced()
+                || isSuperuser(bucket)
+                || (isReading(demand.right()) && actor.isReadOnlyAdministrator())) {
+            return;
+        }
+        ModeCheck modes = new ModeCheck(subject, rows, bucket);
+        for (String name : demand.names(message)) {
             switch (demand.target()) {
                 case SESSION, COMMIT ->
                     modes.requireSession(session(bucket), writtenName(bucket, name), demand.target() == Target.COMMIT);
@@ -134,6 +163,51 @@ final class Decision {
                 default -> modes.require(demand, message, name);
             }
         }
+    }
+
+    /** Whether no mode restricts the caller. */
+    boolean isSuperuser(Bucket bucket) {
+        return isUser(bucket.getOwner()) || owns(Namespace.volume(rows, bucket.getVolume()));
+    }
+
+    /** What has allowed the demands so far, as a sentence. */
+    String ground() {
+        if (!granted.isEmpty()) {
+            return subject + " has " + granted.stream().map(this::describe).collect(Collectors.joining(", and "));
+        }
+        if (!owned.isEmpty()) {
+            return subject + " owns " + owned;
+        }
+        return subject
+                + (actor.isReadOnlyAdministrator()
+                        ? " is a read-only administrator of OM"
+                        : " needs no ACL entry for this");
+    }
+
+    private String describe(AccessRequest request) {
+        String right = "the right '" + request.right().text() + "' on "
+                + request.kind().text() + " " + request.path();
+        if (!(options.rights() instanceof NativeAuthorizer)) {
+            return right + " from " + options.rights().getClass().getName();
+        }
+        return request.acls().stream()
+                .filter(entry -> NativeAuthorizer.grants(entry, request))
+                .findFirst()
+                .map(entry -> right + " by the ACL entry " + AclText.format(entry))
+                .orElse(right);
+    }
+
+    /** What owning a bucket gives to an access key is a rule of S3. */
+    private boolean owns(Bucket bucket) {
+        boolean owns = actor.isNative() && isUser(bucket.getOwner());
+        owned = owns ? "the bucket " + bucket.getVolume() + "/" + bucket.getName() : owned;
+        return owns;
+    }
+
+    private boolean owns(Volume volume) {
+        boolean owns = actor.isNative() && isUser(volume.getOwner());
+        owned = owns ? "the volume " + volume.getName() : owned;
+        return owns;
     }
 
     private void require(Bucket bucket, Demand demand, String name, AclPath path) {
@@ -262,12 +336,18 @@ final class Decision {
 
     private AccessRequest request(Bucket bucket, Right right, String name, List<AclEntry> acls) {
         ObjectKind kind = name.isEmpty() ? ObjectKind.BUCKET : name.endsWith("/") ? ObjectKind.PREFIX : ObjectKind.KEY;
-        return new AccessRequest(subject, right, kind, bucket.getVolume(), bucket.getName(), name, acls);
+        List<AclEntry> inForce = !voidsPublicEntries
+                ? acls
+                : acls.stream()
+                        .filter(entry ->
+                                entry.getType() != AclType.ACL_WORLD && entry.getType() != AclType.ACL_ANONYMOUS)
+                        .toList();
+        return new AccessRequest(subject, right, kind, bucket.getVolume(), bucket.getName(), name, inForce);
     }
 
     private boolean allows(AccessRequest request) {
-        return isReading(request.right()) && options.readers().include(subject)
-                || options.rights().allows(request);
+        return (isReading(request.right()) && actor.isReadOnlyAdministrator())
+                || (options.rights().allows(request) && granted.add(request));
     }
 
     private void require(AccessRequest request) {
@@ -293,7 +373,7 @@ final class Decision {
                 + request.right().letter();
     }
 
-    private static boolean isReading(Right right) {
+    static boolean isReading(Right right) {
         return right == Right.READ || right == Right.LIST || right == Right.READ_ACL;
     }
 }

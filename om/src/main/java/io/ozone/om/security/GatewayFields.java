@@ -5,13 +5,7 @@ import com.google.protobuf.Message;
 import io.ozone.common.acl.GatewayMetadata;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Reader;
-import io.ozone.om.owner.ObjectOwners;
-import io.ozone.om.owner.WriteRecords;
-import io.ozone.om.state.Namespace;
-import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
-import io.ozone.om.state.Rows;
-import io.ozone.om.tree.TreeReader;
 import io.ozone.wire.KeyValue;
 import io.ozone.wire.om.CommitKeyCommand;
 import io.ozone.wire.om.CreateKeyCommand;
@@ -22,7 +16,7 @@ import java.util.List;
 final class GatewayFields {
     private GatewayFields() {}
 
-    /** A key that is written again may keep the entries that are in force. */
+    /** A key that is written again may keep the ACL that is in force. */
     static void refuse(Reader stored, Message command) {
         for (KeyValue entry : metadataIn(command)) {
             if (GatewayMetadata.NAMES.contains(entry.getKey()) && !isKept(stored, command, entry)) {
@@ -49,21 +43,14 @@ final class GatewayFields {
     }
 
     private static boolean isKept(Reader stored, Message command, KeyValue entry) {
-        return (command instanceof CreateKeyCommand || command instanceof CommitKeyCommand)
-                && new TreeReader(stored)
-                        .get(
-                                OmTables.KEYS,
-                                Rows.key(
-                                        Demand.text(command, "volume"),
-                                        Demand.text(command, "bucket"),
-                                        command instanceof CommitKeyCommand commit
-                                                ? WriteRecords.targetOf(stored, commit)
-                                                : Demand.text(command, "key")))
-                        .filter(key -> key.getMetadataList().contains(entry))
-                        .filter(key -> !ObjectOwners.isOutdated(
-                                Namespace.bucket(
-                                        stored, Demand.text(command, "volume"), Demand.text(command, "bucket")),
-                                key))
-                        .isPresent();
+        if (!entry.getKey().equals(GatewayMetadata.ACL)
+                || !(command instanceof CreateKeyCommand || command instanceof CommitKeyCommand)) {
+            return false;
+        }
+        String name = command instanceof CommitKeyCommand commit
+                ? KeptAcls.targetOf(stored, commit)
+                : Demand.text(command, "key");
+        String acl = KeptAcls.inForce(stored, Demand.text(command, "volume"), Demand.text(command, "bucket"), name);
+        return !acl.isEmpty() && acl.equals(entry.getValue());
     }
 }

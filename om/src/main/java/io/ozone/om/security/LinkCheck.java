@@ -1,144 +1,196 @@
 package io.ozone.om.security;
 
+import io.ozone.access.Rights;
+import io.ozone.access.Sender;
 import io.ozone.common.acl.Right;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Reader;
 import io.ozone.om.state.BucketLinks;
+import io.ozone.om.state.LinkRecords;
 import io.ozone.om.state.Namespace;
+import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
-import io.ozone.om.state.RememberedRows;
+import io.ozone.om.state.Rows;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.BucketName;
+import io.ozone.wire.om.CreateBucketCommand;
+import io.ozone.wire.om.LinkTarget;
+import io.ozone.wire.om.OmCommand;
+import io.ozone.wire.om.SetBucketPropertyCommand;
 import io.ozone.wire.om.Volume;
-import java.util.HashSet;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Decides whether a name leads S3 clients to a bucket. Native calls need rights on the bucket itself, but S3's identity
- * policies grant access to names. So a link is a grant, and each link of a chain must meet two conditions:
+ * Decides which links become names of their buckets in S3 ({@link LinkRecords}). A link's creator must be an
+ * administrator, or have {@code write_acl} on the bucket.
  *
- * <ul>
- *   <li>Its creator was an administrator, or has {@code write_acl} on the bucket now.
- *   <li>Its source is older than the link, or was created for the user whom the link's creator expected.
- * </ul>
+ * <p>A link from before cluster version 4 has no record until {@link #targetOfEarlier} gives it one. Its owner counts as
+ * its creator, and each source on its way must be older than the link, or belong to the user whom the link expects.
  */
 @NullMarked
 final class LinkCheck {
     private final AccessOptions options;
     private final Reader rows;
-    private final Bucket named;
 
-    LinkCheck(AccessOptions options, Reader rows, String volume, String bucket) {
+    /** @param rows must give the same rows for all steps */
+    LinkCheck(AccessOptions options, Reader rows) {
         this.options = options;
-        // All steps must see the same chain.
-        this.rows = new RememberedRows(rows);
-        this.named = Namespace.bucketOrLink(this.rows, volume, bucket);
+        this.rows = rows;
     }
 
-    /** Returns the id of the bucket. Refuses with BUCKET_NOT_FOUND, as for a link without a source. */
-    CompletableFuture<Long> requireExposed() {
-        Bucket bucket = bucket();
-        Set<String> grantors = new HashSet<>();
-        Bucket outer = named;
-        for (Bucket link = named; link.hasSource(); ) {
-            Bucket source = Namespace.bucketOrLink(
-                    rows, link.getSource().getVolume(), link.getSource().getBucket());
-            if (source.getObjectId() > link.getObjectId() && !isExpected(link, source)) {
-                throw refusal("another user has created its source since");
+    /** Adds to the command for a new bucket or link what {@code apply} must know about its creator. */
+    OmCommand admit(Actor creator, OmCommand command) {
+        if (command.hasSetBucketProperty() && options.hasAcls() && creator.isNative()) {
+            requireChangeable(command.getSetBucketProperty());
+        }
+        if (!command.hasCreateBucket()) {
+            return command;
+        }
+        CreateBucketCommand.Builder create =
+                command.getCreateBucket().toBuilder().clearTarget();
+        create.setByAdministrator(hasAllRightsIn(creator, create.getVolume()));
+        if (create.hasSource()) {
+            create.setTarget(target(creator, create.getSource()));
+            if (options.hasAcls() && !creator.isAdministrator()) {
+                requireGrantable(creator, create.build());
             }
-            grantorOf(link, outer).ifPresent(grantors::add);
-            outer = link;
-            link = source;
         }
-        CompletableFuture<Long> checked = CompletableFuture.completedFuture(bucket.getObjectId());
-        for (String user : grantors) {
-            checked = checked.thenCombine(options.groups().of(user), (id, groups) -> {
-                if (!mayExpose(new Subject(user, groups), bucket)) {
-                    throw refusal("the creator of a link on the way lacks 'write_acl' on the bucket");
-                }
-                return id;
-            });
-        }
-        return checked;
+        return command.toBuilder().setCreateBucket(create).build();
     }
 
-    /** A change of a link without a recorded origin hides who has created the link. */
-    void requireChangeable() {
-        if (named.hasSource() && BucketOrigin.of(named).isEmpty()) {
+    private void requireGrantable(Actor creator, CreateBucketCommand link) {
+        BucketName target = link.getTarget().getName();
+        if (!link.getOwner().isEmpty() && !link.getOwner().equals(creator.name())) {
+            throw new Refusal(ErrorCode.PERMISSION_DENIED, "Only an administrator may create a link for another user");
+        }
+        if (link.getVolume().equals(options.s3Volume()) && !link.getTarget().hasRecord()) {
+            throw new Refusal(
+                    ErrorCode.PERMISSION_DENIED,
+                    "A link in " + link.getVolume() + " opens its bucket to S3, so it needs 'write_acl' on "
+                            + target.getVolume() + "/" + target.getBucket() + ". Ask the bucket's owner to create it");
+        }
+    }
+
+    /** A change of a link without a record hides who has created the link. */
+    private void requireChangeable(SetBucketPropertyCommand set) {
+        Bucket named = rows.get(OmTables.BUCKETS, Rows.bucket(set.getVolume(), set.getBucket()))
+                .orElse(null);
+        if (named != null && named.hasSource() && !named.hasTarget()) {
             throw new Refusal(
                     ErrorCode.INVALID_BUCKET_STATE,
-                    "The link " + address() + " is from a release before 0.4 and can't be changed. Check which bucket"
-                            + " it leads to, then delete the link and create it again");
+                    "The link " + address(named) + " can't be changed before the upgrade is finalized. Check which"
+                            + " bucket it leads to, then delete the link and create it again");
         }
     }
 
-    private Bucket bucket() {
-        BucketName last = BucketLinks.source(rows, named.getVolume(), named.getName());
-        return last == null ? named : Namespace.bucket(rows, last.getVolume(), last.getBucket());
-    }
-
-    private boolean isExpected(Bucket link, Bucket source) {
-        Volume volume = Namespace.volume(rows, source.getVolume());
-        BucketOrigin made = BucketOrigin.of(source)
-                .orElseGet(() -> new BucketOrigin(source.getOwner(), false, source.getOwner(), volume.getOwner(), ""));
-        String user = made.createdFor();
-        return BucketOrigin.of(link)
-                .map(origin -> origin.sourceOwner().isEmpty()
-                        ? made.isTrusted() || user.equals(origin.creator())
-                        : user.equals(origin.sourceOwner()))
-                .orElse(user.equals(link.getOwner())
-                        || (user.equals(made.volumeOwner()) && volume.getObjectId() < link.getObjectId()));
-    }
-
-    /**
-     * The user who needs the right to expose the bucket; empty for an administrator's link. Without a record, the owner
-     * of an unchanged link counts. A link can be created for any owner, though, so inside a chain it counts only if a
-     * release before 0.4 has built the chain on it.
-     *
-     * @param outer the link that leads to this one; for the first link, itself
-     */
-    private Optional<String> grantorOf(Bucket link, Bucket outer) {
-        Optional<BucketOrigin> origin = BucketOrigin.of(link);
-        if (origin.isPresent()) {
-            return origin.filter(made -> !made.byAdministrator()).map(BucketOrigin::creator);
+    private LinkTarget target(Actor creator, BucketName source) {
+        BucketName name = endOf(source);
+        Bucket bucket = rows.get(OmTables.BUCKETS, Rows.bucket(name.getVolume(), name.getBucket()))
+                .orElse(null);
+        LinkTarget.Builder target = LinkTarget.newBuilder().setName(name);
+        if (bucket == null) {
+            target.getRecordBuilder().setOwner(creator.name()).setEarly(hasAllRightsIn(creator, name.getVolume()));
+        } else if (!bucket.hasSource() && mayExpose(creator, bucket)) {
+            target.setBucketId(bucket.getObjectId()).getRecordBuilder().setOwner(bucket.getOwner());
         }
-        if (link.getModifiedMillis() != link.getCreatedMillis()
-                || link.getObjectId() > outer.getObjectId()
-                || BucketOrigin.of(outer).isPresent()) {
-            throw refusal("the creator of a link on the way is unknown");
-        }
-        return Optional.of(link.getOwner());
+        return target.build();
     }
 
-    private boolean mayExpose(Subject subject, Bucket bucket) {
-        if (options.administrators().include(subject)) {
+    /** The bucket at the end of all links; for a loop, the first of them. */
+    private BucketName endOf(BucketName source) {
+        try {
+            return Objects.requireNonNullElse(BucketLinks.source(rows, source.getVolume(), source.getBucket()), source);
+        } catch (Refusal loop) {
+            return source;
+        }
+    }
+
+    private boolean hasAllRightsIn(Actor creator, String volume) {
+        return creator.isAdministrator()
+                || (creator.isNative()
+                        && rows.get(OmTables.VOLUMES, Rows.volume(volume))
+                                .filter(row -> row.getOwner().equals(creator.name()))
+                                .isPresent());
+    }
+
+    private boolean mayExpose(Actor creator, Bucket bucket) {
+        if (creator.isAdministrator()) {
             return true;
         }
-        BucketName name = BucketName.newBuilder()
-                .setVolume(bucket.getVolume())
-                .setBucket(bucket.getName())
-                .build();
         try {
-            new Decision(options, subject, rows, name).require(Demand.bucket(Right.WRITE_ACL));
+            new Decision(creator, rows, LinkRecords.nameOf(bucket)).require(Demand.bucket(Right.WRITE_ACL));
             return true;
         } catch (Refusal denied) {
             return false;
         }
     }
 
-    /** Anonymous callers get this message too, so it names neither the bucket nor a user. */
-    private Refusal refusal(String reason) {
-        return new Refusal(
-                ErrorCode.BUCKET_NOT_FOUND,
-                "The link " + address() + " leads S3 clients to no bucket: " + reason
-                        + ". An administrator can check where the link ends, delete it, and link the bucket itself"
-                        + " with 'ozone sh bucket link'");
+    /**
+     * Returns the id of the bucket to which a name leads S3 clients. May wait for the groups of a user.
+     *
+     * @throws Refusal BUCKET_NOT_FOUND, as for a link without a source
+     */
+    long requireExposed(String volume, String name) {
+        Bucket named = Namespace.bucketOrLink(rows, volume, name);
+        BucketName last = BucketLinks.source(rows, volume, name);
+        Bucket bucket = last == null ? named : Namespace.bucket(rows, last.getVolume(), last.getBucket());
+        if (named.hasSource()
+                && !(named.hasTarget()
+                        ? LinkRecords.exposes(rows, named)
+                        : targetOfEarlier(named).hasRecord())) {
+            // Anonymous callers get this message too, so it names neither the bucket nor a user.
+            throw new Refusal(
+                    ErrorCode.BUCKET_NOT_FOUND,
+                    "The link " + address(named) + " leads S3 clients to no bucket: its creator may not have granted"
+                            + " access to the bucket that is at its end now. An administrator can check where the link"
+                            + " ends, delete it, and link the bucket itself with 'ozone sh bucket link'");
+        }
+        return bucket.getObjectId();
     }
 
-    private String address() {
-        return named.getVolume() + "/" + named.getName();
+    /** May wait for the groups of a user. */
+    LinkTarget targetOfEarlier(Bucket named) {
+        LinkTarget target = target(creatorOf(named), named.getSource());
+        Bucket end = rows.get(
+                        OmTables.BUCKETS,
+                        Rows.bucket(
+                                target.getName().getVolume(), target.getName().getBucket()))
+                .orElse(null);
+        Bucket outer = named;
+        for (Bucket link = named; target.hasRecord() && link != null && link.hasSource(); ) {
+            Bucket source = rows.get(
+                            OmTables.BUCKETS,
+                            Rows.bucket(
+                                    link.getSource().getVolume(),
+                                    link.getSource().getBucket()))
+                    .orElse(null);
+            // A link could be created for any owner, so inside a chain the owner counts only if the chain was built on
+            // it.
+            boolean hasCreator =
+                    link.getModifiedMillis() == link.getCreatedMillis() && link.getObjectId() <= outer.getObjectId();
+            boolean granted = end == null ? link.equals(named) : mayExpose(creatorOf(link), end);
+            if (!hasCreator || !granted || (source != null && !isExpected(link, source))) {
+                return target.toBuilder().clearRecord().build();
+            }
+            outer = link;
+            link = source;
+        }
+        return target;
+    }
+
+    private boolean isExpected(Bucket link, Bucket source) {
+        Volume volume = Namespace.volume(rows, source.getVolume());
+        return source.getObjectId() < link.getObjectId()
+                || source.getOwner().equals(link.getOwner())
+                || (source.getOwner().equals(volume.getOwner()) && volume.getObjectId() < link.getObjectId());
+    }
+
+    private Actor creatorOf(Bucket link) {
+        return Actor.imagined(options, link.getOwner(), true, Rights.DEFAULT, Sender.Values.NONE);
+    }
+
+    private static String address(Bucket link) {
+        return link.getVolume() + "/" + link.getName();
     }
 }

@@ -2,6 +2,7 @@ package io.ozone.om.security;
 
 import com.google.protobuf.Message;
 import io.ozone.common.acl.Right;
+import io.ozone.common.acl.Trash;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
@@ -111,7 +112,7 @@ final class ModeCheck {
     }
 
     private String ownTrash() {
-        return Directories.TRASH + "/" + subject.user();
+        return Trash.of(subject.user());
     }
 
     private static boolean isWithin(String path, String directory) {

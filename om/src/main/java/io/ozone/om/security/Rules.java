@@ -20,7 +20,7 @@ import static io.ozone.om.security.Demand.upload;
 import static io.ozone.om.security.Demand.volume;
 
 import com.google.protobuf.Message;
-import io.ozone.om.security.Rule.Who;
+import io.ozone.om.security.CallRule.Who;
 import io.ozone.om.state.KeyLocks;
 import io.ozone.wire.om.CheckWriteQuery;
 import io.ozone.wire.om.KeyLock;
@@ -53,8 +53,8 @@ final class Rules {
     private static final Demand BYPASSING = bucket(WRITE_ACL)
             .when("to bypass a retention", message -> (Boolean) Demand.field(message, "bypass_governance"));
 
-    static final Map<CommandCase, Rule> COMMANDS = new EnumMap<>(CommandCase.class);
-    static final Map<QueryCase, Rule> QUERIES = new EnumMap<>(QueryCase.class);
+    static final Map<CommandCase, CallRule> COMMANDS = new EnumMap<>(CommandCase.class);
+    static final Map<QueryCase, CallRule> QUERIES = new EnumMap<>(QueryCase.class);
 
     private Rules() {}
 
@@ -73,6 +73,7 @@ final class Rules {
                 bucket(WRITE_ACL).when("to change its owner", Rules::changesBucketOwner));
         on(CommandCase.SET_BUCKET_LIMIT, Who.ADMINISTRATORS);
         on(CommandCase.SET_OWNER_QUOTA, Who.ADMINISTRATORS);
+        on(CommandCase.UNIFY, Who.ADMINISTRATORS);
         on(CommandCase.DELETE_BUCKET, bucket(DELETE));
         on(CommandCase.PUT_BUCKET_CONFIGURATION, bucket(WRITE_ACL));
         on(CommandCase.DELETE_BUCKET_CONFIGURATION, bucket(WRITE_ACL));
@@ -154,6 +155,7 @@ final class Rules {
         on(CommandCase.RENEW_DELEGATION_TOKEN, Who.OM_ITSELF);
         on(CommandCase.DELETE_DELEGATION_TOKENS, Who.OM_ITSELF);
         on(CommandCase.SEAL_SECRETS, Who.OM_ITSELF);
+        on(CommandCase.RECORD_LINK, Who.OM_ITSELF);
         on(CommandCase.SET_VERSION, Who.OM_ITSELF);
         on(CommandCase.HOLD_DELETIONS, Who.OM_ITSELF);
         on(CommandCase.RELEASE_HOLD, Who.OM_ITSELF);
@@ -197,6 +199,8 @@ final class Rules {
         on(QueryCase.READ_IDENTITIES, Who.READING_ADMINISTRATORS);
         on(QueryCase.GET_PRINCIPAL, Who.READING_ADMINISTRATORS);
         on(QueryCase.EXPLAIN_ACCESS, Who.READING_ADMINISTRATORS);
+        on(QueryCase.PLAN_UNIFICATION, Who.READING_ADMINISTRATORS);
+        on(QueryCase.CHECK_ENTRIES, Who.ADMINISTRATORS);
         on(QueryCase.LIST_OWNER_QUOTAS, Who.READING_ADMINISTRATORS);
         on(QueryCase.LIST_OPEN_FILES, Who.READING_ADMINISTRATORS);
         on(QueryCase.RENEW_LEASES, Who.EVERYBODY);
@@ -206,19 +210,19 @@ final class Rules {
     }
 
     private static void on(CommandCase which, Demand... demands) {
-        COMMANDS.put(which, Rule.of(demands));
+        COMMANDS.put(which, CallRule.of(demands));
     }
 
     private static void on(CommandCase which, Who who) {
-        COMMANDS.put(which, Rule.of(who));
+        COMMANDS.put(which, CallRule.of(who));
     }
 
     private static void on(QueryCase which, Demand... demands) {
-        QUERIES.put(which, Rule.of(demands));
+        QUERIES.put(which, CallRule.of(demands));
     }
 
     private static void on(QueryCase which, Who who) {
-        QUERIES.put(which, Rule.of(who));
+        QUERIES.put(which, CallRule.of(who));
     }
 
     private static Demand setting(Demand demand, String why, Predicate<SetAttributesCommand> onlyIf) {

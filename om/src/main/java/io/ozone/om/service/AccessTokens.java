@@ -32,7 +32,7 @@ public final class AccessTokens {
         long lifetime = Math.min(lifetimeMillis, longestMillis);
         return UserAccess.newBuilder()
                 .setToken(keys.sign(
-                        Purpose.ACCESS,
+                        Purpose.ofAccess(grant),
                         grant.setExpiresMillis(clock.millis() + lifetime).build()))
                 .setLifetimeMillis(lifetime)
                 .setUser(grant.getUser())

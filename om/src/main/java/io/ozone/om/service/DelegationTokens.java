@@ -8,6 +8,7 @@ import io.ozone.common.token.SecretKeys;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Snapshot;
+import io.ozone.om.security.IamGrants;
 import io.ozone.om.state.OmTables;
 import io.ozone.raft.CommandLog;
 import io.ozone.server.security.Identity;
@@ -21,6 +22,7 @@ import io.ozone.wire.security.CancelTokenRequest;
 import io.ozone.wire.security.CreateTokenRequest;
 import io.ozone.wire.security.DelegationGrant;
 import io.ozone.wire.security.DelegationGrantOrBuilder;
+import io.ozone.wire.security.IamGrant;
 import io.ozone.wire.security.ListTokensReply;
 import io.ozone.wire.security.ListTokensRequest;
 import io.ozone.wire.security.ValidToken;
@@ -60,6 +62,11 @@ public final class DelegationTokens {
     CompletableFuture<ByteString> create(Identity caller, CreateTokenRequest request) {
         String owner = ownerFor(caller, request.getUser());
         String renewer = request.getRenewer().isEmpty() ? owner : rules.shortName(request.getRenewer());
+        IamGrant iam = caller.hasAccessKey() ? caller.grant().getIam() : IamGrant.getDefaultInstance();
+        // A token that outlived its key could not be verified.
+        long lifetimeMillis = Math.min(
+                Math.min(rules.lifetime().toMillis(), KeyLogins.millisLeft(iam, clock.millis())),
+                keys.expiresMillis() - clock.millis());
         byte[] bytes = new byte[ID_BYTES];
         random.nextBytes(bytes);
         String id = HexFormat.of().formatHex(bytes);
@@ -69,15 +76,17 @@ public final class DelegationTokens {
                 .setRealUser(caller.user() == null || caller.user().equals(owner) ? "" : caller.user())
                 .setRenewer(renewer)
                 .setRenewalMillis(fromStamp(rules.renewal().toMillis()))
-                // A token that outlived its key could not be verified.
-                .setLifetimeMillis(
-                        fromStamp(Math.min(rules.lifetime().toMillis(), keys.expiresMillis() - clock.millis())));
+                .setLifetimeMillis(fromStamp(lifetimeMillis));
         return submit(OmCommand.newBuilder().setCreateDelegationToken(command).build())
-                .thenApply(reply -> keys.sign(
-                        Purpose.DELEGATION,
-                        grant(id, reply.getDelegationToken())
-                                .setMaySetS3Secrets(request.getMaySetS3Secrets())
-                                .build()));
+                .thenApply(reply -> {
+                    DelegationGrant.Builder grant = grant(id, reply.getDelegationToken());
+                    return keys.sign(
+                            Purpose.DELEGATION,
+                            (caller.hasAccessKey()
+                                            ? grant.setIam(iam)
+                                            : grant.setMaySetS3Secrets(request.getMaySetS3Secrets()))
+                                    .build());
+                });
     }
 
     /** {@code apply} adds a period to its stamp, but the clock decides when a token expires. */
@@ -122,6 +131,10 @@ public final class DelegationTokens {
             throw ErrorCode.PERMISSION_DENIED.failure(
                     "%s has signed in with a delegation token, which can't be used to get another one", caller);
         }
+        if (caller.hasAccessKey()) {
+            requireSignedIn(caller);
+            return caller.userOf(requested);
+        }
         if (caller.isAdministrator(rules.administrators())) {
             String owner = requested.isEmpty() ? caller.user() : requested;
             if (owner == null) {
@@ -138,7 +151,9 @@ public final class DelegationTokens {
     /** @return until when it is valid then, in milliseconds since 1970 */
     CompletableFuture<Long> renew(Identity caller, ByteString token) {
         DelegationGrant grant = verify(token);
-        if (!grant.getRenewer().equals(caller.user()) && !caller.isAdministrator(rules.administrators())) {
+        if (holdsAsKey(caller, grant)) {
+            requireSignedIn(caller);
+        } else if (!grant.getRenewer().equals(caller.user()) && !caller.isAdministrator(rules.administrators())) {
             throw ErrorCode.PERMISSION_DENIED.failure(
                     "%s may not renew delegation token %s of '%s'; '%s' may",
                     caller, grant.getId(), grant.getOwner(), grant.getRenewer());
@@ -152,6 +167,9 @@ public final class DelegationTokens {
     }
 
     CompletableFuture<Void> cancel(Identity caller, CancelTokenRequest request) {
+        if (caller.hasAccessKey() && request.getIdsCount() > 0) {
+            throw ErrorCode.PERMISSION_DENIED.failure("%s can cancel a token only with the token's file", caller);
+        }
         if (request.getIdsCount() > PAGE) {
             throw ErrorCode.INVALID_ARGUMENT.failure(
                     "At most %d tokens can be cancelled in one call, not %d", PAGE, request.getIdsCount());
@@ -185,8 +203,24 @@ public final class DelegationTokens {
                 .thenApply(reply -> null);
     }
 
+    /**
+     * An access key manages only tokens of its own user's keys, and only those that it presents. That includes a token
+     * with which it has signed in, so that YARN needs no identity of its own to renew it.
+     */
+    private static boolean holdsAsKey(Identity caller, DelegationGrantOrBuilder grant) {
+        return caller.hasAccessKey()
+                && grant.hasIam()
+                && grant.getOwner().equals(caller.grant().getUser());
+    }
+
+    private void requireSignedIn(Identity caller) {
+        IamGrants.requireValid(
+                node.store().reader(), caller.grant().getUser(), caller.grant().getIam(), clock.millis());
+    }
+
     private boolean mayCancel(Identity caller, DelegationGrantOrBuilder grant) {
-        return grant.getOwner().equals(caller.user())
+        return holdsAsKey(caller, grant)
+                || grant.getOwner().equals(caller.user())
                 || grant.getRenewer().equals(caller.user())
                 || caller.isAdministrator(rules.administrators());
     }

@@ -11,6 +11,8 @@ import io.ozone.wire.security.CancelTokenRequest;
 import io.ozone.wire.security.CreateTokenRequest;
 import io.ozone.wire.security.DelegationGrant;
 import io.ozone.wire.security.HeldToken;
+import io.ozone.wire.security.KeyLoginReply;
+import io.ozone.wire.security.KeyLoginRequest;
 import io.ozone.wire.security.ListTokensReply;
 import io.ozone.wire.security.ListTokensRequest;
 import io.ozone.wire.security.LoginGrpc.LoginImplBase;
@@ -28,6 +30,7 @@ public final class LoginService extends LoginImplBase {
     private final CommandLog<?, ?> node;
     private final DelegationTokens tokens;
     private final Optional<KerberosLogins> kerberos;
+    private final KeyLogins keys;
     private final AccessTokens access;
     private final Supplier<HeldToken> template;
     private final Map<String, String> addressOfPeer;
@@ -40,12 +43,14 @@ public final class LoginService extends LoginImplBase {
             CommandLog<?, ?> node,
             DelegationTokens tokens,
             Optional<KerberosLogins> kerberos,
+            KeyLogins keys,
             AccessTokens access,
             Supplier<HeldToken> template,
             Map<String, String> addressOfPeer) {
         this.node = node;
         this.tokens = tokens;
         this.kerberos = kerberos;
+        this.keys = keys;
         this.access = access;
         this.template = template;
         this.addressOfPeer = addressOfPeer;
@@ -67,16 +72,28 @@ public final class LoginService extends LoginImplBase {
     }
 
     private CompletableFuture<LoginReply> withToken(DelegationGrant grant) {
-        return tokens.require(grant.getId())
-                .thenApply(row -> LoginReply.newBuilder()
-                        .setAccess(access.issue(
-                                AccessGrant.newBuilder()
-                                        .setUser(row.getOwner())
-                                        .setRealUser(row.getRealUser())
-                                        .setDelegationId(grant.getId())
-                                        .setMaySetS3Secrets(grant.getMaySetS3Secrets()),
-                                tokens.millisLeft(row)))
-                        .build());
+        return tokens.require(grant.getId()).thenApply(row -> {
+            AccessGrant.Builder user = AccessGrant.newBuilder()
+                    .setUser(row.getOwner())
+                    .setRealUser(row.getRealUser())
+                    .setDelegationId(grant.getId())
+                    .setMaySetS3Secrets(grant.getMaySetS3Secrets());
+            return LoginReply.newBuilder()
+                    .setAccess(
+                            access.issue(grant.hasIam() ? user.setIam(grant.getIam()) : user, tokens.millisLeft(row)))
+                    .build();
+        });
+    }
+
+    @Override
+    public void logInKey(KeyLoginRequest request, StreamObserver<KeyLoginReply> observer) {
+        answer(
+                observer,
+                () -> keys.logIn(request)
+                        .thenApply(token -> KeyLoginReply.newBuilder()
+                                .setAccess(token)
+                                .addAllAddresses(template.get().getAddressesList())
+                                .build()));
     }
 
     @Override

@@ -16,17 +16,20 @@ import io.ozone.om.owner.OwnerView;
 import io.ozone.om.query.OmQueries;
 import io.ozone.om.secret.StoredSecrets;
 import io.ozone.om.security.Authorizer;
-import io.ozone.om.security.Subject;
+import io.ozone.om.security.CallCheck;
+import io.ozone.om.security.GroupsPending;
+import io.ozone.om.security.Origin;
+import io.ozone.om.security.RecentRules;
 import io.ozone.om.state.BucketLinks;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.RememberedRows;
 import io.ozone.om.write.StaleWrites;
+import io.ozone.om.write.StaleWrites.Basis;
 import io.ozone.raft.CommandLog;
 import io.ozone.server.Metrics;
 import io.ozone.server.security.Identity;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.Caller;
-import io.ozone.wire.om.ExplainAccessQuery;
 import io.ozone.wire.om.OmAnswer;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmCommand.CommandCase;
@@ -54,6 +57,7 @@ public final class OmService extends OzoneManagerImplBase {
     private final Admission admission;
     private final StaleWrites staleWrites;
     private final Authorizer authorizer;
+    private final RecentRules recent;
     private final OmQueries queries;
     private final BlockLocator blockLocator;
     private final FileRecovery recovery;
@@ -87,6 +91,7 @@ public final class OmService extends OzoneManagerImplBase {
         this.admission = admission;
         this.staleWrites = new StaleWrites(node, recovery, listThreads);
         this.authorizer = authorizer;
+        this.recent = authorizer.newCache(() -> node.store().snapshot());
         this.queries = queries;
         this.blockLocator = blockLocator;
         this.recovery = recovery;
@@ -110,6 +115,10 @@ public final class OmService extends OzoneManagerImplBase {
 
     @Override
     public void submit(OmCommand claimed, StreamObserver<OmReply> observer) {
+        submit(claimed, Origin.ofCall(), observer);
+    }
+
+    public void submit(OmCommand claimed, Origin origin, StreamObserver<OmReply> observer) {
         long start = System.nanoTime();
         OmCommand command;
         try {
@@ -126,9 +135,11 @@ public final class OmService extends OzoneManagerImplBase {
             return;
         }
         OwnerView owners = new OwnerView(command.getCaller().getGateway(), authorizer.hasAcls());
-        underLeader(() -> run(command))
-                .thenApply(reply -> blockTokens.sign(owners.show(reply)))
+        CallCheck check = authorizer.begin(recent, command.getCaller(), origin);
+        underLeader(() -> withGroups(() -> run(command, check)))
+                .thenApply(reply -> blockTokens.sign(check.show(owners.show(reply))))
                 .whenComplete((reply, failure) -> {
+                    recent.after(command);
                     commandMeters.record(command.getCommandCase(), failure != null, start);
                     if (failure == null && (command.hasRestoreSnapshot() || command.hasSetSnapshotSchedule())) {
                         snapshotWork.run();
@@ -139,6 +150,10 @@ public final class OmService extends OzoneManagerImplBase {
 
     @Override
     public void query(OmQuery claimed, StreamObserver<OmAnswer> observer) {
+        query(claimed, Origin.ofCall(), observer);
+    }
+
+    public void query(OmQuery claimed, Origin origin, StreamObserver<OmAnswer> observer) {
         long start = System.nanoTime();
         OmQuery query;
         try {
@@ -152,9 +167,13 @@ public final class OmService extends OzoneManagerImplBase {
         }
         // S3's view only restricts, so tools that explain a gateway's decisions may ask for it without being a gateway.
         boolean forS3 = claimed.getCaller().getGateway();
+        CallCheck check = authorizer.begin(recent, query.getCaller(), origin);
         OwnerView owners = new OwnerView(forS3, authorizer.hasAcls());
-        underLeader(() -> forS3 && authorizer.resolvesS3Name(query) ? answerForS3Name(query) : answer(query))
-                .thenApply(answer -> owners.show(node.store().reader(), query, answer))
+        underLeader(() -> withGroups(() -> forS3 && authorizer.resolvesS3Name(query)
+                        ? answerForS3Name(query, check)
+                        : answer(query, check)))
+                .thenApply(answer ->
+                        check.show(authorizer.complete(owners.show(node.store().reader(), query, answer))))
                 .thenApply(answer -> query.getGetS3Secret().getCandidate().isEmpty()
                         ? secrets.open(blockTokens.sign(answer), query.getCaller())
                         : secrets.compare(answer, query.getGetS3Secret().getCandidate()))
@@ -202,38 +221,38 @@ public final class OmService extends OzoneManagerImplBase {
                 });
     }
 
-    private CompletableFuture<OmReply> run(OmCommand command) {
+    /** Few checks need the caller's groups, and finding them can start a process. So a call is tried without them. */
+    private <T> CompletableFuture<T> withGroups(Supplier<CompletableFuture<T>> call) {
+        return call.get()
+                .exceptionallyCompose(failure -> Rpc.unwrap(failure) instanceof GroupsPending pending
+                        ? pending.lookup().thenComposeAsync(known -> call.get(), listThreads)
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    private CompletableFuture<OmReply> run(OmCommand sent, CallCheck check) {
         try {
             if (!node.isLeader()) {
                 throw OzoneException.notLeader(
                         "This OM is not the leader", node.leaderId().orElse(null));
             }
-            OmCommand followed = BucketLinks.follow(node.store().reader(), command);
-            return authorizer.checksRightsOf(command.getCaller())
-                    ? runWithRights(followed)
-                    : admission.prepare(followed).thenCompose(prepared -> replicate(prepared, () -> {}));
-        } catch (RuntimeException e) {
-            return CompletableFuture.failedFuture(e);
-        }
-    }
-
-    private CompletableFuture<OmReply> runWithRights(OmCommand command) {
-        return authorizer.resolve(command.getCaller()).thenCompose(subject -> {
+            Reader rows = new RememberedRows(node.store().reader());
+            OmCommand command = BucketLinks.follow(rows, sent);
+            authorizer.check(command);
             OmCommand permitted;
             try {
-                permitted = authorizer.checkRights(
-                        subject, new RememberedRows(node.store().reader()), command);
+                permitted = check.permit(rows, command, false);
             } catch (Refusal refusal) {
                 // A deposed leader lacks the latest sessions and rights, so it must not refuse for good.
                 return node.readBarrier().thenCompose(leads -> refuse(command, refusal));
             }
             return admission
                     .prepare(permitted)
-                    .thenCompose(prepared -> replicate(
-                            prepared,
-                            () -> authorizer.checkRights(
-                                    subject, new RememberedRows(node.store().reader()), command)));
-        });
+                    .thenComposeAsync(
+                            prepared -> replicate(prepared, command, check),
+                            check.isLong() ? listThreads : Runnable::run);
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedFuture(e);
+        }
     }
 
     private CompletableFuture<OmReply> refuse(OmCommand command, Refusal refusal) {
@@ -247,14 +266,18 @@ public final class OmService extends OzoneManagerImplBase {
                 .orElseThrow(() -> refusal);
     }
 
-    private CompletableFuture<OmReply> replicate(Prepared prepared, Runnable checkRights) {
+    private CompletableFuture<OmReply> replicate(Prepared prepared, OmCommand checked, CallCheck check) {
+        Runnable checkRights =
+                () -> check.permit(new RememberedRows(node.store().reader()), checked, true);
+        Basis basis =
+                check.restsOnObject() ? Basis.OBJECTS : check.restsOnPolicies() ? Basis.NAMES : Basis.NOTHING_ELSE;
         OmCommand command = secrets.seal(prepared.command(), node.store().reader());
         CompletableFuture<OmCommand> completed =
                 command.hasCreateSnapshot() ? recovery.withSyncedEnds(command, listThreads) : recovery.prepare(command);
         return completed
                 .thenCompose(this::admitByClock)
-                .thenCompose(ready ->
-                        UserRemoval.around(node, ready, listThreads, () -> staleWrites.submit(ready, checkRights)))
+                .thenCompose(ready -> UserRemoval.around(
+                        node, ready, listThreads, () -> staleWrites.submit(ready, checkRights, basis)))
                 .thenCompose(reply -> replyOrFailure(reply, prepared.blocks()));
     }
 
@@ -284,41 +307,32 @@ public final class OmService extends OzoneManagerImplBase {
         return new OzoneException(code, reply.getMessage());
     }
 
-    private CompletableFuture<OmAnswer> answerForS3Name(OmQuery query) {
+    private CompletableFuture<OmAnswer> answerForS3Name(OmQuery query, CallCheck check) {
         return barrier(query)
-                .thenComposeAsync(nothing -> authorizer.checkLinks(node.store().reader(), query), listThreads)
-                .thenCompose(this::answer);
+                .thenApplyAsync(nothing -> authorizer.checkLinks(node.store().reader(), query), listThreads)
+                .thenCompose(bound -> answer(bound, check));
     }
 
     private CompletableFuture<Void> barrier(OmQuery query) {
         return query.getAllowFollower() ? node.followerReadBarrier() : node.readBarrier();
     }
 
-    private CompletableFuture<OmAnswer> answer(OmQuery query) {
+    private CompletableFuture<OmAnswer> answer(OmQuery query, CallCheck check) {
         try {
             authorizer.check(query);
             Since.require(query, node.version());
-            return authorizer.checksRightsOf(query.getCaller())
-                    ? authorizer.resolve(query.getCaller()).thenCompose(subject -> answer(query, subject))
-                    : answer(query, null);
-        } catch (RuntimeException e) {
-            return CompletableFuture.failedFuture(e);
-        }
-    }
-
-    /** @param subject null = the caller's rights don't count */
-    private CompletableFuture<OmAnswer> answer(OmQuery query, Subject subject) {
-        try {
             CompletableFuture<Void> barrier = barrier(query);
             if (query.hasRenewLeases()) {
-                return barrier.thenApplyAsync(nothing -> recovery.renew(query.getRenewLeases()), listThreads);
-            }
-            if (query.hasExplainAccess()) {
-                return barrier.thenComposeAsync(nothing -> explain(query, subject), listThreads);
+                return barrier.thenApplyAsync(
+                        nothing -> {
+                            check.permit(node.store().reader(), query, query);
+                            return recovery.renew(query.getRenewLeases());
+                        },
+                        listThreads);
             }
             CompletableFuture<OmAnswer> read = queries.needsSnapshot(query)
-                    ? barrier.thenApplyAsync(nothing -> answerAtOneMoment(query, subject), listThreads)
-                    : barrier.thenApply(nothing -> answer(node.store().reader(), query, subject));
+                    ? barrier.thenApplyAsync(nothing -> answerAtOneMoment(query, check), listThreads)
+                    : barrier.thenApply(nothing -> answer(node.store().reader(), query, check));
             if (query.hasServiceList()) {
                 return read.thenApply(answer -> answer.toBuilder()
                         .setServices(answer.getServices().toBuilder().setClusterVersion(node.version()))
@@ -333,37 +347,16 @@ public final class OmService extends OzoneManagerImplBase {
         }
     }
 
-    /** The caller is checked first, because finding the groups of a name can start a process. */
-    private CompletableFuture<OmAnswer> explain(OmQuery query, Subject caller) {
-        if (caller != null) {
-            authorizer.checkRights(caller, node.store().reader(), query);
-        }
-        ExplainAccessQuery asked = query.getExplainAccess();
-        CompletableFuture<Subject> user = authorizer.hasAcls()
-                ? authorizer.resolve(
-                        Caller.newBuilder().setUser(asked.getUser()).build())
-                : CompletableFuture.completedFuture(null);
-        return user.thenApplyAsync(
-                subject -> {
-                    try (Snapshot rows = node.store().snapshot()) {
-                        return OmAnswer.newBuilder()
-                                .setExplained(authorizer.explain(subject, rows, asked))
-                                .build();
-                    }
-                },
-                listThreads);
-    }
-
-    private OmAnswer answerAtOneMoment(OmQuery query, Subject subject) {
+    private OmAnswer answerAtOneMoment(OmQuery query, CallCheck check) {
         try (Snapshot snapshot = node.store().snapshot()) {
-            return answer(snapshot, query, subject);
+            return authorizer.answer(check, queries, snapshot, query).orElseGet(() -> answer(snapshot, query, check));
         }
     }
 
-    private OmAnswer answer(Reader reader, OmQuery query, Subject subject) {
-        return subject == null
-                ? queries.answer(reader, query)
-                : queries.answer(reader, query, (rows, named) -> authorizer.checkRights(subject, rows, named));
+    private OmAnswer answer(Reader reader, OmQuery query, CallCheck check) {
+        // The answer must have the rows that were judged. A gateway's id of the bucket is checked again instead.
+        Reader rows = query.getCaller().getGateway() ? reader : new RememberedRows(reader);
+        return queries.answer(rows, query, (stored, named) -> check.permit(stored, query, named));
     }
 
     private <T> void end(StreamObserver<T> observer, T reply, Throwable failure) {

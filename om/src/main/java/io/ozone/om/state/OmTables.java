@@ -14,6 +14,7 @@ import io.ozone.wire.om.EncryptionKey;
 import io.ozone.wire.om.FileClaim;
 import io.ozone.wire.om.IdentityRow;
 import io.ozone.wire.om.Key;
+import io.ozone.wire.om.LinkRecord;
 import io.ozone.wire.om.Notification;
 import io.ozone.wire.om.NotificationTarget;
 import io.ozone.wire.om.OwnerQuota;
@@ -51,6 +52,10 @@ public final class OmTables {
     /** /owner → the quota of all buckets of an owner, and their usage; see {@link OwnerUsage}. */
     public static final Table<String, OwnerQuota> OWNER_QUOTAS =
             new Table<>("ownerQuotaTable", Codec.TEXT, Codec.message(OwnerQuota.parser()));
+
+    /** The links that may be names of a bucket in S3. */
+    public static final Table<String, LinkRecord> LINKS =
+            new Table<>("linkTable", Codec.TEXT, Codec.message(LinkRecord.parser()));
 
     /** /volume/bucket/kind → a configuration of the bucket. */
     public static final Table<String, BucketConfiguration> BUCKET_CONFIGURATIONS =
@@ -168,6 +173,8 @@ public final class OmTables {
 
     /** Row of {@link #META}: exists while an administrator has switched writes off. */
     public static final String READ_ONLY = "#READ_ONLY";
+    /** Exists while new buckets are unified. */
+    public static final String UNIFIES_NEW_BUCKETS = "#UNIFIES_NEW_BUCKETS";
 
     /** Row of {@link #META}: the time of the restored state, until an administrator confirms the restore. */
     public static final String RESTORED = "#RESTORED";
@@ -216,6 +223,7 @@ public final class OmTables {
                     SNAPSHOT_SCHEDULES,
                     IDENTITIES,
                     OWNER_QUOTAS,
+                    LINKS,
                     META));
 
     private OmTables() {}

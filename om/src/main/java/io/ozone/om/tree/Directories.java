@@ -1,5 +1,6 @@
 package io.ozone.om.tree;
 
+import io.ozone.common.acl.Trash;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
@@ -22,7 +23,7 @@ import java.util.regex.Pattern;
  */
 public final class Directories {
     /** The directory at the top of a bucket that has the trash of each user. */
-    public static final String TRASH = ".Trash";
+    public static final String TRASH = Trash.DIRECTORY;
 
     private static final Pattern ROW = Pattern.compile("/[^/]+/[^/]+/[0-9a-f]{16}/[^/]+/?");
 

@@ -148,11 +148,14 @@ public final class TreeTx extends TreeReader implements Tx {
     }
 
     /** Writers of keys know no attributes. They must neither make a private file public, nor lock its owner out. */
-    private static Key withAttributesOf(Bucket tree, Key old, Key key) {
+    private Key withAttributesOf(Bucket tree, Key old, Key key) {
+        // Whoever writes the key of a directory must not get what is in it.
+        boolean keepsOwner = tree.getAttributes().getEnforced()
+                && (Directories.isDirectory(old) || stamp.version() < ClusterVersion.ONE_ACCESS_MODEL);
         return key.toBuilder()
                 .setAttributes(old.getAttributes())
                 .addAllExtendedAttributes(old.getExtendedAttributesList())
-                .setOwner((tree.getAttributes().getEnforced() ? old : key).getOwner())
+                .setOwner((keepsOwner ? old : key).getOwner())
                 .build();
     }
 

@@ -4,8 +4,8 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.kv.Reader;
 import io.ozone.om.openfile.FileRecovery;
-import io.ozone.om.owner.KeptAcls;
 import io.ozone.om.owner.Revocations;
+import io.ozone.om.security.KeptAcls;
 import io.ozone.om.snapshot.Snapshots;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
@@ -42,7 +42,16 @@ public final class StaleWrites {
     private final WriterOrders orders;
 
     /** @param createdName where modes count: the first name that the command may create; otherwise empty */
-    private record Rights(Runnable check, String createdName) {}
+    private record Rights(Runnable check, String createdName, Basis basis) {}
+
+    /** What the permission for a command rests on, besides native entries and modes. */
+    public enum Basis {
+        NOTHING_ELSE,
+        /** Policies, which judge a directory by all names in it, and an open file by its current name. */
+        NAMES,
+        /** Also the tags or the ACL of the object that has the name. */
+        OBJECTS
+    }
 
     public StaleWrites(CommandLog<OmCommand, OmReply> node, FileRecovery recovery, Executor threads) {
         this.recovery = recovery;
@@ -62,6 +71,11 @@ public final class StaleWrites {
      * @param checkRights is repeated under the locks where modes count, since those change with the file of a name
      */
     public CompletableFuture<OmReply> submit(OmCommand admitted, Runnable checkRights) {
+        return submit(admitted, checkRights, Basis.NOTHING_ELSE);
+    }
+
+    /** The same, where {@code checkRights} is also repeated because of its basis. */
+    public CompletableFuture<OmReply> submit(OmCommand admitted, Runnable checkRights, Basis basis) {
         OmCommand command = withFence(orders.addTo(admitted));
         Write write = Write.of(node.store().reader(), command).orElse(null);
         if (write == null) {
@@ -72,13 +86,14 @@ public final class StaleWrites {
         Optional<Bucket> bucket = write.names().findBucket(node.store().reader());
         bucket.ifPresent(found -> deferDuringRestore(command, found));
         Optional<Bucket> tree = bucket.filter(Directories::areIn);
-        Rights rights = rightsUnderLocks(command, write.names().key(), tree, checkRights);
+        Rights rights = rightsUnderLocks(command, write.names().key(), tree, checkRights, basis);
         return tree.isEmpty() || write.action() instanceof Write.Open
                 ? submit(command, write, rights, tree.isPresent())
                 : recovery.watching(tree.get(), write.names().all(), () -> submit(command, write, rights, true));
     }
 
-    private Rights rightsUnderLocks(OmCommand command, String key, Optional<Bucket> tree, Runnable checkRights) {
+    private Rights rightsUnderLocks(
+            OmCommand command, String key, Optional<Bucket> tree, Runnable checkRights, Basis basis) {
         if (tree.isPresent() && tree.get().getAttributes().getEnforced()) {
             String created = findCreatedName(tree.get(), key);
             Runnable check = () -> {
@@ -87,12 +102,12 @@ public final class StaleWrites {
                 }
                 checkRights.run();
             };
-            return new Rights(check, created);
+            return new Rights(check, created, basis);
         }
         // A revocation of a kept ACL may be in flight.
         boolean keepsAcl =
                 !command.getCaller().getGateway() && KeptAcls.areIn(node.store().reader(), command);
-        return new Rights(keepsAcl ? checkRights : () -> {}, "");
+        return new Rights(keepsAcl || basis != Basis.NOTHING_ELSE ? checkRights : () -> {}, "", basis);
     }
 
     /** A change of the owner rewrites the bucket's S3 ACL, and must not undo a concurrent change of that ACL. */
@@ -128,9 +143,12 @@ public final class StaleWrites {
     private CompletableFuture<OmReply> submit(OmCommand command, Write write, Rights rights, boolean inTree) {
         // A leader has applied all commands of earlier terms, so their locks protect nothing.
         long term = node.term();
-        // Tags and ACLs follow their records in the log, and no other record may come between.
-        boolean exclusive = write.isExclusive() || command.hasSetKeyTags() || command.hasSetKeyMetadata();
-        return locks.run(namesToLock(term, write.names(), rights.createdName, exclusive, inTree), () -> {
+        // Tags follow their records in the log, and no other record may come between.
+        boolean exclusive = write.isExclusive()
+                || rights.basis == Basis.OBJECTS
+                || command.hasSetKeyTags()
+                || command.hasSetKeyMetadata();
+        return locks.run(namesToLock(term, write.names(), rights, exclusive, inTree), () -> {
             if (!node.isLeader() || node.term() != term) {
                 throw OzoneException.notLeader(
                         "The leader has changed", node.leaderId().orElse(null));
@@ -182,13 +200,13 @@ public final class StaleWrites {
     }
 
     private static Map<String, Boolean> namesToLock(
-            long term, ChangedNames changed, String createdName, boolean exclusive, boolean inTree) {
+            long term, ChangedNames changed, Rights rights, boolean exclusive, boolean inTree) {
         String prefix = term + Rows.key(changed.volume(), changed.bucket(), "");
         Map<String, Boolean> names = new HashMap<>();
         names.put(prefix + changed.key(), exclusive);
         if (inTree) {
-            if (!createdName.isEmpty()) {
-                names.put(prefix + createdName, true);
+            if (!rights.createdName.isEmpty()) {
+                names.put(prefix + rights.createdName, true);
             }
             shareDirectories(names, prefix, changed.key());
             for (String name : changed.vacates()) {
@@ -197,7 +215,7 @@ public final class StaleWrites {
             }
         } else {
             // Only a change of one generation depends on these keys, and it takes its lock exclusively.
-            changed.vacates().forEach(name -> names.putIfAbsent(prefix + name, false));
+            changed.vacates().forEach(name -> names.putIfAbsent(prefix + name, rights.basis == Basis.OBJECTS));
         }
         return names;
     }

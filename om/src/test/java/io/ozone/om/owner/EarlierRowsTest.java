@@ -38,10 +38,11 @@ class EarlierRowsTest {
                 .setEtag(reopenedId == 0 ? "etag" : "")
                 .setReopenedId(reopenedId)
                 .setAttributes(FileAttributes.newBuilder().setMode(0600))
-                .addMetadata(ObjectOwners.entry(ACL, "FULL_CONTROL user:" + grantee + "\nREAD all"))
+                .addMetadata(KeyMetadata.entry(ACL, "FULL_CONTROL user:" + grantee + "\nREAD all"))
                 .build();
-        Key shown = new OwnerView(true, true).show(bucket.build(), ObjectOwners.with(key, OWNER, recorded));
-        assertThat(ObjectOwners.namedOwner(shown)).as(history).isEqualTo(expectedOwner);
-        assertThat(!ObjectOwners.value(shown, ACL).isEmpty()).as(history).isEqualTo(keepsAcl);
+        Key shown = new OwnerView(true, true).show(bucket.build(), KeyMetadata.with(key, OWNER, recorded));
+        String named = KeyMetadata.value(shown, OWNER);
+        assertThat(named.isEmpty() ? shown.getOwner() : named).as(history).isEqualTo(expectedOwner);
+        assertThat(!KeyMetadata.value(shown, ACL).isEmpty()).as(history).isEqualTo(keepsAcl);
     }
 }

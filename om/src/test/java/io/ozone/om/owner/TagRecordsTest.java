@@ -18,14 +18,13 @@ class TagRecordsTest {
     private static final Key FILE = Key.newBuilder().setReopenedId(7).build();
 
     private static Key recorded(Key key, String user, String tag) {
-        return ObjectOwners.with(
-                key, TAGGED_FOR, TagRecords.of(BUCKET, key, List.of(ObjectOwners.entry(tag, "")), user));
+        return KeyMetadata.with(key, TAGGED_FOR, TagRecords.of(BUCKET, key, List.of(KeyMetadata.entry(tag, "")), user));
     }
 
     private static Key tagged(Key key, String user, String tag) {
         return recorded(key, user, tag).toBuilder()
                 .clearTags()
-                .addTags(ObjectOwners.entry(tag, ""))
+                .addTags(KeyMetadata.entry(tag, ""))
                 .build();
     }
 

@@ -36,6 +36,7 @@ final class RightsModel {
             OmTables.DELETED,
             OmTables.DELETED_DIRECTORIES,
             OmTables.META,
+            OmTables.LINKS,
             OmTables.USERS,
             OmTables.FILE_CLAIMS,
             OmTables.DIRECTORY_LINKS,

@@ -2,38 +2,13 @@ package io.ozone.om.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.github.benmanes.caffeine.cache.Ticker;
-import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
-import io.grpc.stub.StreamObserver;
 import io.ozone.common.acl.Right;
-import io.ozone.common.error.ErrorCode;
-import io.ozone.common.rpc.Rpc;
-import io.ozone.common.time.Clock;
-import io.ozone.common.token.SecretKeys;
 import io.ozone.om.Commands;
-import io.ozone.om.FakeScm;
-import io.ozone.om.HeldLog;
-import io.ozone.om.NoDatanodes;
 import io.ozone.om.Replica;
-import io.ozone.om.admission.Admission;
-import io.ozone.om.admission.KeyAdmission;
-import io.ozone.om.admission.Limits;
-import io.ozone.om.admission.NotificationTargets;
-import io.ozone.om.admission.Replications;
-import io.ozone.om.block.BlockSource;
-import io.ozone.om.block.BlockTokens;
-import io.ozone.om.block.ContainerLocations;
-import io.ozone.om.block.ScmCalls;
-import io.ozone.om.query.OmQueries;
-import io.ozone.om.secret.StoredSecrets;
-import io.ozone.om.service.BlockLocator;
-import io.ozone.om.service.OmService;
-import io.ozone.om.state.Names;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
-import io.ozone.server.Metrics;
 import io.ozone.wire.Block;
 import io.ozone.wire.Caller;
 import io.ozone.wire.om.AclChange;
@@ -49,15 +24,12 @@ import io.ozone.wire.om.GetAclQuery;
 import io.ozone.wire.om.OmAnswer;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmQuery;
-import io.ozone.wire.om.OmReply;
-import io.ozone.wire.om.Services;
 import io.ozone.wire.om.SetBucketPropertyCommand;
 import io.ozone.wire.om.SetS3SecretCommand;
 import io.ozone.wire.om.SetVolumePropertyCommand;
+import io.ozone.wire.om.UnifyCommand;
 import io.ozone.wire.om.Versioning;
-import io.ozone.wire.security.SecretKey;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,8 +37,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,8 +58,6 @@ class RightsSimulation {
     /** The first violation by each kind of call. */
     private final Map<Object, String> violations = new LinkedHashMap<>();
 
-    private final Metrics metrics = new Metrics();
-
     private Random random;
     private RandomCalls calls;
     private Replica replica;
@@ -100,15 +68,14 @@ class RightsSimulation {
 
     @Test
     void withoutTheRightNoRowChangesAndNothingIsReturned(@TempDir Path directory) {
-        try (FakeScm scm = new FakeScm();
-                ScmCalls scmCalls = new ScmCalls(FakeScm.CLUSTER, List.of(scm.address()), Duration.ofSeconds(30));
-                UserGroups groups =
-                        new UserGroups("bob=", Duration.ofHours(1), user -> List.of(), Ticker.systemTicker())) {
-            for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
-                try (Replica opened = new Replica(directory.resolve("seed" + seed))) {
-                    replica = opened;
-                    run(seed, service(scmCalls, groups));
-                }
+        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+            try (Replica opened = new Replica(directory.resolve("seed" + seed));
+                    ServedOm service = new ServedOm(opened, "nobody", "bob=", "s3v", apply -> {
+                        meanwhile.run();
+                        apply.run();
+                    })) {
+                replica = opened;
+                run(seed, service);
             }
         }
         assertThat(violations.keySet())
@@ -124,19 +91,23 @@ class RightsSimulation {
     }
 
     private static List<String> callsThatRightsAllow() {
-        Map<Object, Rule> rules = new HashMap<>(Rules.COMMANDS);
+        Map<Object, CallRule> rules = new HashMap<>(Rules.COMMANDS);
         rules.putAll(Rules.QUERIES);
         return rules.entrySet().stream()
-                .filter(rule -> rule.getValue().who() == Rule.Who.HOLDERS)
+                .filter(rule -> rule.getValue().who() == CallRule.Who.HOLDERS)
                 .map(rule -> rule.getKey().toString())
                 // Alice's volume is never empty, and her buckets have no object lock.
                 .filter(name -> !Set.of("DELETE_VOLUME", "SET_KEY_LOCK").contains(name))
                 .toList();
     }
 
-    private void run(long seed, OmService service) {
+    private void run(long seed, ServedOm service) {
         random = new Random(seed);
         calls = new RandomCalls(random);
+        // Without policies and S3 ACLs, a unified bucket must give the same answers.
+        replica.must(OmCommand.newBuilder()
+                .setUnify(UnifyCommand.newBuilder().setUnified(seed % 2 == 0))
+                .build());
         createNamespace();
         RightsModel rows = model();
         for (int step = 0; step < STEPS; step++) {
@@ -164,7 +135,7 @@ class RightsSimulation {
         }
     }
 
-    private RightsModel submit(OmService service, OmCommand command, RightsModel admitted, String where) {
+    private RightsModel submit(ServedOm service, OmCommand command, RightsModel admitted, String where) {
         before = admitted;
         meanwhile = () -> {
             CreateKeyCommand create = command.getCreateKey();
@@ -176,7 +147,7 @@ class RightsSimulation {
             }
         };
         long index = replica.index();
-        if (this.<OmReply>call(observer -> service.submit(command, observer), where) != null) {
+        if (ServedOm.unlessRefused(service.submit(ServedOm.NATIVE, command), where) != null) {
             served.add(command.getCommandCase().toString());
             CreateKeyCommand create = command.getCreateKey();
             if (!create.getSourceKey().isEmpty()) {
@@ -198,8 +169,8 @@ class RightsSimulation {
         return after;
     }
 
-    private void query(OmService service, OmQuery query, RightsModel rows, String where) {
-        OmAnswer answer = call(observer -> service.query(query, observer), where);
+    private void query(ServedOm service, OmQuery query, RightsModel rows, String where) {
+        OmAnswer answer = ServedOm.unlessRefused(service.query(ServedOm.NATIVE, query), where);
         if (answer != null) {
             served.add(query.getQueryCase().toString());
             if (!mayKnow(rows, query, answer)) {
@@ -301,30 +272,6 @@ class RightsSimulation {
                         : rows.has(Right.READ_ACL, path)
                                 || rows.hasOnPrefix(Right.READ_ACL, path.endsWith("/") ? path : path + "/");
         };
-    }
-
-    /** Null = the call was refused. */
-    private <T> T call(Consumer<StreamObserver<T>> send, String where) {
-        CompletableFuture<T> result = new CompletableFuture<>();
-        send.accept(new StreamObserver<>() {
-            @Override
-            public void onNext(T reply) {
-                result.complete(reply);
-            }
-
-            @Override
-            public void onError(Throwable failure) {
-                if (Rpc.fromStatus(failure).code() == ErrorCode.INTERNAL_ERROR) {
-                    result.completeExceptionally(new AssertionError(where, failure));
-                } else {
-                    result.complete(null);
-                }
-            }
-
-            @Override
-            public void onCompleted() {}
-        });
-        return result.join();
     }
 
     /** Bob owns a volume with a link to each of Alice's buckets. She has made him the access id "robot". */
@@ -429,37 +376,5 @@ class RightsSimulation {
 
     private RightsModel model() {
         return new RightsModel(replica.reader(), "bob");
-    }
-
-    private OmService service(ScmCalls scm, UserGroups groups) {
-        Administrators nobody = new Administrators(List.of(), List.of());
-        Authorizer authorizer =
-                Authorizer.withAcls(new AccessOptions(new NativeAuthorizer(), groups, nobody, nobody, true));
-        Names names = new Names(true);
-        Limits limits = new Limits(100, 100, 1, 1024, BucketLayout.OBJECT_STORE, 0);
-        ContainerLocations locations = new ContainerLocations(scm, 100, Duration.ofHours(1));
-        BlockSource blocks = new BlockSource(scm, locations, 1 << 20, 100, Duration.ofHours(1), Clock.SYSTEM);
-        KeyAdmission keys =
-                new KeyAdmission(names, limits, new Replications(Commands.THREE, 0), blocks, replica::reader);
-        SecretKeys secretKeys = new SecretKeys();
-        secretKeys.replace(List.of(SecretKey.newBuilder()
-                .setId(1)
-                .setKey(ByteString.copyFromUtf8("secret"))
-                .build()));
-        return new OmService(
-                new HeldLog(replica, apply -> {
-                    meanwhile.run();
-                    apply.run();
-                }),
-                new Admission(authorizer, names, limits, keys, new NotificationTargets(Set.of(), 1)),
-                authorizer,
-                new OmQueries(100, Services::getDefaultInstance),
-                new BlockLocator(locations, NoDatanodes.ENDS),
-                NoDatanodes.recovery(new HeldLog(replica, Runnable::run)),
-                new BlockTokens(secretKeys, Duration.ofHours(1), Clock.SYSTEM),
-                StoredSecrets.plain(Clock.SYSTEM),
-                Map.of(),
-                Runnable::run,
-                metrics);
     }
 }

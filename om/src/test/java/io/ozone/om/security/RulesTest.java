@@ -40,7 +40,7 @@ class RulesTest {
         assertThat(String.join("\n", page.subList(start, end))).isEqualTo(String.join("\n", table));
     }
 
-    private static String row(Descriptor whole, int number, String suffix, Rule rule) {
+    private static String row(Descriptor whole, int number, String suffix, CallRule rule) {
         String name = whole.findFieldByNumber(number).getMessageType().getName();
         return "| " + name.substring(0, name.length() - suffix.length()) + " | " + rule.text() + " |";
     }

@@ -8,7 +8,7 @@ import io.ozone.om.Commands;
 import io.ozone.om.HeldLog;
 import io.ozone.om.NoDatanodes;
 import io.ozone.om.Replica;
-import io.ozone.om.owner.KeptAcls;
+import io.ozone.om.security.KeptAcls;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
 import io.ozone.om.tree.TreeReader;

@@ -21,6 +21,7 @@ import io.ozone.s3.error.S3Error;
 import io.ozone.s3.http.Exchange;
 import io.ozone.s3.store.ObjectStore;
 import io.ozone.s3.store.RecentAnswers;
+import io.ozone.wire.om.EntryGrant;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -180,13 +181,14 @@ public final class BucketAuthorizer {
     }
 
     /**
-     * Refuses anonymous callers early when neither a policy nor an ACL could allow them anything.
+     * Refuses anonymous callers early when no policy, ACL or native entry could allow them anything.
      *
      * @throws io.ozone.s3.error.S3Exception AccessDenied
      * @throws OzoneException BUCKET_NOT_FOUND
      */
     public void requireAnyChance(Exchange exchange, Identity caller, String bucket) {
-        if (deciding(exchange, bucket).access().isPlain()) {
+        BucketAccessRules found = deciding(exchange, bucket);
+        if (found.access().isPlain() && !found.hasEntries()) {
             requireKnown(caller);
         }
     }
@@ -300,8 +302,15 @@ public final class BucketAuthorizer {
     private boolean allowsAs(
             Exchange exchange, Identity caller, AccessRequest request, PolicyContext context, Question question) {
         RequestedResource resource = new RequestedResource(
-                request, () -> deciding(exchange, request.bucket()), context::object, context::isInitiator);
+                request,
+                () -> deciding(exchange, request.bucket()),
+                context::object,
+                context::isInitiator,
+                () -> entries(exchange, caller, request));
         Rule rule = Access.decide(caller.asPrincipal(), question, resource, strict);
+        if (rule == Rule.NATIVE_CREATE) {
+            exchange.basis().allowOnlyNew();
+        }
         if (rule.isOfAcl()) {
             exchange.context().allowedByAcl();
         }
@@ -313,6 +322,17 @@ public final class BucketAuthorizer {
                             resource.rules().limit());
         }
         return rule.allows();
+    }
+
+    private EntryGrant entries(Exchange exchange, Identity caller, AccessRequest request) {
+        String prefix = request.prefix() == null ? exchange.target().parameter("prefix", "") : request.prefix();
+        return store.as(caller.user())
+                .boundTo(bucket -> deciding(exchange, bucket).id())
+                .checkEntries(
+                        request.bucket(),
+                        request.action(),
+                        request.key().isEmpty() ? prefix : request.key(),
+                        request.making());
     }
 
     /** Whether the caller may learn if the object exists: listing with its name as the prefix must be allowed. */

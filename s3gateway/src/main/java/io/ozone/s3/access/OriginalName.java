@@ -3,6 +3,7 @@ package io.ozone.s3.access;
 import io.ozone.access.action.Action;
 import io.ozone.access.policy.ConditionKey;
 import io.ozone.access.policy.Question;
+import io.ozone.access.policy.Rephrased;
 import io.ozone.common.snapshot.SnapshotPath;
 import io.ozone.s3.http.Exchange;
 import java.util.List;
@@ -40,37 +41,10 @@ record OriginalName(Role role, String bucket, String name) {
 
     /** The same question, with this name in place of the long one. */
     Question in(Question asked) {
-        return new Question() {
-            @Override
-            public String user() {
-                return asked.user();
-            }
-
-            @Override
-            public String action() {
-                return asked.action();
-            }
-
-            @Override
-            public String resource() {
-                return role == Role.KEY ? bucket + "/" + name : asked.resource();
-            }
-
-            @Override
-            public List<String> values(ConditionKey key, String tag) {
-                if (role == Role.PREFIX && key == ConditionKey.PREFIX) {
-                    return List.of(name);
-                }
-                if (role == Role.COPY_SOURCE && key == ConditionKey.COPY_SOURCE) {
-                    return List.of(bucket + "/" + name);
-                }
-                return asked.values(key, tag);
-            }
-
-            @Override
-            public boolean hasOutdatedTags() {
-                return asked.hasOutdatedTags();
-            }
+        return switch (role) {
+            case KEY -> Rephrased.about(asked, bucket + "/" + name);
+            case PREFIX -> Rephrased.with(asked, ConditionKey.PREFIX, List.of(name));
+            case COPY_SOURCE -> Rephrased.with(asked, ConditionKey.COPY_SOURCE, List.of(bucket + "/" + name));
         };
     }
 }

@@ -2,8 +2,11 @@ package io.ozone.s3.access;
 
 import io.ozone.access.BucketRules;
 import io.ozone.access.Resource;
+import io.ozone.access.Rule;
+import io.ozone.access.action.Action;
 import io.ozone.client.KeyInfo;
 import io.ozone.s3.store.ObjectStore;
+import io.ozone.wire.om.EntryGrant;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -16,13 +19,16 @@ final class RequestedResource implements Resource {
     private final Supplier<BucketAccessRules> findRules;
     private final Supplier<@Nullable KeyInfo> findObject;
     private final BooleanSupplier isOwnUpload;
+    private final Supplier<EntryGrant> findEntries;
     private @Nullable BucketAccessRules rules;
 
     RequestedResource(
             AccessRequest request,
             Supplier<BucketAccessRules> findRules,
             Supplier<@Nullable KeyInfo> findObject,
-            BooleanSupplier isOwnUpload) {
+            BooleanSupplier isOwnUpload,
+            Supplier<EntryGrant> findEntries) {
+        this.findEntries = findEntries;
         this.request = request;
         this.findRules = findRules;
         this.findObject = findObject;
@@ -58,5 +64,15 @@ final class RequestedResource implements Resource {
     @Override
     public boolean isOwnUpload() {
         return isOwnUpload.getAsBoolean();
+    }
+
+    @Override
+    public Rule byNativeRules() {
+        Action action = Action.of(request.action());
+        if (!rules().hasEntries() || (request.making() ? action.ofEntryForNewObject() : action.ofEntry()) == null) {
+            return Rule.NO_GRANT;
+        }
+        EntryGrant grant = findEntries.get();
+        return !grant.getAllowed() ? Rule.NO_GRANT : grant.getOnlyNew() ? Rule.NATIVE_CREATE : Rule.NATIVE_GRANT;
     }
 }

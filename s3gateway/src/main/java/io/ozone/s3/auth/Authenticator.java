@@ -16,6 +16,8 @@ import io.ozone.s3.iam.Rows;
 import io.ozone.s3.store.ObjectStore;
 import io.ozone.wire.om.IamProvider;
 import io.ozone.wire.om.IdentityRow;
+import io.ozone.wire.security.IamGrant;
+import io.ozone.wire.security.KeyLoginRequest;
 import java.nio.charset.Charset;
 import java.time.Duration;
 import java.time.Instant;
@@ -164,6 +166,32 @@ public final class Authenticator {
 
     private Claim ofConsole(String accessId) {
         return new Claim(accessId, CONSOLE, List.of(), "", "", clock.millis(), Claim.UNSIGNED_PAYLOAD, false, 0);
+    }
+
+    /** Describes an authenticated caller to OM, which checks its key and role again at each native call. */
+    public KeyLoginRequest nativeLogin(Identity caller) {
+        Session session = caller.session();
+        KeyLoginRequest.Builder request = KeyLoginRequest.newBuilder().setUser(caller.user());
+        IamGrant.Builder grant = request.getIamBuilder();
+        if (session == null || !session.parentId().isEmpty()) {
+            S3Secret proved =
+                    session == null ? caller.secret() : parent(session).secret();
+            grant.setAccessId(proved.accessId());
+            request.setSecret(proved.secret());
+        }
+        if (session != null) {
+            grant.setExpiresMillis(session.expiresMillis())
+                    .setIssuedMillis(caller.sessionStart().orElseThrow().toEpochMilli())
+                    .setSessionName(session.name())
+                    .setSessionPolicy(session.policyText());
+        }
+        caller.role().ifPresent(role -> {
+            grant.setRole(role.name()).setRoleId(role.id()).setProvider(role.provider());
+            role.claims()
+                    .forEach((name, values) ->
+                            grant.addClaimsBuilder().setName(name).addAllValues(values));
+        });
+        return request.build();
     }
 
     /** The role with this name, as it was a moment ago. */

@@ -23,6 +23,8 @@ import io.ozone.s3.http.Level;
 import io.ozone.s3.iam.Kind;
 import io.ozone.s3.iam.Policies;
 import io.ozone.s3.operation.Operation;
+import io.ozone.wire.om.ExplainAccessQuery;
+import io.ozone.wire.om.ExplainedAccess;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -34,6 +36,7 @@ import java.util.Map;
 /** Creates the console's own calls, and serves those that concern no bucket. */
 public final class ConsoleActions {
     private static final String CLUSTER_STATE = "ozone:GetClusterState";
+    private static final String EXPLAIN = "ozone:ExplainAccess";
     private static final int MAX_POLICY_BYTES = 128 << 10;
 
     private final BucketAuthorizer authorizer;
@@ -70,6 +73,10 @@ public final class ConsoleActions {
         all.add(new ShareLinks(authorizer, presigner, address).action());
         all.add(queryRecon);
         all.add(new ConsoleAction(
+                ConsoleAction.match("GET", Level.SERVICE, "ExplainAccess", "User", "Of", "Bucket", "Key"),
+                this::requireExplaining,
+                ConsoleActions::explain));
+        all.add(new ConsoleAction(
                 ConsoleAction.match("GET", Level.SERVICE, "GetConsoleUser"), ConsoleAction.SIGNED_IN, this::user));
         all.add(new ConsoleAction(
                 ConsoleAction.match("POST", Level.SERVICE, "ValidatePolicy", "Bucket"),
@@ -104,20 +111,54 @@ public final class ConsoleActions {
                 "recon", cluster ? reconLink(caller) : "",
                 "may",
                         Map.of(
-                                "cluster", cluster,
-                                "users", allows(exchange, caller, "iam:ListUsers", Kind.USER.arn("")),
-                                "groups", allows(exchange, caller, "iam:ListGroups", Kind.GROUP.arn("")),
-                                "policies", allows(exchange, caller, "iam:ListPolicies", Kind.POLICY.arn("")),
+                                "cluster",
+                                cluster,
+                                "users",
+                                allows(exchange, caller, "iam:ListUsers", Kind.USER.arn("")),
+                                "explain",
+                                allows(exchange, caller, EXPLAIN, "*"),
+                                "groups",
+                                allows(exchange, caller, "iam:ListGroups", Kind.GROUP.arn("")),
+                                "policies",
+                                allows(exchange, caller, "iam:ListPolicies", Kind.POLICY.arn("")),
                                 "createBucket",
-                                        authorizer.allowsWithoutBucket(
-                                                exchange,
-                                                caller,
-                                                AccessRequest.aside("s3:CreateBucket", "*", "", ""))));
+                                authorizer.allowsWithoutBucket(
+                                        exchange, caller, AccessRequest.aside("s3:CreateBucket", "*", "", ""))));
     }
 
     /** Users who are no administrators need the password of Recon's own port. */
     private String reconLink(Identity caller) {
         return queryRecon.isOfferedTo(caller) ? ReconPages.LINK : reports.url();
+    }
+
+    /** The answer tells about the rules of any user and bucket. */
+    private void requireExplaining(Exchange exchange, Identity caller) {
+        if (!allows(exchange, caller, EXPLAIN, "*")) {
+            throw S3Error.ACCESS_DENIED.failure("Access Denied: %s is not allowed %s", caller.user(), EXPLAIN);
+        }
+    }
+
+    private static Map<String, ?> explain(Exchange exchange, Identity caller) {
+        ExplainedAccess answer = caller.store()
+                .explain(ExplainAccessQuery.newBuilder()
+                        .setUser(ConsoleAction.text(exchange, "User"))
+                        .setAction(ConsoleAction.text(exchange, "Of"))
+                        .setBucket(ConsoleAction.text(exchange, "Bucket"))
+                        .setKey(exchange.target().parameter("Key", ""))
+                        .build());
+        return Map.of(
+                "s3", verdict(answer.getS3().getAllowed(), answer.getS3().getReason()),
+                "nativeWithKey",
+                        verdict(
+                                answer.getNativeWithKey().getAllowed(),
+                                answer.getNativeWithKey().getReason()),
+                "native", verdict(answer.getAllowed(), answer.getReason()),
+                "unified", answer.getUnified(),
+                "missingKeys", answer.getMissingKeysList());
+    }
+
+    private static Map<String, ?> verdict(boolean allowed, String reason) {
+        return Map.of("allowed", allowed, "reason", reason);
     }
 
     private void requireClusterState(Exchange exchange, Identity caller) {

@@ -20,6 +20,8 @@ public final class AccessBasis {
     private final Map<Version, Long> generations = new HashMap<>(2);
     private final Map<String, Boolean> withSnapshots = new HashMap<>(2);
     private final List<Runnable> checks = new ArrayList<>(2);
+    private boolean onlyNew;
+    private boolean mayReplace;
 
     /**
      * Records the bucket whose rules decide.
@@ -100,5 +102,26 @@ public final class AccessBasis {
         generations.clear();
         withSnapshots.clear();
         checks.clear();
+        onlyNew = false;
+        mayReplace = false;
+    }
+
+    /**
+     * Notes that the request may create its object, but not replace one.
+     *
+     * @throws io.ozone.s3.error.S3Exception OperationAborted, if its write was prepared with more permissions
+     */
+    public void allowOnlyNew() {
+        if (mayReplace) {
+            throw S3Error.OPERATION_ABORTED.failure(
+                    "The object or its permissions changed during the request; try again");
+        }
+        onlyNew = true;
+    }
+
+    /** For the write of the request. The answer is final. */
+    public boolean mayReplace() {
+        mayReplace = !onlyNew;
+        return mayReplace;
     }
 }

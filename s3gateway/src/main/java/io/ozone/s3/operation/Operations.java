@@ -52,6 +52,7 @@ import io.ozone.s3.operation.object.RestoreObject;
 import io.ozone.s3.operation.sts.AssumeRole;
 import io.ozone.s3.operation.sts.AssumeRoleWithWebIdentity;
 import io.ozone.s3.operation.sts.GetCallerIdentity;
+import io.ozone.s3.operation.sts.GetOzoneToken;
 import io.ozone.s3.operation.sts.GetSessionToken;
 import io.ozone.s3.operation.tagging.DeleteObjectTagging;
 import io.ozone.s3.operation.tagging.GetObjectTagging;
@@ -125,6 +126,7 @@ public final class Operations {
                 new AssumeRole(tokens, authenticator, clock),
                 new AssumeRoleWithWebIdentity(webIdentities, tokens, clock),
                 new GetSessionToken(tokens),
+                new GetOzoneToken(authenticator, settings.get(SecuritySettings.ENABLED)),
                 new GetCallerIdentity()));
         all.addAll(IamOperations.all(authenticator, clock));
         all.addAll(AbsentConfigurations.all());

@@ -73,6 +73,8 @@ public final class Permissions {
 
     static {
         rule("GetCallerIdentity", KNOWN);
+        // The token has the permissions and the expiry of its caller.
+        rule("GetOzoneToken", KNOWN);
         rule("GetSessionToken", NO_SESSION);
         rule("AssumeRole", NO_SESSION);
         // The token and the role's trust policy decide.

@@ -24,13 +24,19 @@ import io.ozone.client.UploadedPart;
 import io.ozone.client.VersionName;
 import io.ozone.client.VersionPage;
 import io.ozone.common.acl.GatewayMetadata;
+import io.ozone.common.error.ErrorCode;
 import io.ozone.wire.Replication;
 import io.ozone.wire.om.BucketAccess;
 import io.ozone.wire.om.BucketConfiguration;
 import io.ozone.wire.om.BucketConfigurationKind;
 import io.ozone.wire.om.EncryptionKey;
+import io.ozone.wire.om.EntryGrant;
+import io.ozone.wire.om.ExplainAccessQuery;
+import io.ozone.wire.om.ExplainedAccess;
 import io.ozone.wire.om.KeyLock;
 import io.ozone.wire.om.Versioning;
+import io.ozone.wire.security.KeyLoginReply;
+import io.ozone.wire.security.KeyLoginRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -96,6 +102,11 @@ public interface ObjectStore extends AutoCloseable {
     /** @param configurations initial ones */
     void createBucket(String bucket, List<BucketConfiguration> configurations);
 
+    /** The same with the layout that file systems need. */
+    default void createBucketWithDirectories(String bucket, List<BucketConfiguration> configurations) {
+        throw ErrorCode.NOT_IMPLEMENTED.failure("This store has no directories");
+    }
+
     BucketInfo bucket(String bucket);
 
     void deleteBucket(String bucket);
@@ -116,6 +127,26 @@ public interface ObjectStore extends AutoCloseable {
 
     /** A consistent snapshot of everything that decides access. Only a link to a bucket of this store has a source. */
     BucketAccess access(String bucket);
+
+    /**
+     * What the native entries of a unified bucket allow this user.
+     *
+     * @param key for a listing, the prefix
+     * @param making whether the request writes the object
+     */
+    default EntryGrant checkEntries(String bucket, String action, String key, boolean making) {
+        return EntryGrant.getDefaultInstance();
+    }
+
+    /** Gets an access token for native calls. The request names no volume yet. */
+    default KeyLoginReply logIn(KeyLoginRequest request) {
+        throw ErrorCode.NOT_IMPLEMENTED.failure("This store has no native interface");
+    }
+
+    /** The rules that decide an action, for all interfaces. The query names no volume yet. */
+    default ExplainedAccess explain(ExplainAccessQuery query) {
+        throw ErrorCode.NOT_IMPLEMENTED.failure("This store has no native interface");
+    }
 
     /** Does nothing when there is none. The caller has checked the permission. */
     void deleteConfiguration(String bucket, BucketConfigurationKind kind);

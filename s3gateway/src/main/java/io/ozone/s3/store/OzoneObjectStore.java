@@ -1,6 +1,7 @@
 package io.ozone.s3.store;
 
 import com.google.protobuf.ByteString;
+import io.ozone.access.BucketRules;
 import io.ozone.client.BegunUpload;
 import io.ozone.client.BucketChange;
 import io.ozone.client.BucketInfo;
@@ -40,9 +41,15 @@ import io.ozone.wire.om.BucketAccess;
 import io.ozone.wire.om.BucketConfiguration;
 import io.ozone.wire.om.BucketConfigurationKind;
 import io.ozone.wire.om.BucketLayout;
+import io.ozone.wire.om.CheckEntriesQuery;
 import io.ozone.wire.om.EncryptionKey;
+import io.ozone.wire.om.EntryGrant;
+import io.ozone.wire.om.ExplainAccessQuery;
+import io.ozone.wire.om.ExplainedAccess;
 import io.ozone.wire.om.KeyLock;
 import io.ozone.wire.om.Versioning;
+import io.ozone.wire.security.KeyLoginReply;
+import io.ozone.wire.security.KeyLoginRequest;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.ByteBuffer;
@@ -193,7 +200,19 @@ public final class OzoneObjectStore implements ObjectStore {
 
     @Override
     public void createBucket(String bucket, List<BucketConfiguration> configurations) {
-        BucketOptions options = BucketOptions.DEFAULT.withLayout(layout).withConfigurations(configurations);
+        createBucket(bucket, BucketOptions.DEFAULT.withLayout(layout).withConfigurations(configurations));
+    }
+
+    @Override
+    public void createBucketWithDirectories(String bucket, List<BucketConfiguration> configurations) {
+        createBucket(
+                bucket,
+                BucketOptions.DEFAULT
+                        .withLayout(BucketLayout.FILE_SYSTEM_OPTIMIZED)
+                        .withConfigurations(configurations));
+    }
+
+    private void createBucket(String bucket, BucketOptions options) {
         try {
             client.createBucket(volume, bucket, options);
         } catch (OzoneException e) {
@@ -253,14 +272,34 @@ public final class OzoneObjectStore implements ObjectStore {
 
     @Override
     public BucketAccess access(String bucket) {
-        return asSeenIn(volume, bucket, clientOf(bucket).bucketAccess(volume, bucket));
+        return BucketRules.asSeenIn(volume, clientOf(bucket).bucketAccess(volume, bucket));
     }
 
-    /** Keeps the source only where it is another name that S3 clients can use. */
-    public static BucketAccess asSeenIn(String volume, String bucket, BucketAccess access) {
-        boolean hasOtherName = access.getSource().getVolume().equals(volume)
-                && !access.getSource().getBucket().equals(bucket);
-        return hasOtherName ? access : access.toBuilder().clearSource().build();
+    @Override
+    public EntryGrant checkEntries(String bucket, String action, String key, boolean making) {
+        return clientOf(bucket)
+                .access()
+                .checkEntries(CheckEntriesQuery.newBuilder()
+                        .setVolume(volume)
+                        .setBucket(bucket)
+                        .setAction(action)
+                        .setKey(key)
+                        .setMaking(making)
+                        .build());
+    }
+
+    @Override
+    public KeyLoginReply logIn(KeyLoginRequest request) {
+        return gateway.access()
+                .logIn(request.toBuilder()
+                        .setIam(request.getIam().toBuilder().setVolume(volume))
+                        .build());
+    }
+
+    @Override
+    public ExplainedAccess explain(ExplainAccessQuery query) {
+        return gateway.explainAccess(
+                query.toBuilder().setVolume(volume).setS3Volume(volume).build());
     }
 
     @Override

@@ -20,6 +20,7 @@ import io.ozone.server.security.Identity;
 import io.ozone.wire.Caller;
 import io.ozone.wire.ErrorDetail;
 import io.ozone.wire.raft.Updates;
+import io.ozone.wire.security.IamGrant;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Locale;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 /**
  * Writes each call of a gRPC server to the audit log when it ends. Pass it after interceptors that refuse calls: later
@@ -36,6 +38,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * <p>A message with a {@code oneof}, such as OmCommand, is named by what it contains, and any other by its method.
  */
 public final class AuditedCalls implements ServerInterceptor {
+    private static final Context.Key<ServerCall<?, ?>> CALL = Context.key("audited-call");
+
     private final AuditLog log;
     private final Set<String> internal;
     private final ShownFields shownFields = new ShownFields();
@@ -59,7 +63,8 @@ public final class AuditedCalls implements ServerInterceptor {
             return next.startCall(call, headers);
         }
         AuditedCall<Q, A> audited = new AuditedCall<>(call);
-        Context context = Context.current().withValue(Identity.OBSERVER, identity -> audited.identity = identity);
+        Context context =
+                Context.current().withValues(Identity.OBSERVER, identity -> audited.identity = identity, CALL, call);
         return new SimpleForwardingServerCallListener<>(Contexts.interceptCall(context, audited, headers, next)) {
             @Override
             public void onMessage(Q message) {
@@ -179,13 +184,17 @@ public final class AuditedCalls implements ServerInterceptor {
             String user = known == null ? caller.getUser() : known.nameFor(caller.getUser());
             // A refused call is written too, so an address that only a gateway may name must not be believed here.
             String address = known == null || known.isGateway() ? caller.getSourceAddress() : "";
-            AuditLine line = new AuditLine(user, address.isEmpty() ? peerAddress() : address, operation);
+            AuditLine line = new AuditLine(user, address.isEmpty() ? peerAddress(this) : address, operation);
             if (current != null) {
                 shownFields.write(line, current.value());
             }
             if (known != null && known.grant() != null) {
                 if (!caller.getUser().isEmpty() && !caller.getUser().equals(user)) {
                     line.always("acts_for", caller.getUser());
+                }
+                if (known.hasAccessKey()) {
+                    IamGrant iam = known.grant().getIam();
+                    line.always("access_id", iam.getAccessId().isEmpty() ? iam.getSessionName() : iam.getAccessId());
                 }
                 if (!known.grant().getRealUser().isEmpty()) {
                     line.always("real_user", known.grant().getRealUser());
@@ -199,11 +208,18 @@ public final class AuditedCalls implements ServerInterceptor {
         }
 
         /** Empty for calls within the process. */
-        private String peerAddress() {
-            SocketAddress peer = getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
-            return peer instanceof InetSocketAddress address && address.getAddress() != null
-                    ? address.getAddress().getHostAddress()
-                    : "";
-        }
+    }
+
+    /** The address from which the call of this thread comes; empty = not known. The supplier works on any thread. */
+    public static Supplier<String> addressOfCall() {
+        ServerCall<?, ?> call = CALL.get();
+        return () -> call == null ? "" : peerAddress(call);
+    }
+
+    private static String peerAddress(ServerCall<?, ?> call) {
+        SocketAddress peer = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
+        return peer instanceof InetSocketAddress address && address.getAddress() != null
+                ? address.getAddress().getHostAddress()
+                : "";
     }
 }

@@ -16,8 +16,8 @@ import io.ozone.common.rpc.LocalCalls;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.common.time.Clock;
 import io.ozone.common.tls.MemberCertificate;
+import io.ozone.common.tls.Role;
 import io.ozone.common.tls.Trust;
-import io.ozone.common.token.Purpose;
 import io.ozone.common.token.SecretKeys;
 import io.ozone.wire.security.AccessGrant;
 import java.net.InetSocketAddress;
@@ -34,10 +34,17 @@ final class AccessControl implements ServerInterceptor {
     private final SecretKeys keys;
     private final Set<String> administrators;
     private final ProxyUsers proxyUsers;
+    private final Role server;
     private final Clock clock;
 
     AccessControl(
-            Supplier<Trust> trust, SecretKeys keys, Set<String> administrators, ProxyUsers proxyUsers, Clock clock) {
+            Supplier<Trust> trust,
+            SecretKeys keys,
+            Set<String> administrators,
+            ProxyUsers proxyUsers,
+            Role server,
+            Clock clock) {
+        this.server = server;
         this.trust = trust;
         this.keys = keys;
         this.administrators = Set.copyOf(administrators);
@@ -101,7 +108,12 @@ final class AccessControl implements ServerInterceptor {
     }
 
     private AccessGrant grantOf(byte[] encoded) {
-        AccessGrant grant = keys.verify(Purpose.ACCESS, ByteString.copyFrom(encoded), AccessGrant.parser());
+        AccessGrant grant = keys.verifyAccess(ByteString.copyFrom(encoded));
+        if (grant.hasIam() && server != Role.OM) {
+            throw ErrorCode.PERMISSION_DENIED.failure(
+                    "An access key works only at OM. Administer the cluster on one of its hosts, without"
+                            + " OZONE_S3_ENDPOINT, or sign in with Kerberos or a token");
+        }
         SecretKeys.requireCurrent("access token of '" + grant.getUser() + "'", grant.getExpiresMillis(), clock);
         return grant;
     }

@@ -9,11 +9,13 @@ import java.util.stream.Collectors;
 final class AccessRules {
     /** By {@code service/method}, or by service for all of its other methods. What has no rule is refused. */
     static final Map<String, Set<Party>> RULES = new TreeMap<>(Map.ofEntries(
-            Map.entry("ozone.om.OzoneManager", Set.of(Party.USERS)),
-            Map.entry("ozone.security.Login", Set.of(Party.USERS)),
+            Map.entry("ozone.om.OzoneManager", Set.of(Party.USERS, Party.ACCESS_KEYS)),
+            Map.entry("ozone.security.Login", Set.of(Party.USERS, Party.ACCESS_KEYS)),
+            Map.entry("ozone.security.Login/ListTokens", Set.of(Party.USERS)),
+            Map.entry("ozone.security.Login/LogInKey", Set.of(Party.GATEWAYS)),
             Map.entry("ozone.security.Login/LogIn", Set.of(Party.ANYONE)),
             Map.entry("ozone.raft.RaftAdmin", Set.of(Party.ADMINISTRATORS)),
-            Map.entry("ozone.raft.RaftAdmin/GetGroup", Set.of(Party.USERS, Party.RECON)),
+            Map.entry("ozone.raft.RaftAdmin/GetGroup", Set.of(Party.USERS, Party.ACCESS_KEYS, Party.RECON)),
             Map.entry("ozone.om.OmEntries", Set.of(Party.OM)),
             Map.entry("ozone.om.OmBackups", Set.of(Party.ADMINISTRATORS)),
             Map.entry("ozone.raft.LogFeed", Set.of(Party.ADMINISTRATORS, Party.RECON)),

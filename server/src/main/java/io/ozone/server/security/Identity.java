@@ -43,9 +43,17 @@ public record Identity(MemberCertificate certificate, AccessGrant grant, Proxies
         return certificate == null ? null : certificate.member();
     }
 
-    /** For whom a client calls that is no member; else null. */
+    /**
+     * For whom a client calls that is no member; else null. Also null for an access key, whose user may have the name
+     * of an administrator, a proxy user or a renewer.
+     */
     public String user() {
-        return grant == null ? null : grant.getUser();
+        return grant == null || hasAccessKey() ? null : grant.getUser();
+    }
+
+    /** Whether the caller has signed in at a gateway, or holds the delegation token of such a caller. */
+    public boolean hasAccessKey() {
+        return grant != null && grant.hasIam();
     }
 
     /** The delegation token by which the user has signed in; empty = none. */
@@ -82,6 +90,9 @@ public record Identity(MemberCertificate certificate, AccessGrant grant, Proxies
         if (actsForUsers()) {
             return claimed;
         }
+        if (hasAccessKey() && (claimed.isEmpty() || claimed.equals(grant.getUser()))) {
+            return grant.getUser();
+        }
         String user = user();
         if (user == null) {
             throw ErrorCode.PERMISSION_DENIED.failure("%s may not act for users", this);
@@ -100,8 +111,8 @@ public record Identity(MemberCertificate certificate, AccessGrant grant, Proxies
      * @return empty when the caller has proved nothing
      */
     public String nameFor(String claimed) {
-        if (user() != null) {
-            return user();
+        if (grant != null) {
+            return grant.getUser();
         }
         if (member() == null) {
             return "";
@@ -113,6 +124,9 @@ public record Identity(MemberCertificate certificate, AccessGrant grant, Proxies
     public String toString() {
         if (member() != null) {
             return member().toString();
+        }
+        if (hasAccessKey()) {
+            return "an access key of '" + grant.getUser() + "'";
         }
         return user() == null ? "a caller without certificate or token" : "user '" + user() + "'";
     }

@@ -8,6 +8,7 @@ enum Party {
     ANYONE("anyone", identity -> true),
     /** Also processes that act for users, such as the S3 gateway. */
     USERS("users", identity -> identity.user() != null || identity.actsForUsers()),
+    ACCESS_KEYS("access keys", Identity::hasAccessKey),
     /** Also who can read the certificate of an OM or SCM. */
     ADMINISTRATORS("administrators", identity -> identity.isMember(Role.OM) || identity.isMember(Role.SCM)),
     SCM("SCM", identity -> identity.isMember(Role.SCM)),

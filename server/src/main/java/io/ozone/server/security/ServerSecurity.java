@@ -269,6 +269,7 @@ public final class ServerSecurity implements AutoCloseable {
                         keys,
                         Set.copyOf(settings.get(SecuritySettings.ADMINISTRATORS)),
                         new ProxyUsers(settings),
+                        certificate.role(),
                         clock))
                 : List.of();
     }

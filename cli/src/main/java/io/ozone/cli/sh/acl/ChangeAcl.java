@@ -5,6 +5,7 @@ import io.ozone.cli.sh.ShellAction;
 import io.ozone.client.ObjectAcl;
 import io.ozone.client.OzoneClient;
 import io.ozone.common.acl.AclText;
+import io.ozone.common.error.OzoneException;
 import io.ozone.wire.om.AclEntry;
 import io.ozone.wire.om.AclList;
 import java.util.List;
@@ -39,6 +40,15 @@ public abstract class ChangeAcl extends ShellAction {
 
     abstract List<AclEntry> change(ObjectAcl acl, List<AclEntry> entries);
 
+    /** False also when the user may not ask. */
+    private static boolean isSplit(OzoneClient client, Address at) {
+        try {
+            return !client.access().isUnified(at.volume(), at.bucket());
+        } catch (OzoneException e) {
+            return false;
+        }
+    }
+
     @Override
     protected final void run() {
         Address at = target.address(address);
@@ -52,16 +62,17 @@ public abstract class ChangeAcl extends ShellAction {
                 String text = changed.stream().map(AclText::format).collect(Collectors.joining(", "));
                 terminal().out().println("ACL of " + at.path() + ": " + (text.isEmpty() ? "no entries" : text));
             }
-        }
-        if (at.volume().equals(s3Volume())) {
-            warn("S3 requests ignore this ACL. It applies only to ozone sh, ofs:// and the Java client. Use a"
-                    + " bucket policy to control access through S3.");
+            if (at.volume().equals(s3Volume()) && !at.bucket().isEmpty() && isSplit(client, at)) {
+                warn("S3 requests and access keys ignore this ACL, because the bucket is not unified. Use a policy for"
+                        + " them, or see 'ozone iam unify --help'.");
+            }
         }
     }
 
     @Command(
-            description = "Grant permissions to users or groups, in addition to their existing permissions. S3 requests"
-                    + " ignore these ACLs.",
+            description =
+                    "Grant permissions to users or groups, in addition to their existing permissions. They apply to"
+                            + " S3 requests only in unified buckets.",
             footerHeading = "%nExamples:%n",
             footer = {
                 "  ozone sh volume addacl vol1 -a user:bob:lc",

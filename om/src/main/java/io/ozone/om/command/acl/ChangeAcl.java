@@ -14,6 +14,7 @@ import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.AclChange;
 import io.ozone.wire.om.AclEntry;
 import io.ozone.wire.om.AclList;
+import io.ozone.wire.om.AclObject;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.ChangeAclCommand;
 import io.ozone.wire.om.Key;
@@ -29,6 +30,13 @@ public final class ChangeAcl {
     private ChangeAcl() {}
 
     public static OmReply apply(Tx tx, Stamp stamp, ChangeAclCommand command) {
+        if (command.getObject() == AclObject.KEY_ACL || command.getObject() == AclObject.PREFIX_ACL) {
+            // Gateways ask about the entries only in buckets that may have any.
+            tx.get(OmTables.BUCKETS, Rows.bucket(command.getVolume(), command.getBucket()))
+                    .filter(bucket -> bucket.getUnified() && !bucket.getKeyAcls())
+                    .ifPresent(bucket ->
+                            put(tx, bucket.toBuilder().setKeyAcls(true).build()));
+        }
         List<AclEntry> acls = switch (command.getObject()) {
             case VOLUME_ACL -> ofVolume(tx, command);
             case BUCKET_ACL -> ofBucket(tx, command);

@@ -1,7 +1,9 @@
 package io.ozone.om.command.bucket;
 
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.Tx;
+import io.ozone.om.state.LinkRecords;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Quotas;
@@ -10,10 +12,12 @@ import io.ozone.om.state.Rows;
 import io.ozone.om.tree.DeletedDirectories;
 import io.ozone.om.tree.TreeTx;
 import io.ozone.raft.state.Stamp;
+import io.ozone.wire.Caller;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.BucketConfigurationKind;
 import io.ozone.wire.om.BucketLayout;
 import io.ozone.wire.om.CreateBucketCommand;
+import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.Versioning;
 import io.ozone.wire.om.Volume;
@@ -22,7 +26,8 @@ import io.ozone.wire.om.Volume;
 public final class CreateBucket {
     private CreateBucket() {}
 
-    public static OmReply apply(Tx tx, Stamp stamp, CreateBucketCommand command) {
+    public static OmReply apply(Tx tx, Stamp stamp, OmCommand whole) {
+        CreateBucketCommand command = whole.getCreateBucket();
         Volume volume = Namespace.volume(tx, command.getVolume());
         String row = Rows.bucket(command.getVolume(), command.getBucket());
         if (tx.contains(OmTables.BUCKETS, row)) {
@@ -63,11 +68,23 @@ public final class CreateBucket {
             }
             bucket.setObjectLock(true).setVersioning(Versioning.ENABLED);
         }
-        Bucket created = bucket.build();
+        Bucket created =
+                stamp.version() < ClusterVersion.ONE_ACCESS_MODEL ? bucket.build() : withAccessModel(tx, whole, bucket);
         tx.put(OmTables.BUCKETS, row, created);
         BucketCounts.change(tx, BucketCounts.withChangedEntries(volume, stamp), 1, created.getSpaceQuota());
         command.getConfigurationsList().forEach(one -> Configurations.put(tx, stamp, created, one));
         return OmReply.newBuilder().setBucket(created).build();
+    }
+
+    private static Bucket withAccessModel(Tx tx, OmCommand whole, Bucket.Builder bucket) {
+        CreateBucketCommand command = whole.getCreateBucket();
+        Caller creator = whole.getCaller();
+        LinkRecords.passTo(tx, bucket.build(), creator.getUser(), command.getByAdministrator());
+        if (command.hasSource()) {
+            return command.hasTarget() ? LinkRecords.add(tx, bucket.build(), command.getTarget()) : bucket.build();
+        }
+        return bucket.setUnified(tx.contains(OmTables.META, OmTables.UNIFIES_NEW_BUCKETS))
+                .build();
     }
 
     private static void checkLimits(Tx tx, Volume volume, CreateBucketCommand command) {

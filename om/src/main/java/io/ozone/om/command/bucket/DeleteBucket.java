@@ -3,6 +3,7 @@ package io.ozone.om.command.bucket;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Tx;
+import io.ozone.om.state.LinkRecords;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
@@ -55,6 +56,7 @@ public final class DeleteBucket {
         if (bucket.getPrefixAcls()) {
             deletePrefixes(tx, bucket);
         }
+        LinkRecords.remove(tx, bucket);
         tx.delete(OmTables.BUCKETS, bucketRow);
         BucketCounts.change(
                 tx,

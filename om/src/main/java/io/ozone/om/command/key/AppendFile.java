@@ -31,7 +31,7 @@ public final class AppendFile {
         tx.put(
                 OmTables.KEYS,
                 Rows.key(command.getVolume(), command.getBucket(), path),
-                ClosedFiles.reopen(file, stamp)
+                ClosedFiles.reopen(bucket, file, stamp)
                         .setWriter(stamp.index())
                         .setLease(1)
                         .setOtherName(path)

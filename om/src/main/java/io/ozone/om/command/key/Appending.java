@@ -45,7 +45,7 @@ final class Appending {
     /** @return the key as stored, without its blocks and parts */
     static Key apply(Tx tx, Stamp stamp, Bucket bucket, String name, Key old, Key added, List<Block> unused) {
         check(bucket, name, old, added);
-        Key reopened = ClosedFiles.reopen(old, stamp).build();
+        Key reopened = ClosedFiles.reopen(bucket, old, stamp).build();
         Key.Builder joined = reopened.toBuilder()
                 .setReplication(added.getReplication())
                 .addAllBlocks(added.getBlocksList())

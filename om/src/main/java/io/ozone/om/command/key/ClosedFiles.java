@@ -3,6 +3,7 @@ package io.ozone.om.command.key;
 import io.ozone.common.acl.GatewayMetadata;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Tx;
+import io.ozone.om.owner.KeyOwners;
 import io.ozone.om.state.Notifications;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.WriterOrder;
@@ -41,8 +42,8 @@ final class ClosedFiles {
     }
 
     /** The file without what described its earlier bytes. Writers that began before must not replace it. */
-    static Key.Builder reopen(Key file, Stamp stamp) {
-        return file.toBuilder()
+    static Key.Builder reopen(Bucket bucket, Key file, Stamp stamp) {
+        return KeyOwners.reopened(stamp, bucket, file).toBuilder()
                 .clearEtag()
                 .clearUploadId()
                 .clearParts()

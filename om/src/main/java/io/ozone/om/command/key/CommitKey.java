@@ -2,6 +2,7 @@ package io.ozone.om.command.key;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Tx;
+import io.ozone.om.owner.KeyOwners;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.Notifications;
 import io.ozone.om.state.OmTables;
@@ -80,7 +81,15 @@ public final class CommitKey {
                     stamp, command.getCondition(), command.getVolume(), command.getBucket(), command.getKey(), old);
             Key kept = command.getAppend()
                     ? Appending.apply(tx, stamp, bucket, command.getKey(), old, written, unused)
-                    : Replacement.apply(tx, stamp, bucket, command.getKey(), old, written, unused, 0);
+                    : Replacement.apply(
+                            tx,
+                            stamp,
+                            bucket,
+                            command.getKey(),
+                            old,
+                            KeyOwners.written(stamp, bucket, caller.getGateway(), written, old),
+                            unused,
+                            0);
             Notifications.addWritten(tx, stamp, caller, bucket, command.getKey(), kept);
             reply.setKey(command.getAppend() ? Appending.forWriter(kept) : kept)
                     .setVersionId(Versions.idIn(bucket, kept));
@@ -117,10 +126,11 @@ public final class CommitKey {
                         .build());
         PathEntry file = SyncedFiles.fileOf(stored, row).orElseThrow();
         AbortKey.end(tx, stamp, row, Block.getDefaultInstance());
-        Key.Builder closed =
-                stored.get(OmTables.KEYS, file.row()).orElseThrow().toBuilder().setEtag(command.getEtag());
+        Key synced = stored.get(OmTables.KEYS, file.row()).orElseThrow();
+        Key.Builder closed = synced.toBuilder().setEtag(command.getEtag());
         if (command.getMetadataCount() > 0) {
             closed.clearMetadata().addAllMetadata(command.getMetadataList());
+            closed = KeyOwners.written(stamp, bucket, false, closed.build(), synced).toBuilder();
         }
         stored.put(OmTables.KEYS, file.row(), closed.build());
         Notifications.addWritten(tx, stamp, caller, bucket, file.path(), closed.build());

@@ -3,6 +3,7 @@ package io.ozone.om.command.key;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.Tx;
+import io.ozone.om.owner.KeyOwners;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.Notifications;
 import io.ozone.om.state.OmTables;
@@ -61,7 +62,7 @@ public final class CompleteMultipartUpload {
                 && !whole.getCaller().getGateway()
                 && stamp.version() >= ClusterVersion.PROVISIONING;
         checkSizes(command, taken, isCopy ? 0 : MIN_PART_BYTES);
-        Key key = key(stamp, command, upload, taken);
+        Key key = KeyOwners.completed(stamp, bucket, whole.getCaller(), key(stamp, command, upload, taken), old);
         parts.end();
         Key kept = Replacement.apply(tx, stamp, bucket, command.getKey(), old, key, List.of(), countedBytes);
         Notifications.add(

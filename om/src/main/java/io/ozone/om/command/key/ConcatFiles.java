@@ -30,7 +30,7 @@ public final class ConcatFiles {
         ConcatFilesCommand command = whole.getConcatFiles();
         Bucket bucket = Namespace.bucket(tx, command.getVolume(), command.getBucket());
         Key file = ClosedFiles.require(tx, bucket, command.getPath());
-        Key.Builder joined = ClosedFiles.reopen(file, stamp);
+        Key.Builder joined = ClosedFiles.reopen(bucket, file, stamp);
         TreeTx.of(tx).keepEmptyDirectories();
         Removal removal = new Removal(tx, stamp, whole.getCaller(), bucket, bucket.getOwner(), false);
         Set<String> named = new HashSet<>(Set.of(command.getPath()));

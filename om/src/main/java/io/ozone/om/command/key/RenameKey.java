@@ -64,7 +64,7 @@ public final class RenameKey {
         if (replaced != null) {
             remove(tx, stamp, whole, row, replaced);
         }
-        Key moved = command.getCopyOwner().isEmpty() ? key : withRightsOfCopy(whole, row, key, replaced);
+        Key moved = command.getCopyOwner().isEmpty() ? key : withRightsOfCopy(whole, key, replaced);
         Key.Builder changed = moved.toBuilder().setUpdateId(stamp.index()).setModifiedMillis(stamp.timeMillis());
         if (whole.getFenceWriters() && Directories.areIn(row)) {
             // Writers of files that began before the rename must not replace the key. It does not become a file by
@@ -115,7 +115,7 @@ public final class RenameKey {
     }
 
     /** S3 grants by name, so the rights that the key had under its former name must not follow it. */
-    private static Key withRightsOfCopy(OmCommand whole, Bucket bucket, Key key, Key replaced) {
+    private static Key withRightsOfCopy(OmCommand whole, Key key, Key replaced) {
         if (key.getWriter() != 0) {
             throw new Refusal(
                     ErrorCode.ATOMIC_WRITE_CONFLICT,
@@ -124,28 +124,21 @@ public final class RenameKey {
         String writer = whole.getCaller().getUser();
         String owner = whole.getRenameKey().getCopyOwner();
         Key.Builder copy = key.toBuilder()
-                .setOwner(writer)
+                .setOwner(owner)
+                .setStoredByOwner(owner.equals(writer))
+                .clearAclOrigin()
                 .clearAcls()
                 .clearAttributes()
                 .clearExtendedAttributes()
                 .clearMetadata()
                 .addAllMetadata(with(
                         key,
-                        Map.of(
-                                GatewayMetadata.OWNER,
-                                owner.equals(writer) && !Directories.areIn(bucket) ? "" : owner,
-                                GatewayMetadata.ACL,
-                                "",
-                                GatewayMetadata.GUEST_OF,
-                                "",
-                                GatewayMetadata.TAGGED_FOR,
-                                "")));
+                        Map.of(GatewayMetadata.OWNER, "", GatewayMetadata.ACL, "", GatewayMetadata.TAGGED_FOR, "")));
         if (replaced != null) {
             copy.addAllAcls(replaced.getAclsList());
             if (replaced.hasAttributes()) {
                 copy.setAttributes(replaced.getAttributes())
-                        .addAllExtendedAttributes(replaced.getExtendedAttributesList())
-                        .setOwner(bucket.getAttributes().getEnforced() ? replaced.getOwner() : writer);
+                        .addAllExtendedAttributes(replaced.getExtendedAttributesList());
             }
         }
         return copy.build();

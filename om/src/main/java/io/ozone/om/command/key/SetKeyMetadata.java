@@ -1,6 +1,9 @@
 package io.ozone.om.command.key;
 
+import io.ozone.common.acl.GatewayMetadata;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.Tx;
+import io.ozone.om.owner.KeyOwners;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.Notifications;
 import io.ozone.om.state.Versions;
@@ -26,14 +29,21 @@ public final class SetKeyMetadata {
     public static OmReply apply(Tx tx, Stamp stamp, OmCommand whole) {
         SetKeyMetadataCommand command = whole.getSetKeyMetadata();
         Bucket bucket = Namespace.bucket(tx, command.getVolume(), command.getBucket());
-        Key changed = VersionChange.apply(
-                tx,
-                stamp,
-                bucket,
-                command.getKey(),
-                command.getVersionId(),
-                "metadata",
-                key -> setEntry(key, command.getEntry()));
+        boolean isAcl = command.getEntry().getKey().equals(GatewayMetadata.ACL)
+                && stamp.version() >= ClusterVersion.ONE_ACCESS_MODEL;
+        Key changed =
+                VersionChange.apply(tx, stamp, bucket, command.getKey(), command.getVersionId(), "metadata", key -> {
+                    if (isAcl) {
+                        Key shared = KeyOwners.shared(
+                                bucket,
+                                key.build(),
+                                command.getEntry().getValue(),
+                                whole.getCaller().getUser());
+                        key.clear().mergeFrom(shared);
+                    } else {
+                        setEntry(key, command.getEntry());
+                    }
+                });
         if (whole.getCaller().getOperation().equals(PUT_ACL)) {
             Notifications.add(
                     tx, stamp, whole.getCaller(), bucket, NotificationEvent.OBJECT_ACL_PUT, command.getKey(), changed);

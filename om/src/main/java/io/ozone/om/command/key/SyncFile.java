@@ -4,6 +4,7 @@ import io.ozone.common.block.Segments;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Tx;
+import io.ozone.om.owner.KeyOwners;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Quotas;
@@ -53,7 +54,9 @@ public final class SyncFile {
         if (!kind.hasSynced()) {
             Conditions.check(stamp, command.getCondition(), command.getVolume(), command.getBucket(), name, old);
             FileClaims.redeem(tx, row, open, name);
-            file = newFile(open, command, name);
+            file = KeyOwners.written(
+                    stamp, bucket, false, newFile(open, command, name).build(), old)
+                    .toBuilder();
         } else {
             file = SyncedFiles.requireOwn(old, name, open).toBuilder();
             // Its blocks stay.

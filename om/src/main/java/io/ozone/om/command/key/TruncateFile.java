@@ -38,8 +38,10 @@ public final class TruncateFile {
         if (rest == file.getLength()) {
             return OmReply.getDefaultInstance();
         }
-        Key.Builder shorter =
-                ClosedFiles.reopen(file, stamp).clearBlocks().clearCutEnds().setLength(rest);
+        Key.Builder shorter = ClosedFiles.reopen(bucket, file, stamp)
+                .clearBlocks()
+                .clearCutEnds()
+                .setLength(rest);
         Map<BlockId, Long> cutBefore =
                 file.getCutEndsList().stream().collect(Collectors.toMap(Block::getId, Block::getLength, Long::sum));
         List<Block> freed = new ArrayList<>();

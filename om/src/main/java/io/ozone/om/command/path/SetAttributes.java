@@ -2,9 +2,11 @@ package io.ozone.om.command.path;
 
 import io.ozone.common.acl.GatewayMetadata;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Tx;
 import io.ozone.om.command.key.NewDirectories;
+import io.ozone.om.owner.KeyOwners;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Quotas;
@@ -60,7 +62,7 @@ public final class SetAttributes {
         Key.Builder key = found.key().toBuilder().setUpdateId(stamp.index());
         change(key.getAttributesBuilder(), change);
         if (change.hasOwner()) {
-            changeOwner(key, change.getOwner());
+            key = withOwner(stamp, bucket, key, change.getOwner());
         }
         if (key.getImplicit()) {
             // It would vanish with its last key, and come back without its attributes.
@@ -104,11 +106,14 @@ public final class SetAttributes {
                         "Session " + command.getSession() + " is not creating '" + path + "'"));
     }
 
-    /** The group defaults to the owner, and stays. The metadata names the former owner for {@code ObjectOwners}. */
-    private static void changeOwner(Key.Builder key, String owner) {
+    private static Key.Builder withOwner(Stamp stamp, Bucket bucket, Key.Builder key, String owner) {
         if (key.getAttributes().getGroup().isEmpty()) {
             key.getAttributesBuilder().setGroup(key.getOwner());
         }
+        if (stamp.version() >= ClusterVersion.ONE_ACCESS_MODEL) {
+            return KeyOwners.givenTo(bucket, key.build(), owner).toBuilder();
+        }
+        // Version 3 keeps the former owner for S3, and readers know by this entry that its rights have ended.
         Map<String, KeyValue> metadata = new TreeMap<>();
         metadata.put(
                 GatewayMetadata.OWNER,
@@ -117,7 +122,7 @@ public final class SetAttributes {
                         .setValue(key.getOwner())
                         .build());
         key.getMetadataList().forEach(entry -> metadata.put(entry.getKey(), entry));
-        key.setOwner(owner).clearMetadata().addAllMetadata(metadata.values());
+        return key.setOwner(owner).clearMetadata().addAllMetadata(metadata.values());
     }
 
     private static void shareTrash(Tx tx, Stamp stamp, Bucket bucket) {

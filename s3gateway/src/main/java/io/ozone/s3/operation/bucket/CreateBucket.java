@@ -39,6 +39,7 @@ public final class CreateBucket implements Operation {
 
     public static final String OWNERSHIP = "x-amz-object-ownership";
     public static final String OBJECT_LOCK = "x-amz-bucket-object-lock-enabled";
+    private static final String DIRECTORIES = "x-ozone-directories";
     private static final String ROOT = "CreateBucketConfiguration";
     private static final String LOCATION = "LocationConstraint";
     private static final String TAGS = "Tags";
@@ -83,7 +84,11 @@ public final class CreateBucket implements Operation {
                         .orElse(null));
         List<BucketConfiguration> configurations = configurations(exchange, caller, tagging);
         try {
-            caller.store().createBucket(bucket, configurations);
+            if (ObjectLocks.flag(exchange, DIRECTORIES)) {
+                caller.store().createBucketWithDirectories(bucket, configurations);
+            } else {
+                caller.store().createBucket(bucket, configurations);
+            }
         } catch (OzoneException e) {
             if (e.code() != ErrorCode.BUCKET_ALREADY_EXISTS) {
                 throw e;

@@ -60,7 +60,7 @@ public final class CompleteMultipartUpload implements Operation {
     @Override
     public void serve(Exchange exchange, Identity caller) throws IOException {
         CompleteOptions options = CompleteOptions.DEFAULT
-                .withCondition(WriteConditions.toStore(exchange))
+                .withCondition(WriteConditions.permitted(exchange, WriteConditions.toStore(exchange)))
                 .withExpectedLength(objectSize(exchange));
         CompletionChecksum checksum = CompletionChecksum.read(exchange);
         CompletionList list =

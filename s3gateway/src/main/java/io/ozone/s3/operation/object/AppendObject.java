@@ -53,7 +53,7 @@ record AppendObject(ObjectStoring storing, ObjectEncryption encryption) {
                     "Appending to an object with an ACL is not implemented; grant access by a policy");
         }
         PutOptions options = PutOptions.DEFAULT
-                .withCondition(WriteConditions.toStore(exchange))
+                .withCondition(WriteConditions.permitted(exchange, WriteConditions.toStore(exchange)))
                 .appendingTo(object);
         ContentKey key = encryption.keyOfAppend(exchange, object);
         Payload payload = new Payload(exchange, caller, true);

@@ -108,7 +108,8 @@ public final class CopyObject {
         }
         PutOptions whole = options.withMetadata(rights.in(ofCopy))
                 .withTags(newTags ? tags : source.tags())
-                .withCondition(WriteConditions.basedOn(options.condition(), replaced));
+                .withCondition(
+                        WriteConditions.permitted(exchange, WriteConditions.basedOn(options.condition(), replaced)));
         UnaryOperator<OzoneException> explanation = e ->
                 WriteConditions.explain(e, target.key(), options.condition().getAbsent());
         try {

@@ -23,6 +23,7 @@ import io.ozone.s3.operation.multipart.UploadChecksum;
 import io.ozone.s3.operation.tagging.ObjectTags;
 import io.ozone.s3.policy.PostPolicy;
 import io.ozone.s3.xml.XmlWriter;
+import io.ozone.wire.om.Condition;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -99,6 +100,7 @@ public final class PostObject implements Operation {
                 .withReplication(StorageClass.replication(form::field))
                 .withMetadata(ObjectRights.ofForm(exchange, caller, authorizer).in(ObjectHeaders.toStore(headers)))
                 .withTags(tags(form))
+                .withCondition(WriteConditions.permitted(exchange, Condition.getDefaultInstance()))
                 .withLock(ObjectLocks.requested(headers));
         ContentKey contentKey = encryption.keyOfNew(exchange, encryption.requested(exchange, headers), bucket);
         storing.store(caller.store(), bucket, key, file, options, contentKey, stored -> {

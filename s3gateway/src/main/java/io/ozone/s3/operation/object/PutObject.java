@@ -90,7 +90,8 @@ public final class PutObject implements Operation {
                         .in(ObjectHeaders.toStore(exchange.headers())))
                 .withTags(ObjectTags.ofHeader(exchange))
                 .withLock(lock)
-                .withCondition(WriteConditions.basedOn(WriteConditions.toStore(exchange), appends ? -1 : 0));
+                .withCondition(WriteConditions.permitted(
+                        exchange, WriteConditions.basedOn(WriteConditions.toStore(exchange), appends ? -1 : 0)));
         ContentKey contentKey = encryption.keyOfNew(exchange, encryption.requested(exchange), target.bucket());
         Payload payload = new Payload(exchange, caller, true);
         if (!lock.equals(KeyLock.getDefaultInstance()) && !payload.isProtected()) {

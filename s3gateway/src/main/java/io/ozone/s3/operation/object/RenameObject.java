@@ -86,6 +86,9 @@ public final class RenameObject implements Operation {
         }
         CopySource.check(exchange, SOURCE + "-", source);
         checkTarget(exchange, replaced);
+        if (replaced.isPresent() && !exchange.basis().mayReplace()) {
+            throw WriteConditions.conflict(key);
+        }
         if (!name.equals(key)) {
             rename(exchange, caller, source, replaced.map(KeyInfo::generation).orElse(0L), token);
         }

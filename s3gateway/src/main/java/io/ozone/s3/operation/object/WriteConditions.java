@@ -43,6 +43,13 @@ public final class WriteConditions {
                 : condition.build();
     }
 
+    /** Adds that the write replaces no object, if its caller may only create one. Call it after the authorization. */
+    public static Condition permitted(Exchange exchange, Condition condition) {
+        return exchange.basis().mayReplace()
+                ? condition
+                : condition.toBuilder().setAbsent(true).build();
+    }
+
     public static Condition toDelete(Exchange exchange) {
         return toDelete(
                 "If-Match",

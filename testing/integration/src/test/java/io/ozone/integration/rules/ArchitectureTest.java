@@ -46,7 +46,7 @@ class ArchitectureTest {
             Map.entry("filesystem", List.of("client")),
             Map.entry("simulation", List.of("raft", "kv")),
             Map.entry("scm", List.of("raft", "kv", "server")),
-            Map.entry("om", List.of("raft", "kv", "server")),
+            Map.entry("om", List.of("access", "raft", "kv", "server")),
             Map.entry("datanode", List.of("raft", "kv", "server")),
             Map.entry("recon", List.of("om", "raft", "kv", "server")),
             Map.entry("backup", List.of("om", "scm", "raft", "kv", "server")),

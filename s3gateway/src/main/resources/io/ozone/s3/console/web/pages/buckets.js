@@ -64,12 +64,13 @@ function create() {
   let bucket;
   const action = async data => {
     bucket = data.get('name');
-    await onBucket('PUT', bucket);
+    await onBucket('PUT', bucket, {}, data.has('directories') ? { headers: { 'x-ozone-directories': 'true' } } : {});
     if (data.has('versioning')) {
       await setVersioning(bucket, 'Enabled').catch(error => toast(`The bucket has no versioning. ${error.message}`, 'bad'));
     }
   };
   ask({ title: 'Create a bucket', submit: 'Create bucket', action, after: () => go('objects', { bucket }) },
     field('Name', input('name', { required: true, pattern: '[a-z0-9][a-z0-9.\\-]{1,61}[a-z0-9]', title: NAME_RULE }), NAME_RULE),
-    tick({ name: 'versioning' }, 'Keep versions', 'Replaced and deleted objects can be restored. Versions take space.'));
+    tick({ name: 'versioning' }, 'Keep versions', 'Replaced and deleted objects can be restored. Versions take space.'),
+    tick({ name: 'directories' }, 'Real directories', 'Hadoop and Spark need them for ofs://. Such a bucket keeps no versions.'));
 }

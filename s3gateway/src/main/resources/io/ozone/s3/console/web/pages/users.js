@@ -5,6 +5,7 @@ import { ADMINISTRATOR, attach, createKey, deleteHolder, iam, listGroups, listKe
 import { go, refresh } from '../lib/routes.js';
 import { badge, button, empty, faint, field, heading, iconButton, input, labelled, later, link, note, picker, section, tick, toast } from '../parts/controls.js';
 import { ask, typedName } from '../parts/dialogs.js';
+import { explainSection } from '../parts/explain.js';
 import { isUsable, keysSection, showNewKey } from '../parts/keys.js';
 import { grantBadges, permissionsSection, POLICY_NAME } from '../parts/permissions.js';
 import { filteredTable, table } from '../parts/table.js';
@@ -54,7 +55,7 @@ async function askToCreate() {
   ask({ title: 'Create a user', submit: 'Create user', action, after },
     field('Name', input('name', { ...POLICY_NAME, maxlength: 64 })),
     picker('Groups', 'groups', groups.map(group => group.name)),
-    tick({ name: 'key', checked: true }, 'Create an access key', 'The user needs it for S3, and to sign in here.'),
+    tick({ name: 'key', checked: true }, 'Create an access key', 'The user needs it for S3, for Hadoop and Spark, and to sign in here.'),
     tick({ name: 'administrator' }, 'Administrator', 'May do everything, with all buckets and users.'));
 }
 
@@ -72,7 +73,7 @@ export async function user({ name }) {
     }),
     found.defaultRights && note('info', 'This user has default rights: it may create buckets and use its own. ',
       'Unless the cluster has ACLs on, it may also read and write the objects of all other buckets.'),
-    keys, permissions, groupsSection(found)];
+    keys, permissions, groupsSection(found), session.user.may.explain && explainSection(found.name)];
 }
 
 function groupsSection({ name: UserName, groups }) {

@@ -1,11 +1,12 @@
-package io.ozone.om.owner;
+package io.ozone.om.security;
 
 import static io.ozone.common.acl.GatewayMetadata.ACL;
-import static io.ozone.common.acl.GatewayMetadata.GUEST_OF;
-import static io.ozone.om.owner.ObjectOwners.value;
+import static io.ozone.om.owner.KeyMetadata.value;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Reader;
+import io.ozone.om.command.key.SyncedFiles;
+import io.ozone.om.owner.KeyOwners;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
@@ -18,8 +19,10 @@ import io.ozone.wire.om.OmCommand;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 
 /** A native writer may copy the S3 ACL of the key that it replaces, but must not bring it back after a revocation. */
+@NullMarked
 public final class KeptAcls {
     private KeptAcls() {}
 
@@ -42,20 +45,31 @@ public final class KeptAcls {
             return;
         }
         CommitKeyCommand commit = asCommit(command);
-        String name = WriteRecords.targetOf(rows, commit);
-        Key current = new TreeReader(rows)
-                .get(OmTables.KEYS, Rows.key(commit.getVolume(), commit.getBucket(), name))
-                .orElse(Key.getDefaultInstance());
-        boolean nowOfGuest =
-                value(open, GUEST_OF).isEmpty() && !value(current, GUEST_OF).isEmpty();
-        if (!value(current, ACL).equals(value(open, ACL))
-                || nowOfGuest
-                || ObjectOwners.isOutdated(Namespace.bucket(rows, commit.getVolume(), commit.getBucket()), current)) {
+        String name = targetOf(rows, commit);
+        if (!value(open, ACL).equals(inForce(rows, commit.getVolume(), commit.getBucket(), name))) {
             throw new Refusal(
                     ErrorCode.PERMISSION_DENIED,
                     "The S3 ACL of '" + name + "' has changed since this write began. Write the key again without"
                             + " the metadata '" + ACL + "'");
         }
+    }
+
+    /** The S3 ACL of a key; empty = the key has none, or does not exist. */
+    static String inForce(Reader rows, String volume, String bucket, String name) {
+        return new TreeReader(rows)
+                .get(OmTables.KEYS, Rows.key(volume, bucket, name))
+                .map(key -> value(KeyOwners.inForce(Namespace.bucket(rows, volume, bucket), key), ACL))
+                .orElse("");
+    }
+
+    /** The name that a commit writes, which differs from the session's name after a rename. */
+    static String targetOf(Reader rows, CommitKeyCommand commit) {
+        return rows.get(
+                        OmTables.OPEN_KEYS,
+                        Rows.openKey(commit.getVolume(), commit.getBucket(), commit.getKey(), commit.getSession()))
+                .flatMap(open -> rows.get(OmTables.BUCKETS, Rows.bucket(commit.getVolume(), commit.getBucket()))
+                        .map(bucket -> SyncedFiles.currentName(rows, bucket, open, commit.getKey())))
+                .orElse(commit.getKey());
     }
 
     /** The session whose ACL the command stores. Later syncs, and their commit under a lease, keep the file's. */
