@@ -1,5 +1,5 @@
 /**
- * Users, groups, roles, policies and access keys; see docs/design/identities.md. {@link io.ozone.s3.iam.Iam} reads and
+ * Users, groups, roles, policies and access keys; see docs/design/access.md. {@link io.ozone.s3.iam.Iam} reads and
  * changes them, for the IAM API and the command line. {@link io.ozone.access.Rights} is what their policies allow.
  */
 @NullMarked
