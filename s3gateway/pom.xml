@@ -41,8 +41,8 @@
           <execution>
             <id>memory-store</id>
             <goals><goal>test-jar</goal></goals>
-            <!-- For MemoryStoreContractIT and IamFiguresIT. It is empty when the modules are built without tests. -->
-            <configuration><includes><include>io/ozone/s3/Memory*.class</include></includes><skip>false</skip></configuration>
+            <!-- For the integration tests. It is empty when the modules are built without tests. -->
+            <configuration><includes><include>io/ozone/s3/Memory*.class</include><include>io/ozone/s3/LoopbackProvider*.class</include></includes><skip>false</skip></configuration>
           </execution>
         </executions>
       </plugin>

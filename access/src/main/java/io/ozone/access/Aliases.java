@@ -34,7 +34,7 @@ final class Aliases {
     }
 
     static Aliases of(Question question, BucketRules bucket) {
-        List<Alias> keys = bucket.unified() ? inTrash(question) : List.of(new Alias(question, true));
+        List<Alias> keys = withOriginals(question, () -> bucket);
         if (bucket.otherNames().isEmpty()) {
             return new Aliases(keys);
         }
@@ -48,11 +48,10 @@ final class Aliases {
 
     /** Only the key's own names, for rules that know nothing of links. */
     static Aliases inTrashOf(Question question, Supplier<BucketRules> bucket) {
-        List<Alias> keys = inTrash(question);
-        return new Aliases(keys.size() > 1 && bucket.get().unified() ? keys : keys.subList(0, 1));
+        return new Aliases(withOriginals(question, bucket));
     }
 
-    private static List<Alias> inTrash(Question question) {
+    private static List<Alias> withOriginals(Question question, Supplier<BucketRules> bucket) {
         Alias itself = new Alias(question, true);
         String resource = question.resource();
         int slash = resource.indexOf('/');
@@ -60,26 +59,36 @@ final class Aliases {
         String name = lists
                 ? String.join("", question.values(ConditionKey.PREFIX, ""))
                 : slash >= 0 && resource.startsWith(TRASH, slash + 1) ? resource.substring(slash + 1) : "";
-        if (!name.startsWith(TRASH)) {
+        if (!name.startsWith(TRASH) || !bucket.get().unified()) {
             return List.of(itself);
         }
         String user = question.user();
         // Others may not use a guess about the original name to get a grant.
         boolean own = user != null && name.startsWith(Trash.of(user) + "/");
+        int likely = namesBucket(name, slash < 0 ? resource : resource.substring(0, slash), bucket.get())
+                ? PARTS_BEFORE_PATH_IN_BUCKET
+                : PARTS_BEFORE_PATH;
         List<Alias> aliases = new ArrayList<>(List.of(itself));
         for (int skipped : List.of(PARTS_BEFORE_PATH, PARTS_BEFORE_PATH_IN_BUCKET)) {
             String[] parts = name.split("/", skipped + 1);
             boolean known = parts.length > skipped;
             if (known || question.isPrefix()) {
-                String original = known ? parts[skipped] : "";
-                aliases.add(new Alias(
-                        lists
-                                ? Rephrased.with(question, ConditionKey.PREFIX, List.of(original))
-                                : Rephrased.about(question, resource.substring(0, slash + 1) + original),
-                        own && known));
+                for (String original : Trash.namesBeforeCollision(known ? parts[skipped] : "")) {
+                    aliases.add(new Alias(
+                            lists
+                                    ? Rephrased.with(question, ConditionKey.PREFIX, List.of(original))
+                                    : Rephrased.about(question, resource.substring(0, slash + 1) + original),
+                            own && known && skipped == likely));
+                }
             }
         }
         return aliases;
+    }
+
+    private static boolean namesBucket(String name, String asked, BucketRules bucket) {
+        String[] parts = name.split("/", PARTS_BEFORE_PATH_IN_BUCKET + 1);
+        String last = parts.length > PARTS_BEFORE_PATH_IN_BUCKET ? parts[PARTS_BEFORE_PATH_IN_BUCKET - 1] : "";
+        return last.equals(asked) || bucket.hasName(last);
     }
 
     /** A Deny under any name overrides every Allow. */

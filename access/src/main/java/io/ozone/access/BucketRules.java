@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a bucket grants and denies.
  *
+ * @param name by which the caller knows the bucket
  * @param otherNames in S3. In a split bucket, only the name of the bucket that a link stands for
  * @param unified whether all rules apply to all callers
  * @param volumeOwner may configure the bucket where no grants are needed
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param restrictsPublicPolicy whether a public policy allows nothing
  */
 public record BucketRules(
+        String name,
         List<String> otherNames,
         boolean unified,
         String owner,
@@ -46,6 +48,7 @@ public record BucketRules(
     public static BucketRules of(String name, BucketAccess access) {
         Stream<BucketName> links = access.getUnified() ? access.getLinksList().stream() : Stream.empty();
         return new BucketRules(
+                name,
                 Stream.concat(Stream.of(access.getSource()), links)
                         .map(BucketName::getBucket)
                         .filter(other -> !other.isEmpty() && !other.equals(name))
@@ -66,7 +69,20 @@ public record BucketRules(
 
     public BucketRules withOtherNames(List<String> names) {
         return new BucketRules(
-                names, unified, owner, volumeOwner, policy, acl, aclsAreOff, ignoresPublicAcls, restrictsPublicPolicy);
+                name,
+                names,
+                unified,
+                owner,
+                volumeOwner,
+                policy,
+                acl,
+                aclsAreOff,
+                ignoresPublicAcls,
+                restrictsPublicPolicy);
+    }
+
+    boolean hasName(String any) {
+        return name.equals(any) || otherNames.contains(any);
     }
 
     /** Removes the names of other volumes, which mean nothing to the policies of this one. */

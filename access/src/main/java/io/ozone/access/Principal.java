@@ -37,7 +37,7 @@ public record Principal(Rights rights, @Nullable IdentityPolicy sessionPolicy, S
     }
 
     /** The access keys of IAM's users get nothing by ownership, so detaching a policy ends their access. */
-    boolean hasRightsOfOwners() {
+    public boolean hasRightsOfOwners() {
         return rights.hasDefaultRights() || signIn != SignIn.ACCESS_KEY;
     }
 }

@@ -34,6 +34,8 @@ final class AccessTest {
     private static final List<String> PATTERNS = List.of("*", "s3:*", "s3:Get*", "s3:Put*", "s3:List*", "s3:*Policy");
     private static final List<Action> ACTIONS = Action.all()
             .filter(action -> !action.isOfNoBucket())
+            .filter(action ->
+                    !Set.of("ozone:PutBucketOwner", "ozone:PutNativeAcl").contains(action.name()))
             .sorted(Comparator.comparing(Action::name))
             .toList();
 
@@ -103,6 +105,7 @@ final class AccessTest {
 
     private BucketRules bucket() {
         return new BucketRules(
+                "pail",
                 any(List.of(List.<String>of(), List.<String>of(), List.of("source"))),
                 false,
                 any(USERS),

@@ -477,6 +477,7 @@ public final class OzoneClient implements AutoCloseable {
     public BucketAccess bucketAccess(String volume, String bucket) {
         return om.query(OmQuery.newBuilder()
                         .setGetBucketAccess(GetBucketAccessQuery.newBuilder()
+                                .setKnowsUnified(true)
                                 .setVolume(volume)
                                 .setBucket(bucket)))
                 .getBucketAccess();

@@ -117,11 +117,21 @@ public final class RandomCommands {
         return handedOut;
     }
 
-    private OmCommand backupCommand() {
+    private OmCommand upkeepCommand() {
         String id = "backup" + random.nextInt(2);
         long from = nowMillis - random.nextInt(100_000);
         OmCommand.Builder command = OmCommand.newBuilder();
-        switch (random.nextInt(7)) {
+        switch (random.nextInt(9)) {
+            case 7 ->
+                command.getUnifyBuilder()
+                        .setVolume("vol0")
+                        .setBucket(random.nextBoolean() ? "" : bucket())
+                        .setUnified(random.nextBoolean());
+            case 8 ->
+                command.getRecordLinkBuilder()
+                        .getLinkBuilder()
+                        .setVolume("vol0")
+                        .setBucket(bucket());
             case 0 -> command.getSetVersionBuilder().setVersion(ClusterVersion.LATEST);
             case 1 -> command.getReleaseHoldBuilder().setId(id);
             case 2 -> command.getLimitHoldsBuilder().setFromMillis(from);
@@ -155,7 +165,7 @@ public final class RandomCommands {
             return Commands.readOnly(!readOnly);
         }
         if (random.nextInt(60) == 0) {
-            return backupCommand();
+            return upkeepCommand();
         }
         Optional<OmCommand> shared = random.nextInt(20) == 0
                 ? new RandomSnapshots(random).copy(rows, "vol0", bucket(), key())

@@ -83,6 +83,10 @@ final class StsEndpoint {
 
     /** @param authorities a PEM file; empty = those that the JVM trusts */
     String postSecret(String action, Map<String, String> parameters, Optional<String> authorities) {
+        if (!uri.getScheme().equals("https") && !host().matches("localhost|127(\\.\\d+){3}|\\[::1]")) {
+            throw ErrorCode.CONFIGURATION.failure(
+                    "A web identity is not sent to %s in clear text; use an https endpoint", uri);
+        }
         return post(
                 form(action, parameters),
                 Map.of(),

@@ -13,6 +13,8 @@ import java.time.Duration;
 
 /** Adds to the locations of blocks the tokens by which datanodes of a secure cluster know who may use them. */
 public final class BlockTokens {
+    private static final Duration OF_ACCESS_KEYS = Duration.ofMinutes(15);
+
     /** Null when security is off. */
     private final SecretKeys keys;
 
@@ -28,6 +30,11 @@ public final class BlockTokens {
     /** For a cluster without security. */
     public static BlockTokens none() {
         return new BlockTokens(null, Duration.ZERO, Clock.SYSTEM);
+    }
+
+    /** Datanodes don't learn that a key was revoked. A reader asks OM again when its token has expired. */
+    public BlockTokens forAccessKeys() {
+        return new BlockTokens(keys, Duration.ofMillis(Math.min(lifetimeMillis, OF_ACCESS_KEYS.toMillis())), clock);
     }
 
     /** The blocks in replies are to be written. */

@@ -111,6 +111,7 @@ final class ActionCheck {
     }
 
     private NeedFacts factsOf(Need need) {
+        need.requireBounded();
         return new NeedFacts(actor, rows, bucket, facts.rules(), need, wholeCall);
     }
 

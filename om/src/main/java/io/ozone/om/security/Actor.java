@@ -11,6 +11,7 @@ import io.ozone.wire.Caller;
 import io.ozone.wire.security.IamGrant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -82,19 +83,23 @@ record Actor(
         return isNative && options.readers().include(subject(false));
     }
 
-    /** For native entries and modes. */
+    /** For native entries and modes. An access key gets nothing that was meant for the groups of administrators. */
     Subject subject(boolean withIamGroups) {
         List<String> groups = systemGroups.get();
-        List<String> ofIam = withIamGroups
-                ? withPolicies.get().rights().principal().getUser().getGroupsList()
-                : List.of();
+        if (!withIamGroups) {
+            return new Subject(name, groups, !isNative);
+        }
+        Predicate<String> isOrdinary = group ->
+                !options.administrators().nameGroup(group) && !options.readers().nameGroup(group);
+        Stream<String> ofIam = withPolicies.get().rights().principal().getUser().getGroupsList().stream();
         return new Subject(
                 name,
-                ofIam.isEmpty()
-                        ? groups
-                        : Stream.concat(groups.stream(), ofIam.stream())
-                                .distinct()
-                                .toList());
+                Stream.concat(
+                                groups.stream().filter(group -> isNative || isOrdinary.test(group)),
+                                ofIam.filter(isOrdinary))
+                        .distinct()
+                        .toList(),
+                !isNative);
     }
 
     Principal principal() {

@@ -15,6 +15,14 @@ public final class Administrators {
         this.groups = Set.copyOf(groups);
     }
 
+    boolean name(String user) {
+        return users.contains(user);
+    }
+
+    boolean nameGroup(String group) {
+        return groups.contains(group);
+    }
+
     boolean include(Subject subject) {
         return !subject.anonymous()
                 && (users.contains(ALL)

@@ -2,6 +2,7 @@ package io.ozone.om.security;
 
 import com.google.protobuf.Message;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.time.Clock;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Snapshot;
 import io.ozone.om.query.OmQueries;
@@ -26,6 +27,7 @@ import java.util.function.Supplier;
  */
 public final class Authorizer {
     private final AccessOptions options;
+    private final DirectoryWalks walks = new DirectoryWalks(Clock.SYSTEM);
 
     private Authorizer(AccessOptions options) {
         this.options = options;
@@ -51,13 +53,18 @@ public final class Authorizer {
         return hasAcls() || caller.getGateway();
     }
 
+    /** Whether the settings name the user as an administrator. This looks up no groups. */
+    public boolean namesAsAdministrator(String user) {
+        return options.administrators().name(user);
+    }
+
     public RecentRules newCache(Supplier<Snapshot> snapshots) {
         return new RecentRules(snapshots, options.keepTime());
     }
 
     /** @param caller as it was proved. In a cluster without security, callers only say who they are */
     public CallCheck begin(RecentRules recent, Caller caller, Origin origin) {
-        return new CallCheck(Actor.of(options, recent, caller, origin), caller, recent);
+        return new CallCheck(Actor.of(options, recent, caller, origin), caller, recent, walks);
     }
 
     /**
@@ -104,8 +111,20 @@ public final class Authorizer {
         return new LinkCheck(options, rows).targetOfEarlier(link);
     }
 
-    /** Another {@link AccessAuthorizer} can grant rights where no entry is stored. */
-    public OmAnswer complete(OmAnswer answer) {
+    /**
+     * Completes the rules of a unified bucket: another {@link AccessAuthorizer} can grant rights where no entry is stored.
+     *
+     * @throws Refusal NOT_IMPLEMENTED for a gateway that would miss a Deny under another name
+     */
+    public OmAnswer complete(OmQuery query, OmAnswer answer) {
+        if (answer.getBucketAccess().getUnified()
+                && query.getCaller().getGateway()
+                && !query.getGetBucketAccess().getKnowsUnified()) {
+            throw new Refusal(
+                    ErrorCode.NOT_IMPLEMENTED,
+                    "Bucket " + query.getGetBucketAccess().getBucket()
+                            + " is unified, so it needs an S3 gateway of release 0.4 or later. Upgrade this gateway");
+        }
         if (!answer.getBucketAccess().getUnified() || (hasAcls() && options.rights() instanceof NativeAuthorizer)) {
             return answer;
         }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The actions that the calls about a bucket itself need. */
 @NullMarked
-record BucketActions(CallPermit permit, Visibility visible) {
+record BucketActions(CallPermit permit, Visibility visible, boolean isInS3Volume) {
     private static final String GET_INFO = "ozone:GetBucketInfo";
     private static final String LIST_SNAPSHOTS = "ozone:ListSnapshots";
     private static final String DELETE = "s3:DeleteBucket";
@@ -50,7 +50,7 @@ record BucketActions(CallPermit permit, Visibility visible) {
                 }
             }
             case ListSnapshotsQuery _ -> permit.require(Need.onBucket(LIST_SNAPSHOTS));
-            case DeleteBucketCommand _ -> permit.require(Need.onBucket(DELETE));
+            case DeleteBucketCommand _ -> requireUnderOwnName(DELETE);
             case SetBucketPropertyCommand set -> change(set);
             case SetAttributesCommand set -> {
                 // File systems give a mode to each directory that they create, also to a bucket.
@@ -62,7 +62,11 @@ record BucketActions(CallPermit permit, Visibility visible) {
             case CreateSnapshotCommand _ -> requireNative("ozone:CreateSnapshot");
             case DeleteSnapshotCommand _, RenameSnapshotCommand _ -> requireNative("ozone:DeleteSnapshot");
             case SetSnapshotScheduleCommand _ -> requireNative("ozone:PutSnapshotSchedule");
-            case RestoreSnapshotCommand _, PlanRestoreQuery _ -> requireNative("ozone:RestoreSnapshot");
+            case RestoreSnapshotCommand _, PlanRestoreQuery _ -> {
+                requireNative("ozone:RestoreSnapshot");
+                permit.refuseIfDenied(Need.making(Action.PUT_OBJECT, "").allBelow());
+                permit.refuseIfDenied(Need.onObject(Action.DELETE_OBJECT, "").allBelow());
+            }
             case ListChangesQuery _ -> requireNative("s3:ListBucketVersions");
             case GetBucketAccessQuery _ -> requireNative(Action.GET_BUCKET_POLICY);
             case GetBucketConfigurationQuery get -> requireNative("s3:Get" + nameOf(get.getKind()));
@@ -81,6 +85,8 @@ record BucketActions(CallPermit permit, Visibility visible) {
     private void change(SetBucketPropertyCommand set) {
         if (set.hasOwner()) {
             requireNative("ozone:PutBucketOwner");
+            // The owner can always remove the policy.
+            requireNative("s3:PutBucketPolicy");
         }
         if (set.hasSpaceQuota() || set.hasNamespaceQuota()) {
             requireNative(Action.PUT_BUCKET_QUOTA);
@@ -91,8 +97,16 @@ record BucketActions(CallPermit permit, Visibility visible) {
         if (set.getVersioning() == Versioning.UNVERSIONED) {
             permit.requireNative(NATIVE_ONLY);
         } else {
-            permit.require(Need.onBucket(PUT_VERSIONING));
+            requireUnderOwnName(PUT_VERSIONING);
         }
+    }
+
+    /** Through a link, S3 does not reach the bucket with this action. */
+    private void requireUnderOwnName(String action) {
+        if (!isInS3Volume) {
+            permit.requireNative("An access key can't change or delete a bucket that S3 knows only through a link");
+        }
+        permit.require(Need.onBucket(action));
     }
 
     private void requireNative(String action) {

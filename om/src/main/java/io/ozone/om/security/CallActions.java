@@ -40,6 +40,7 @@ import io.ozone.wire.om.SyncFileCommand;
 import io.ozone.wire.om.Upload;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -114,10 +115,10 @@ final class CallActions {
                 compare(delete.getKey(), delete.getVersionId(), delete.getCondition());
             }
             case DeleteKeysCommand delete -> {
-                delete.getKeysList().forEach(key -> delete(key, "", delete.getBypassGovernance()));
-                delete.getVersionsList()
-                        .forEach(version ->
-                                delete(version.getKey(), version.getVersionId(), delete.getBypassGovernance()));
+                permit.requireEach(delete.getKeysList(), key -> delete(key, "", delete.getBypassGovernance()));
+                permit.requireEach(
+                        delete.getVersionsList(),
+                        version -> delete(version.getKey(), version.getVersionId(), delete.getBypassGovernance()));
             }
             case SetKeyTagsCommand set ->
                 permit.require(onVersion(
@@ -137,10 +138,12 @@ final class CallActions {
             }
             default -> {
                 if (!paths.require(call)) {
-                    new BucketActions(permit, visible).require(call);
+                    new BucketActions(permit, visible, bucket.getVolume().equals(actor.s3Volume())).require(call);
+                    return;
                 }
             }
         }
+        visible.narrowToUndenied(permit);
     }
 
     /** A name in a snapshot needs the permission for its original name, and no Deny may apply to its long name. */
@@ -174,6 +177,7 @@ final class CallActions {
     private void create(CreateKeyCommand create) {
         requirePlain(create.getMetadataList(), create.hasEncryption());
         make(create.getKey(), create.getTagsList(), create.getLock(), create.getUploadId(), false);
+        joinUpload(create.getKey(), create.getUploadId());
         commit(create.getKey(), create.getCommit());
         if (!create.getSourceKey().isEmpty()) {
             Key source = find(create.getSourceKey(), create.getSourceVersionId());
@@ -209,18 +213,33 @@ final class CallActions {
         if (commit.getMetadataCount() > 0) {
             requirePlain(commit.getMetadataList(), false);
         }
+        if (commit.getAppend()) {
+            paths.extend(name);
+        }
         compare(name, "", commit.getCondition());
     }
 
     private void complete(CompleteMultipartUploadCommand complete) {
-        boolean encrypted = rows.get(
-                        OmTables.UPLOADS,
-                        Rows.upload(bucket.getVolume(), bucket.getName(), complete.getKey(), complete.getUploadId()))
-                .filter(Upload::hasEncryption)
-                .isPresent();
-        requirePlain(complete.getMetadataList(), encrypted);
+        Optional<Upload> upload = findUpload(complete.getKey(), complete.getUploadId());
+        requirePlain(
+                complete.getMetadataList(), upload.filter(Upload::hasEncryption).isPresent());
         make(complete.getKey(), List.of(), KeyLock.getDefaultInstance(), "", false);
+        joinUpload(complete.getKey(), complete.getUploadId());
         compare(complete.getKey(), "", complete.getCondition());
+    }
+
+    /** The entry {@code create} covers only the caller's own uploads. */
+    private void joinUpload(String name, String id) {
+        if (permit.allowsOnlyNew()
+                && findUpload(name, id)
+                        .filter(upload -> !upload.getOwner().equals(actor.name()))
+                        .isPresent()) {
+            permit.requireNative("Another user has begun the upload " + id);
+        }
+    }
+
+    private Optional<Upload> findUpload(String name, String id) {
+        return rows.get(OmTables.UPLOADS, Rows.upload(bucket.getVolume(), bucket.getName(), name, id));
     }
 
     /** @param uploadId not empty for the steps of an upload that create no object */

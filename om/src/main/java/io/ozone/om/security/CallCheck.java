@@ -35,6 +35,7 @@ public final class CallCheck {
     private final Actor actor;
     private final Caller caller;
     private final RecentRules recent;
+    private final DirectoryWalks walks;
     private final Visibility visible = new Visibility();
     private long judgedBucket;
     private boolean byObject;
@@ -42,7 +43,8 @@ public final class CallCheck {
     private boolean onlyNew;
     private boolean onlyOwn;
 
-    CallCheck(Actor actor, Caller caller, RecentRules recent) {
+    CallCheck(Actor actor, Caller caller, RecentRules recent, DirectoryWalks walks) {
+        this.walks = walks;
         this.actor = actor;
         this.caller = caller;
         this.recent = recent;
@@ -109,6 +111,18 @@ public final class CallCheck {
         }
     }
 
+    /** Whether the key or the role of the caller has ended. */
+    public boolean hasEnded() {
+        try {
+            if (hasAccessKey()) {
+                actor.principal();
+            }
+            return false;
+        } catch (Refusal ended) {
+            return true;
+        }
+    }
+
     public OmReply show(OmReply reply) {
         return visible.show(reply);
     }
@@ -172,12 +186,13 @@ public final class CallCheck {
             onlyOwn = wholeCall.get().allowsOnlyOwn();
         } else {
             CallPermit permit = new CallPermit(actor, bucket, check, wholeCall);
-            PathActions paths = new PathActions(rows, bucket, permit, visible, mayWalk);
+            PathActions paths = new PathActions(rows, bucket, permit, visible, mayWalk ? walks.of(actor.name()) : null);
             CallActions actions = new CallActions(actor, rows, bucket, facts, permit, paths, visible);
             actions.require(call);
             if (isInSnapshot(asked, call)) {
                 actions.refuseLongName(asked, call);
             }
+
             judgedBucket = bucket.getObjectId();
             byObject = permit.restsOnObject();
             needsWalk = paths.needsWalk();

@@ -4,8 +4,13 @@ import io.ozone.access.Rule;
 import io.ozone.access.action.Action;
 import io.ozone.access.policy.NamePattern;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.time.Clock;
+import io.ozone.om.state.Names;
 import io.ozone.om.state.Refusal;
 import io.ozone.wire.om.Bucket;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -13,6 +18,8 @@ import org.jspecify.annotations.NullMarked;
 /** Requires the actions of one call, and notes on what their permission rests. */
 @NullMarked
 final class CallPermit {
+    private static final long MAX_BATCH_NANOS = Duration.ofSeconds(1).toNanos();
+
     private final Actor actor;
     private final Bucket bucket;
     private final ActionCheck check;
@@ -86,6 +93,23 @@ final class CallPermit {
         }
     }
 
+    /** A batch is checked on a network thread, and the patterns of a session's policy can make each name slow. */
+    <T> void requireEach(List<T> batch, Consumer<T> require) {
+        long start = Clock.SYSTEM.nanos();
+        for (T one : batch) {
+            if (Clock.SYSTEM.nanos() - start > MAX_BATCH_NANOS) {
+                throw ErrorCode.BUSY.failure(
+                        "The policies take too long for %d names; send fewer at once", batch.size());
+            }
+            require.accept(one);
+        }
+    }
+
+    /** For a prefix: whether a Deny can apply to any name with it. */
+    boolean isDenied(Need need) {
+        return check.isDenied(need);
+    }
+
     void refuseIfDenied(Need need) {
         if (check.isDenied(need)) {
             throw denied(actor, need.action.name(), need.resource(bucket.getName()), "");
@@ -96,7 +120,7 @@ final class CallPermit {
     boolean leadsToAllowedName(String prefix) {
         return check.patterns()
                 .map(NamePattern::example)
-                .filter(name -> name.startsWith(prefix))
+                .filter(name -> name.startsWith(prefix) && name.length() <= Names.KEY_MAX_BYTES)
                 .anyMatch(name -> Stream.of(Action.GET_OBJECT, Action.PUT_OBJECT, Action.LIST_BUCKET)
                         .anyMatch(action -> allows(Need.of(action, name))));
     }

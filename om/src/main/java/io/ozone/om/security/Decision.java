@@ -167,7 +167,8 @@ final class Decision {
 
     /** Whether no mode restricts the caller. */
     boolean isSuperuser(Bucket bucket) {
-        return isUser(bucket.getOwner()) || owns(Namespace.volume(rows, bucket.getVolume()));
+        return (isUser(bucket.getOwner()) && actor.principal().hasRightsOfOwners())
+                || owns(Namespace.volume(rows, bucket.getVolume()));
     }
 
     /** What has allowed the demands so far, as a sentence. */

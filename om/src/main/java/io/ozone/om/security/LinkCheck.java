@@ -118,9 +118,13 @@ final class LinkCheck {
         if (creator.isAdministrator()) {
             return true;
         }
+        BucketFacts facts = bucket.getUnified() ? BucketFacts.of(rows, bucket, options.s3Volume(), true) : null;
         try {
-            new Decision(creator, rows, LinkRecords.nameOf(bucket)).require(Demand.bucket(Right.WRITE_ACL));
-            return true;
+            new Decision(creator, rows, LinkRecords.nameOf(bucket), facts == null ? null : facts.rules())
+                    .require(Demand.bucket(Right.WRITE_ACL));
+            return facts == null
+                    || !new ActionCheck(creator, rows, bucket, facts, () -> NativeResult.NO_GRANT)
+                            .isDenied(Need.onBucket("ozone:PutNativeAcl"));
         } catch (Refusal denied) {
             return false;
         }

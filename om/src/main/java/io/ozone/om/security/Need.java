@@ -2,6 +2,9 @@ package io.ozone.om.security;
 
 import io.ozone.access.Resource.Kind;
 import io.ozone.access.action.Action;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.om.state.Names;
+import io.ozone.om.state.Refusal;
 import io.ozone.wire.KeyValue;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.KeyLock;
@@ -12,6 +15,11 @@ import org.jspecify.annotations.Nullable;
 /** One action that a call needs, with what conditions can ask about it. It is filled in before it is decided. */
 @NullMarked
 final class Need {
+    /** Renames of directories, and snapshots, make names longer than they can be created. */
+    private static final int MAX_NAME_CHARACTERS = 4 * Names.KEY_MAX_BYTES;
+
+    private static final int MAX_TAG_BYTES = 32 << 10;
+
     final Action action;
     final Kind kind;
     /** Of the key; for a listing, the prefix. */
@@ -33,6 +41,8 @@ final class Need {
     boolean isPrefix;
     /** The file exists only because the caller is writing it. */
     boolean isOwnNewFile;
+    /** The object arrives with native entries of its own. */
+    boolean isMoved;
     /** Null = the object is looked up by the name. */
     @Nullable
     Key object;
@@ -69,6 +79,21 @@ final class Need {
         return need.kind == Kind.BUCKET && !need.lists() ? onBucket(action) : need;
     }
 
+    /** The time for a pattern grows with the text, and nothing has checked the lengths of a call's names yet. */
+    void requireBounded() {
+        int others = versionId.length() + (delimiter == null ? 0 : delimiter.length());
+        int ofTags = tags == null
+                ? 0
+                : tags.stream().mapToInt(KeyValue::getSerializedSize).sum();
+        if (name.length() + others > MAX_NAME_CHARACTERS) {
+            throw new Refusal(ErrorCode.KEY_NAME_TOO_LONG, "A name has at most " + Names.KEY_MAX_BYTES + " bytes");
+        }
+        if (ofTags > MAX_TAG_BYTES) {
+            throw new Refusal(
+                    ErrorCode.METADATA_TOO_LARGE, "Policies check at most " + MAX_TAG_BYTES + " bytes of tags");
+        }
+    }
+
     boolean lists() {
         return action.name().startsWith(Action.LIST_BUCKET);
     }
@@ -97,6 +122,11 @@ final class Need {
 
     Need lock(KeyLock given) {
         lock = given;
+        return this;
+    }
+
+    Need moved() {
+        isMoved = true;
         return this;
     }
 

@@ -126,6 +126,17 @@ final class NeedFacts implements Resource {
     NativeResult nativeResult() {
         if (byEntries == null) {
             byEntries = wholeCall.get().allows() ? wholeCall.get() : by(demand());
+            if (need.isMoved
+                    && byEntries.rule() == Rule.NATIVE_GRANT
+                    && !wholeCall.get().allows()) {
+                // It takes the place of the former entries, as a new key would.
+                byEntries = NativeResult.of(
+                        actor,
+                        rows,
+                        message(),
+                        rules,
+                        List.of(Demand.stored(Right.DELETE, "key"), Demand.place(Right.CREATE, "key")));
+            }
             if (!byEntries.allows() && need.isOwnNewFile) {
                 byEntries = by(Demand.place(Right.CREATE, "key"));
             }

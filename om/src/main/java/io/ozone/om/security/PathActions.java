@@ -2,15 +2,13 @@ package io.ozone.om.security;
 
 import com.google.protobuf.Message;
 import io.ozone.access.action.Action;
+import io.ozone.common.acl.GatewayMetadata;
 import io.ozone.common.error.ErrorCode;
-import io.ozone.common.time.Clock;
-import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
-import io.ozone.om.state.OmTables;
+import io.ozone.om.owner.KeyMetadata;
+import io.ozone.om.owner.KeyOwners;
 import io.ozone.om.state.Refusal;
-import io.ozone.om.state.Rows;
 import io.ozone.om.tree.Directories;
-import io.ozone.om.tree.FileClaims;
 import io.ozone.om.tree.PathEntry;
 import io.ozone.wire.KeyValue;
 import io.ozone.wire.om.Bucket;
@@ -27,11 +25,7 @@ import io.ozone.wire.om.RenamePathCommand;
 import io.ozone.wire.om.SetAttributesCommand;
 import io.ozone.wire.om.SetPathTimeCommand;
 import io.ozone.wire.om.TruncateFileCommand;
-import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -43,24 +37,21 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class PathActions {
-    private static final int MAX_CHECKED_ENTRIES = 100_000;
-    /** The patterns of a session's policy, which its user writes, can make each check slow. */
-    private static final long MAX_CHECK_NANOS = Duration.ofSeconds(10).toNanos();
-
     private final Reader rows;
     private final Bucket bucket;
     private final CallPermit permit;
     private final Visibility visible;
-    private final boolean mayWalk;
+    private final DirectoryWalks.@Nullable Walker walker;
     private boolean needsWalk;
 
-    /** @param mayWalk false = the call will be checked again under the locks of its names, and walks only then */
-    PathActions(Reader rows, Bucket bucket, CallPermit permit, Visibility visible, boolean mayWalk) {
+    /** @param walker null = the call will be checked again under the locks of its names, and walks only then */
+    PathActions(
+            Reader rows, Bucket bucket, CallPermit permit, Visibility visible, DirectoryWalks.@Nullable Walker walker) {
         this.rows = rows;
         this.bucket = bucket;
         this.permit = permit;
         this.visible = visible;
-        this.mayWalk = mayWalk;
+        this.walker = walker;
     }
 
     /** Whether the call needs a check of each entry in a directory. */
@@ -84,7 +75,7 @@ final class PathActions {
             case TruncateFileCommand truncate -> changeContent(truncate.getPath());
             case ConcatFilesCommand concat -> {
                 changeContent(concat.getPath());
-                concat.getSourcePathList().forEach(source -> take(plain(source), null));
+                permit.requireEach(concat.getSourcePathList(), source -> take(plain(source), null));
             }
             case SetAttributesCommand set
             when !set.getPath().isEmpty() -> {
@@ -104,13 +95,32 @@ final class PathActions {
     void changeContent(String path) {
         put(plain(path));
         permit.require(Need.onObject(Action.GET_OBJECT, path));
+        extend(path);
+    }
+
+    /** An ACL that stays publishes the new bytes. */
+    void extend(String name) {
+        Key key = NeedFacts.find(rows, bucket, name, "");
+        if (key != null
+                && hasAcl(key)
+                && !KeyOwners.inForce(bucket, key).getAclOrigin().getOfGuest()) {
+            permit.require(Need.onObject(Action.PUT_OBJECT_ACL, name).about(key));
+        }
+    }
+
+    private boolean hasAcl(Key key) {
+        return !KeyMetadata.value(KeyOwners.inForce(bucket, key), GatewayMetadata.ACL)
+                .isEmpty();
     }
 
     /** As a copy with the source's tags, and a deletion. */
     void move(String from, String to, @Nullable Key key) {
         List<KeyValue> tags = key == null ? List.of() : key.getTagsList();
         take(from, key);
-        permit.require(Need.making(Action.PUT_OBJECT, to).tags(tags));
+        permit.require(Need.making(Action.PUT_OBJECT, to).tags(tags).moved());
+        if (key != null && hasAcl(key)) {
+            permit.refuseIfDenied(Need.onObject(Action.PUT_OBJECT_ACL, to).about(key));
+        }
         if (!tags.isEmpty()) {
             permit.require(Need.onObject(Action.GET_OBJECT_TAGGING, from).about(key));
             permit.require(Need.making(Action.PUT_OBJECT_TAGGING, to).tags(tags));
@@ -127,7 +137,7 @@ final class PathActions {
     }
 
     private void status(String path, boolean withExtendedAttributes) {
-        PathEntry found = PathEntry.find(rows, bucket, path);
+        PathEntry found = lookUp(path);
         if (found == null) {
             if (!mayKnowMissing(path)) {
                 permit.require(Need.onObject(Action.GET_OBJECT, path));
@@ -158,7 +168,7 @@ final class PathActions {
     }
 
     private void list(String path, int limit) {
-        PathEntry found = PathEntry.find(rows, bucket, path);
+        PathEntry found = lookUp(path);
         if (found != null && found.isDirectory()) {
             permit.require(Need.listing(Action.LIST_BUCKET, directory(path)).page("/", limit));
         } else {
@@ -168,7 +178,7 @@ final class PathActions {
 
     /** Programs create the parents of their files, which changes nothing where those exist. */
     private void createDirectory(String path) {
-        PathEntry found = PathEntry.find(rows, bucket, path);
+        PathEntry found = lookUp(path);
         if (found == null || !found.isDirectory() || permit.allows(Need.making(Action.PUT_OBJECT, directory(path)))) {
             put(directory(path));
         } else {
@@ -188,7 +198,8 @@ final class PathActions {
         boolean proven = Stream.of(Action.GET_OBJECT, Action.DELETE_OBJECT, Action.GET_OBJECT_TAGGING)
                         .allMatch(action -> permit.proves(Need.onObject(action, source)))
                 && Stream.of(Action.PUT_OBJECT, Action.PUT_OBJECT_TAGGING)
-                        .allMatch(action -> permit.proves(Need.making(action, target)));
+                        .allMatch(action -> permit.proves(Need.making(action, target)))
+                && !permit.isDenied(Need.onObject(Action.PUT_OBJECT_ACL, target).allBelow());
         if (!proven) {
             walk(found, (below, key) -> move(source + below, target + below, key));
         }
@@ -211,58 +222,27 @@ final class PathActions {
 
     /** Null = the path is missing. A caller who lacks the action for a file there may still be told so. */
     private @Nullable PathEntry find(String path, String action) {
-        PathEntry found = PathEntry.find(rows, bucket, path);
+        PathEntry found = lookUp(path);
         return found == null && !permit.allows(Need.onObject(action, path)) && mayKnowMissing(path)
                 ? PathEntry.require(rows, bucket, path)
                 : found;
     }
 
-    /** Visits each name below the directory, also those of files that are being created. */
     private void walk(PathEntry top, BiConsumer<String, Key> visitor) {
         needsWalk = true;
-        if (!mayWalk) {
-            return;
-        }
-        String bucketRow = Rows.bucket(bucket.getVolume(), bucket.getName());
-        long start = Clock.SYSTEM.nanos();
-        int seen = 0;
-        Deque<Map.Entry<String, Key>> directories = new ArrayDeque<>(List.of(Map.entry("", top.key())));
-        while (!directories.isEmpty()) {
-            Map.Entry<String, Key> directory = directories.pop();
-            FileClaims.forEachIn(
-                    rows,
-                    bucketRow,
-                    directory.getValue(),
-                    (name, session) -> visitor.accept(directory.getKey() + name, session));
-            try (Cursor<String, Key> entries = rows.scan(
-                    OmTables.KEYS,
-                    Directories.rowsIn(bucketRow, directory.getValue().getDirectoryId()),
-                    null)) {
-                while (entries.next()) {
-                    if (++seen > MAX_CHECKED_ENTRIES || Clock.SYSTEM.nanos() - start > MAX_CHECK_NANOS) {
-                        throw tooLarge(top, seen - 1);
-                    }
-                    String below = directory.getKey() + Directories.nameOf(entries.key());
-                    visitor.accept(below, entries.value());
-                    if (Directories.isDirectory(entries.value())) {
-                        directories.push(Map.entry(below, entries.value()));
-                    }
-                }
-            }
+        if (walker != null) {
+            walker.walk(rows, bucket, top, visitor);
         }
     }
 
-    private static Refusal tooLarge(PathEntry top, int seen) {
-        return new Refusal(
-                ErrorCode.PERMISSION_DENIED,
-                "The policies don't treat all names in '" + top.path() + "' alike, and it has more than the " + seen
-                        + " entries that one call checks. Rename or delete it in parts, or allow reading, writing,"
-                        + " tagging and deleting for the whole prefix");
+    /** Only a caller with the permission learns that the bucket has no directories. */
+    private @Nullable PathEntry lookUp(String path) {
+        return Directories.areIn(bucket) ? PathEntry.find(rows, bucket, path) : null;
     }
 
     private String nameOf(String path) {
         String plain = plain(path);
-        PathEntry found = PathEntry.find(rows, bucket, plain);
+        PathEntry found = lookUp(plain);
         return found != null && found.isDirectory() ? directory(plain) : plain;
     }
 

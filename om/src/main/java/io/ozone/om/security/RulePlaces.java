@@ -3,6 +3,7 @@ package io.ozone.om.security;
 import io.ozone.access.Acl;
 import io.ozone.access.policy.NamePattern;
 import io.ozone.common.acl.GatewayMetadata;
+import io.ozone.common.acl.Trash;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
 import io.ozone.om.owner.KeyMetadata;
@@ -139,7 +140,12 @@ final class RulePlaces {
                 start >= 0;
                 start = inTrash && name.indexOf('/', start) >= 0 ? name.indexOf('/', start) + 1 : -1) {
             for (NamePattern pattern : patterns) {
-                matching.set(bit++, pattern.matches(name.substring(start)));
+                String end = name.substring(start);
+                matching.set(
+                        bit++,
+                        inTrash
+                                ? Trash.namesBeforeCollision(end).stream().anyMatch(pattern::matches)
+                                : pattern.matches(end));
             }
         }
         return matching;

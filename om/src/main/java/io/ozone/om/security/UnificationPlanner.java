@@ -10,6 +10,7 @@ import io.ozone.access.policy.NamePattern;
 import io.ozone.common.identity.IdentityNames;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
+import io.ozone.kv.Table;
 import io.ozone.om.query.GetPrincipal;
 import io.ozone.om.security.ActionCheck.Assumption;
 import io.ozone.om.security.RulePlaces.Place;
@@ -53,6 +54,7 @@ final class UnificationPlanner {
 
     private static final String AFTER_PREFIX = "p";
     private static final String AFTER_KEY = "k";
+    private static final String AFTER_VERSION = "v";
     private static final List<Assumption> ASSUMPTIONS = List.of(
             new Assumption(true, false),
             new Assumption(false, false),
@@ -90,9 +92,14 @@ final class UnificationPlanner {
         if (name.contains("Retention") || name.contains("LegalHold")) {
             return bucket.getObjectLock();
         }
-        boolean ofVersions = name.contains("Version") && !name.contains("Versioning");
-        return (action.ofEntry() != null || action.has(Action.Trait.MANAGES) || name.equals(Action.PUT_OBJECT_ACL))
-                && (!ofVersions || Versions.areIn(bucket));
+        // Without an entry for an action, only the other names of a link or of the trash can change its answer.
+        boolean hasOtherNames = action.isOfObjects() || (unified.s3Names().size() > 1 && !action.isOfNoBucket());
+        return (action.ofEntry() != null || action.has(Action.Trait.MANAGES) || hasOtherNames)
+                && (!isOfVersions(action) || Versions.areIn(bucket));
+    }
+
+    private static boolean isOfVersions(Action action) {
+        return action.name().contains("Version") && !action.name().contains("Versioning");
     }
 
     UnificationPlan page(String position) {
@@ -104,26 +111,46 @@ final class UnificationPlanner {
                 .toList();
         RulePlaces places = new RulePlaces(rows, bucket, patterns);
         plan.addAllS3Names(unified.s3Names()).setBucketId(bucket.getObjectId()).setUnified(bucket.getUnified());
-        if (!position.startsWith(AFTER_KEY)) {
+        if (position.isEmpty() || position.startsWith(AFTER_PREFIX)) {
             for (String prefix : places.prefixes()) {
                 if (position.isEmpty() || prefix.compareTo(position.substring(1)) > 0) {
-                    places.at(prefix).forEach(this::compare);
+                    places.at(prefix).forEach(place -> compare(place, actions));
                     if (isFull()) {
                         return plan.setNext(AFTER_PREFIX + prefix).build();
                     }
                 }
             }
         }
+        if (!position.startsWith(AFTER_VERSION)) {
+            scan(places, new TreeReader(rows), OmTables.KEYS, AFTER_KEY, position, actions);
+        }
+        scan(
+                places,
+                rows,
+                OmTables.VERSIONS,
+                AFTER_VERSION,
+                position,
+                actions.stream().filter(UnificationPlanner::isOfVersions).toList());
+        return plan.build();
+    }
+
+    private void scan(
+            RulePlaces places,
+            Reader from,
+            Table<String, Key> table,
+            String mark,
+            String position,
+            List<Action> asked) {
         String start = Rows.keysOf(bucket.getVolume(), bucket.getName());
-        String after = position.startsWith(AFTER_KEY) ? start + position.substring(1) : null;
-        try (Cursor<String, Key> keys = new TreeReader(rows).scan(OmTables.KEYS, start, after)) {
+        String after = position.startsWith(mark) ? start + position.substring(1) : null;
+        try (Cursor<String, Key> keys = from.scan(table, start, after)) {
             while (plan.getNext().isEmpty() && keys.next()) {
-                String name = keys.key().substring(start.length());
-                places.at(name, keys.value()).forEach(this::compare);
-                plan.setKeys(plan.getKeys() + 1).setNext(isFull() ? AFTER_KEY + name : "");
+                String row = keys.key().substring(start.length());
+                // The row of a version has its number behind the name.
+                places.at(row.split("\0", 2)[0], keys.value()).forEach(place -> compare(place, asked));
+                plan.setKeys(plan.getKeys() + 1).setNext(isFull() ? mark + row : "");
             }
         }
-        return plan.build();
     }
 
     private boolean isFull() {
@@ -190,7 +217,7 @@ final class UnificationPlanner {
                 new Answers(actor, rows, bucket, unified));
     }
 
-    private void compare(Place place) {
+    private void compare(Place place, List<Action> asked) {
         List<Party> parties = new ArrayList<>();
         everywhere.values().forEach(parties::addAll);
         place.users().stream()
@@ -198,7 +225,7 @@ final class UnificationPlanner {
                 .forEach(user -> parties.addAll(partiesOf(user)));
         // All users with keys are known, and so are their groups.
         place.groups().forEach(group -> parties.add(party("group " + group, stranger(true, List.of(group)))));
-        for (Action action : actions) {
+        for (Action action : asked) {
             Need need = needAt(place, action);
             Set<List<Boolean>> ofOthers = new HashSet<>();
             for (Party party : need == null ? List.<Party>of() : parties) {

@@ -12,9 +12,10 @@ import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.Upload;
 import io.ozone.wire.om.Volume;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,11 @@ final class Visibility {
         /** Owners, times, sizes and settings. */
         STATUS
     }
+
+    private static final Map<Part, List<String>> READING = Map.of(
+            Part.METADATA, List.of(Action.GET_OBJECT, "s3:GetObjectVersion"),
+            Part.TAGS, List.of(Action.GET_OBJECT_TAGGING, "s3:GetObjectVersionTagging"),
+            Part.LOCK, List.of("s3:GetObjectRetention", "s3:GetObjectLegalHold"));
 
     /** Whether the caller gets only what S3 would show. */
     private boolean likeS3;
@@ -51,6 +57,20 @@ final class Visibility {
         likeS3 = true;
     }
 
+    /** Listings and the replies to commands show whole rows, without a decision for each. */
+    void narrowToUndenied(CallPermit permit) {
+        if (likeS3 || ofOneObject) {
+            return;
+        }
+        READING.forEach((part, actions) -> {
+            if (actions.stream()
+                    .anyMatch(
+                            action -> permit.isDenied(Need.onObject(action, "").allBelow()))) {
+                hidden.add(part);
+            }
+        });
+    }
+
     void narrowToExistence() {
         hidden.add(Part.STATUS);
     }
@@ -69,7 +89,7 @@ final class Visibility {
         }
         if (key != null
                 && key.hasLock()
-                && !Stream.of("s3:GetObjectRetention", "s3:GetObjectLegalHold")
+                && !READING.getOrDefault(Part.LOCK, List.of()).stream()
                         .allMatch(action -> permit.allows(
                                 Need.onObject(action, name).version(versionId).about(key)))) {
             hidden.add(Part.LOCK);

@@ -257,6 +257,16 @@ public final class DelegationTokens {
         return keys.verify(Purpose.DELEGATION, token, DelegationGrant.parser());
     }
 
+    /** As by its id, and it also fails when the key or the role that has got the token has ended. */
+    CompletableFuture<DelegationTokenRow> require(DelegationGrant grant) {
+        return require(grant.getId()).thenApply(row -> {
+            if (grant.hasIam()) {
+                IamGrants.requireValid(node.store().reader(), row.getOwner(), grant.getIam(), clock.millis());
+            }
+            return row;
+        });
+    }
+
     /** The row of a valid token. Fails with PERMISSION_DENIED when it has ended. */
     CompletableFuture<DelegationTokenRow> require(String id) {
         // Where there is none, the leader has to know: a follower may not have heard of a new token yet.

@@ -72,7 +72,7 @@ public final class LoginService extends LoginImplBase {
     }
 
     private CompletableFuture<LoginReply> withToken(DelegationGrant grant) {
-        return tokens.require(grant.getId()).thenApply(row -> {
+        return tokens.require(grant).thenApply(row -> {
             AccessGrant.Builder user = AccessGrant.newBuilder()
                     .setUser(row.getOwner())
                     .setRealUser(row.getRealUser())

@@ -172,10 +172,12 @@ public final class OmService extends OzoneManagerImplBase {
         underLeader(() -> withGroups(() -> forS3 && authorizer.resolvesS3Name(query)
                         ? answerForS3Name(query, check)
                         : answer(query, check)))
-                .thenApply(answer ->
-                        check.show(authorizer.complete(owners.show(node.store().reader(), query, answer))))
+                .thenApply(answer -> check.show(
+                        authorizer.complete(query, owners.show(node.store().reader(), query, answer))))
                 .thenApply(answer -> query.getGetS3Secret().getCandidate().isEmpty()
-                        ? secrets.open(blockTokens.sign(answer), query.getCaller())
+                        ? secrets.open(
+                                (origin.iam() == null ? blockTokens : blockTokens.forAccessKeys()).sign(answer),
+                                query.getCaller())
                         : secrets.compare(answer, query.getGetS3Secret().getCandidate()))
                 .whenComplete((answer, failure) -> {
                     queryMeters.record(query.getQueryCase(), failure != null, start);
@@ -243,7 +245,9 @@ public final class OmService extends OzoneManagerImplBase {
                 permitted = check.permit(rows, command, false);
             } catch (Refusal refusal) {
                 // A deposed leader lacks the latest sessions and rights, so it must not refuse for good.
-                return node.readBarrier().thenCompose(leads -> refuse(command, refusal));
+                return node.readBarrier()
+                        .thenCompose(leads ->
+                                check.hasEnded() ? CompletableFuture.failedFuture(refusal) : refuse(command, refusal));
             }
             return admission
                     .prepare(permitted)
@@ -277,7 +281,11 @@ public final class OmService extends OzoneManagerImplBase {
         return completed
                 .thenCompose(this::admitByClock)
                 .thenCompose(ready -> UserRemoval.around(
-                        node, ready, listThreads, () -> staleWrites.submit(ready, checkRights, basis)))
+                        node,
+                        ready,
+                        authorizer::namesAsAdministrator,
+                        listThreads,
+                        () -> staleWrites.submit(ready, checkRights, basis)))
                 .thenCompose(reply -> replyOrFailure(reply, prepared.blocks()));
     }
 

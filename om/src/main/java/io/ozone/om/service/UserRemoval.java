@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -31,10 +32,15 @@ final class UserRemoval {
 
     private UserRemoval() {}
 
-    /** @param submit appends the command to the log */
+    /**
+     * @param isAdministrator whoever manages IAM at a gateway must not end the sign-ins of OM's administrators, or those
+     *     that they and proxy users have got for others
+     * @param submit appends the command to the log
+     */
     static CompletableFuture<OmReply> around(
             CommandLog<OmCommand, OmReply> node,
             OmCommand command,
+            Predicate<String> isAdministrator,
             Executor threads,
             Supplier<CompletableFuture<OmReply>> submit) {
         if (!command.hasChangeIdentities()) {
@@ -48,7 +54,10 @@ final class UserRemoval {
         if (users.isEmpty()) {
             return submit.get();
         }
-        Supplier<CompletableFuture<Void>> cancel = () -> cancelTokens(node, users, threads);
+        Predicate<DelegationTokenRow> ends = command.getCaller().getGateway()
+                ? token -> users.contains(token.getOwner()) && !isAdministrator.test(token.getOwner())
+                : token -> users.contains(token.getOwner()) || users.contains(token.getRealUser());
+        Supplier<CompletableFuture<Void>> cancel = () -> cancelTokens(node, ends, threads);
         return node.readBarrier()
                 .thenComposeAsync(
                         current -> {
@@ -94,9 +103,9 @@ final class UserRemoval {
     }
 
     private static CompletableFuture<Void> cancelTokens(
-            CommandLog<OmCommand, OmReply> node, Set<String> users, Executor threads) {
+            CommandLog<OmCommand, OmReply> node, Predicate<DelegationTokenRow> ends, Executor threads) {
         return node.readBarrier()
-                .thenApplyAsync(current -> findTokens(node, users), threads)
+                .thenApplyAsync(current -> findTokens(node, ends), threads)
                 .thenCompose(ids -> {
                     if (ids.isEmpty()) {
                         return CompletableFuture.allOf();
@@ -110,18 +119,17 @@ final class UserRemoval {
                             throw OmService.failureOf(reply);
                         }
                         // A user who keeps getting tokens must not delay its deletion.
-                        return ids.size() < BATCH ? CompletableFuture.allOf() : cancelTokens(node, users, threads);
+                        return ids.size() < BATCH ? CompletableFuture.allOf() : cancelTokens(node, ends, threads);
                     });
                 });
     }
 
-    private static List<String> findTokens(CommandLog<?, ?> node, Set<String> users) {
+    private static List<String> findTokens(CommandLog<?, ?> node, Predicate<DelegationTokenRow> ends) {
         List<String> ids = new ArrayList<>();
         try (Snapshot rows = node.store().snapshot();
                 Cursor<String, DelegationTokenRow> tokens = rows.scan(OmTables.DELEGATION_TOKENS, null, null)) {
             while (ids.size() < BATCH && tokens.next()) {
-                if (users.contains(tokens.value().getOwner())
-                        || users.contains(tokens.value().getRealUser())) {
+                if (ends.test(tokens.value())) {
                     ids.add(tokens.key());
                 }
             }

@@ -46,8 +46,10 @@ public final class LinkRecords {
      */
     public static void passTo(Tx tx, Bucket created, String creator, boolean trusted) {
         records(tx, created).forEach((row, record) -> {
-            boolean expected = record.getOwner().equals(creator)
-                    || (trusted && (record.getEarly() || record.getOwner().equals(created.getOwner())));
+            boolean expected = record.getEarly()
+                    ? trusted
+                    : record.getOwner().equals(creator)
+                            || (trusted && record.getOwner().equals(created.getOwner()));
             if (expected && !created.hasSource()) {
                 tx.put(
                         OmTables.LINKS,

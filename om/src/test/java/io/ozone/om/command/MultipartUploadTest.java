@@ -125,7 +125,9 @@ class MultipartUploadTest {
         assertThat(key.getEtag()).isEqualTo(md5OfMd5s(3) + "-3");
         assertThat(key.getMetadataList()).containsExactly(late, early);
         assertThat(key.getTagsList()).containsExactly(early);
-        assertThat(key.getOwner()).isEqualTo("bob");
+        assertThat(key.getOwner())
+                .as("a guest gets no rights to what another user completes")
+                .isEqualTo("alice");
         assertThat(key.getObjectId()).isEqualTo(begun);
         assertThat(key.getUpdateId()).isEqualTo(om.index());
         assertThat(reply).isEqualTo(key.toBuilder().clearBlocks().clearParts().build());

@@ -249,6 +249,7 @@ class LinkCheckTest {
                                 .setCaller(
                                         Caller.newBuilder().setUser("gateway").setGateway(true))
                                 .setGetBucketAccess(GetBucketAccessQuery.newBuilder()
+                                        .setKnowsUnified(true)
                                         .setVolume(S3)
                                         .setBucket(B))
                                 .build())

@@ -104,7 +104,7 @@ class RightsSimulation {
     private void run(long seed, ServedOm service) {
         random = new Random(seed);
         calls = new RandomCalls(random);
-        // Without policies and S3 ACLs, a unified bucket must give the same answers.
+        // Without policies and S3 ACLs, a unified bucket must allow no further change and no further read.
         replica.must(OmCommand.newBuilder()
                 .setUnify(UnifyCommand.newBuilder().setUnified(seed % 2 == 0))
                 .build());
@@ -201,12 +201,20 @@ class RightsSimulation {
                 && query.toString().contains("\".snapshot/s")) {
             return mayKnow(rows, withOriginalNames(query), withOriginalNames(answer));
         }
+        // There, a status needs either right, as a file's size is in its listing too.
+        boolean unified = rows.rows(OmTables.BUCKETS)
+                .getOrDefault(bucket, Bucket.getDefaultInstance())
+                .getUnified();
         return switch (query.getQueryCase()) {
             case LOOKUP_KEY, GET_PATH -> {
                 String name = answer.getKey().getName();
                 // In a flat bucket, "dir//" is a key of its own.
                 String stored = rows.rows(OmTables.KEYS).containsKey(in + name) ? name : name.replace("//", "/");
-                yield rows.has(Right.READ, name.equals("/") ? bucket : in + stored);
+                yield rows.has(Right.READ, name.equals("/") ? bucket : in + stored)
+                        || (unified
+                                && query.hasGetPath()
+                                && answer.getKey().getLocationsCount() == 0
+                                && rows.maySee(in + stored));
             }
             case LIST_KEYS -> answer.getKeys().getKeysList().stream().allMatch(key -> rows.maySee(in + key.getName()));
             case LIST_KEY_VERSIONS ->
@@ -215,7 +223,8 @@ class RightsSimulation {
                 answer.getUploads().getUploadsList().stream().allMatch(one -> rows.maySee(in + one.getKey()));
             case LIST_DIRECTORY -> {
                 String path = in + query.getListDirectory().getPath();
-                yield rows.maySee(path + "/")
+                yield (rows.maySee(path + "/")
+                                || (unified && answer.getDirectory().getIsFile() && rows.has(Right.READ, path)))
                         && answer.getDirectory().getEntriesList().stream()
                                 .allMatch(entry -> entry.getLocationsList().stream()
                                                 .allMatch(block ->

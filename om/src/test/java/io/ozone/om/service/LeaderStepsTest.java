@@ -18,7 +18,9 @@ import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.RetentionMode;
 import io.ozone.wire.om.Versioning;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,6 +34,8 @@ class LeaderStepsTest {
     private boolean repeated;
     private Replica replica;
     private HeldLog log;
+
+    private final Set<String> administrators = new HashSet<>();
 
     @BeforeEach
     void open(@TempDir Path directory) {
@@ -124,9 +128,18 @@ class LeaderStepsTest {
         return Commands.of(Commands.lock("vol", "locked", "key", "", Commands.retained(mode, untilMillis)));
     }
 
+    @Test
+    void whoeverManagesIamAtAGatewayEndsNoSignInOfAnAdministrator() {
+        administrators.add("bob");
+        command.getCallerBuilder().setGateway(true);
+
+        assertThat(deleteBob().getError()).isEmpty();
+        assertThat(replica.rows(OmTables.DELEGATION_TOKENS)).contains("late");
+    }
+
     private OmReply deleteBob() {
         command.getChangeIdentitiesBuilder().addRemovedIdentities(BOB);
-        return UserRemoval.around(log, command.build(), Runnable::run, () -> {
+        return UserRemoval.around(log, command.build(), administrators::contains, Runnable::run, () -> {
                     issueToken("late");
                     return log.submit(command.build());
                 })

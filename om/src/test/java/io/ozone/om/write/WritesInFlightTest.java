@@ -12,6 +12,7 @@ import io.ozone.om.security.KeptAcls;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
 import io.ozone.om.tree.TreeReader;
+import io.ozone.wire.Caller;
 import io.ozone.wire.om.AttributeChange;
 import io.ozone.wire.om.BucketConfigurationKind;
 import io.ozone.wire.om.BucketLayout;
@@ -196,7 +197,11 @@ class WritesInFlightTest {
     void neitherAFirstSyncNorALaterCommitBringsBackAnAclWhoseRevocationIsInFlight() {
         for (boolean synced : List.of(false, true)) {
             replica.put(V, B, PART, 7);
-            replica.must(Commands.annotate(V, B, PART, "", "ozone-acl", "READ all"));
+            Caller host =
+                    Caller.newBuilder().setUser(replica.bucket(V, B).getOwner()).build();
+            replica.must(Commands.annotate(V, B, PART, "", "ozone-acl", "READ all").toBuilder()
+                    .setCaller(host)
+                    .build());
             var opening = beginFile(PART).getCreateKey().toBuilder()
                     .clearCommit()
                     .addMetadata(Commands.pair("ozone-acl", "READ all"));

@@ -43,12 +43,13 @@ final class ClosedFiles {
 
     /** The file without what described its earlier bytes. Writers that began before must not replace it. */
     static Key.Builder reopen(Bucket bucket, Key file, Stamp stamp) {
-        return KeyOwners.reopened(stamp, bucket, file).toBuilder()
+        Key reopened = KeyOwners.reopened(stamp, bucket, file);
+        return reopened.toBuilder()
                 .clearEtag()
                 .clearUploadId()
                 .clearParts()
                 .clearMetadata()
-                .addAllMetadata(file.getMetadataList().stream()
+                .addAllMetadata(reopened.getMetadataList().stream()
                         .filter(entry -> !GatewayMetadata.isChecksum(entry.getKey()))
                         .toList())
                 .setReopenedId(stamp.index())
