@@ -94,7 +94,7 @@ enum PolicyKind {
             case HAS_MFA, VIA_SERVICE -> only("false");
             case TLS_VERSION -> only("1", "1.1", "1.2", "1.3");
             case SIGNATURE_VERSION -> only("AWS", "AWS4-HMAC-SHA256");
-            case AUTH_TYPE -> only("REST-HEADER", "REST-QUERY-STRING", "POST");
+            case AUTH_TYPE -> only("REST-HEADER", "REST-QUERY-STRING", "POST", "OZONE-RPC");
             case LOCK_MODE -> only("GOVERNANCE", "COMPLIANCE");
             case LEGAL_HOLD -> only("ON", "OFF");
             case IF_NONE_MATCH -> only("*");

@@ -181,7 +181,7 @@ final class KeyCommands {
     }
 
     @Command(
-            description = "Make an access key inactive. Gateways refuse it within seconds.",
+            description = "Make an access key inactive. Gateways and OM refuse it within seconds.",
             footerHeading = IamAction.EXAMPLE,
             footer = "  ozone iam key disable AKIA2RQ7M4XEXAMPLE55")
     static final class Disable extends KeyAction {
@@ -206,8 +206,9 @@ final class KeyCommands {
     }
 
     @Command(
-            description = "Delete an access key. Gateways refuse it within seconds. The user's other keys remain,"
-                    + " so use 'ozone iam key revoke' for a stolen key.",
+            description =
+                    "Delete an access key. Gateways and OM refuse it within seconds. The user's other keys remain,"
+                            + " so use 'ozone iam key revoke' for a stolen key.",
             footerHeading = IamAction.EXAMPLE,
             footer = "  ozone iam key delete AKIA2RQ7M4XEXAMPLE55")
     static final class Delete extends KeyAction {
@@ -221,7 +222,7 @@ final class KeyCommands {
 
     @Command(
             description = "Delete a stolen access key, and all keys of its user that were created with it, directly or"
-                    + " through further keys. Gateways refuse them within seconds.",
+                    + " through further keys. Gateways and OM refuse them within seconds.",
             footerHeading = IamAction.EXAMPLE,
             footer = "  ozone iam key revoke AKIA2RQ7M4XEXAMPLE55")
     static final class Revoke extends KeyAction {

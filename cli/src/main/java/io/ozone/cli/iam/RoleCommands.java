@@ -153,7 +153,7 @@ final class RoleCommands {
     }
 
     @Command(
-            description = "Delete a role. Gateways refuse its temporary credentials within seconds.",
+            description = "Delete a role. Gateways and OM refuse its temporary credentials within seconds.",
             footerHeading = IamAction.EXAMPLE,
             footer = "  ozone iam role delete backup --force")
     static final class Delete extends IamAction {

@@ -27,7 +27,9 @@ public final class ClusterVersion {
     /** Adds quotas for owners, paths of identities, websites, and S3's renames and appends. */
     public static final int PROVISIONING = 4;
 
-    /** The same version adds native calls with access keys, unified buckets, records of links, and one owner of a key. */
+    /**
+     * The same version adds native calls with access keys, unified buckets, records of links, and one owner of a key.
+     */
     public static final int ONE_ACCESS_MODEL = PROVISIONING;
 
     /** The lowest version at which this release serves. A cluster below it activates it when all daemons are new. */

@@ -14,9 +14,9 @@ import io.ozone.wire.om.Key;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a key's owner and its S3 ACL in step with its content. {@code Key.owner} is the only owner. It has the rights of
- * a writer in S3 only for content that it stored through a gateway. An ACL ends with the content and the owner for which
- * it was set, unless the bucket's owner set it on an object of its own.
+ * Keeps a key's owner and its S3 ACL in step with its content. {@code Key.owner} is the only owner. It has the rights
+ * of a writer in S3 only for content that it stored through a gateway. An ACL ends with the content and the owner for
+ * which it was set, unless the bucket's owner set it on an object of its own.
  *
  * <p>Before cluster version 4, {@code apply} changes nothing here, and {@link #inForce} infers the same from the row.
  */

@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Begins the {@link CallCheck} of each call, and answers the queries about access. Without ACLs, every caller that names
- * its user may do everything that no policy of a unified bucket denies.
+ * Begins the {@link CallCheck} of each call, and answers the queries about access. Without ACLs, every caller that
+ * names its user may do everything that no policy of a unified bucket denies.
  */
 public final class Authorizer {
     private final AccessOptions options;
@@ -112,7 +112,8 @@ public final class Authorizer {
     }
 
     /**
-     * Completes the rules of a unified bucket: another {@link AccessAuthorizer} can grant rights where no entry is stored.
+     * Completes the rules of a unified bucket: another {@link AccessAuthorizer} can grant rights where no entry is
+     * stored.
      *
      * @throws Refusal NOT_IMPLEMENTED for a gateway that would miss a Deny under another name
      */

@@ -46,8 +46,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The actions that each native call in a bucket needs: those of the S3 requests with the same effect. A call that is not
- * named here has no such requests, so no policy allows it.
+ * The actions that each native call in a bucket needs: those of the S3 requests with the same effect. A call that is
+ * not named here has no such requests, so no policy allows it.
  */
 @NullMarked
 final class CallActions {

@@ -23,8 +23,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Visits each name below a directory that policies don't treat alike. The patterns of a session's policy, which its user
- * writes, can make each visit slow. So walks are bounded, and only a few long ones occupy the threads of listings.
+ * Visits each name below a directory that policies don't treat alike. The patterns of a session's policy, which its
+ * user writes, can make each visit slow. So walks are bounded, and only a few long ones occupy the threads of listings.
  */
 @NullMarked
 final class DirectoryWalks {

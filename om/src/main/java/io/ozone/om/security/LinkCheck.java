@@ -25,8 +25,8 @@ import org.jspecify.annotations.NullMarked;
  * Decides which links become names of their buckets in S3 ({@link LinkRecords}). A link's creator must be an
  * administrator, or have {@code write_acl} on the bucket.
  *
- * <p>A link from before cluster version 4 has no record until {@link #targetOfEarlier} gives it one. Its owner counts as
- * its creator, and each source on its way must be older than the link, or belong to the user whom the link expects.
+ * <p>A link from before cluster version 4 has no record until {@link #targetOfEarlier} gives it one. Its owner counts
+ * as its creator, and each source on its way must be older than the link, or belong to the user whom the link expects.
  */
 @NullMarked
 final class LinkCheck {

@@ -33,8 +33,8 @@ final class UserRemoval {
     private UserRemoval() {}
 
     /**
-     * @param isAdministrator whoever manages IAM at a gateway must not end the sign-ins of OM's administrators, or those
-     *     that they and proxy users have got for others
+     * @param isAdministrator whoever manages IAM at a gateway must not end the sign-ins of OM's administrators, or
+     *     those that they and proxy users have got for others
      * @param submit appends the command to the log
      */
     static CompletableFuture<OmReply> around(

@@ -14,8 +14,8 @@ import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Which links are names of a bucket in S3. Identity policies grant access to names, so such a link is a grant. It counts
- * only while it leads to the bucket that was recorded when its creator had the right to grant that.
+ * Which links are names of a bucket in S3. Identity policies grant access to names, so such a link is a grant. It
+ * counts only while it leads to the bucket that was recorded when its creator had the right to grant that.
  */
 @NullMarked
 public final class LinkRecords {
