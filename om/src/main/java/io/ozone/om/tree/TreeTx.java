@@ -148,15 +148,17 @@ public final class TreeTx extends TreeReader implements Tx {
     }
 
     /** Writers of keys know no attributes. They must neither make a private file public, nor lock its owner out. */
-    private Key withAttributesOf(Bucket tree, Key old, Key key) {
-        // Whoever writes the key of a directory must not get what is in it.
-        boolean keepsOwner = tree.getAttributes().getEnforced()
-                && (Directories.isDirectory(old) || stamp.version() < ClusterVersion.ONE_ACCESS_MODEL);
-        return key.toBuilder()
+    private static Key withAttributesOf(Bucket tree, Key old, Key key) {
+        Key.Builder kept = key.toBuilder()
                 .setAttributes(old.getAttributes())
-                .addAllExtendedAttributes(old.getExtendedAttributesList())
-                .setOwner((keepsOwner ? old : key).getOwner())
-                .build();
+                .addAllExtendedAttributes(old.getExtendedAttributesList());
+        if (tree.getAttributes().getEnforced() && !old.getOwner().equals(key.getOwner())) {
+            kept.setOwner(old.getOwner());
+            if (key.getStoredByOwner()) {
+                kept.setStoredByOwner(false);
+            }
+        }
+        return kept.build();
     }
 
     /** A new entry gets the group of its directory, as in HDFS. Where modes are enforced, each gets a mode. */

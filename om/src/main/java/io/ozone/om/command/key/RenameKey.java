@@ -64,7 +64,7 @@ public final class RenameKey {
         if (replaced != null) {
             remove(tx, stamp, whole, row, replaced);
         }
-        Key moved = command.getCopyOwner().isEmpty() ? key : withRightsOfCopy(whole, key, replaced);
+        Key moved = command.getCopyOwner().isEmpty() ? key : withRightsOfCopy(whole, row, key, replaced);
         Key.Builder changed = moved.toBuilder().setUpdateId(stamp.index()).setModifiedMillis(stamp.timeMillis());
         if (whole.getFenceWriters() && Directories.areIn(row)) {
             // Writers of files that began before the rename must not replace the key. It does not become a file by
@@ -115,7 +115,7 @@ public final class RenameKey {
     }
 
     /** S3 grants by name, so the rights that the key had under its former name must not follow it. */
-    private static Key withRightsOfCopy(OmCommand whole, Key key, Key replaced) {
+    private static Key withRightsOfCopy(OmCommand whole, Bucket bucket, Key key, Key replaced) {
         if (key.getWriter() != 0) {
             throw new Refusal(
                     ErrorCode.ATOMIC_WRITE_CONFLICT,
@@ -139,6 +139,9 @@ public final class RenameKey {
             if (replaced.hasAttributes()) {
                 copy.setAttributes(replaced.getAttributes())
                         .addAllExtendedAttributes(replaced.getExtendedAttributesList());
+if (bucket.getAttributes().getEnforced() && !replaced.getOwner().equals(owner)) {
+copy.setOwner(replaced.getOwner()).setStoredByOwner(false);
+}
             }
         }
         return copy.build();
