@@ -230,7 +230,7 @@ public final class EmbeddedCluster implements AutoCloseable {
         ScmServer.init(scmSettings);
         scm = ScmServer.start(scmSettings);
         writeJoinSecret();
-        channels = new Channels(ClientCredentials.of(layout.client()));
+        channels = new Channels(ClientCredentials.ofMember(layout.client()));
         requireOneCluster();
         List<CompletableFuture<Void>> starts = new ArrayList<>();
         starts.add(CompletableFuture.runAsync(() -> afterScm.accept(scm)));
@@ -365,7 +365,7 @@ public final class EmbeddedCluster implements AutoCloseable {
 
     /** A new client; the caller closes it. */
     public OzoneClient client() {
-        return OzoneClient.connect(clientSettings());
+        return OzoneClient.connect(clientSettings(), ClientCredentials.ofMember(clientSettings()));
     }
 
     /** host:port of a port by its name, such as {@code om.client}. */

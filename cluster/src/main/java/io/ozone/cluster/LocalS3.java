@@ -97,8 +97,8 @@ final class LocalS3 {
     }
 
     private void createBucket(EmbeddedCluster cluster, String bucket) {
-        try (ObjectStore store =
-                OzoneObjectStore.connect(cluster.gatewaySettings(), ClientCredentials.of(cluster.clientSettings()))) {
+        try (ObjectStore store = OzoneObjectStore.connect(
+                cluster.gatewaySettings(), ClientCredentials.ofMember(cluster.clientSettings()))) {
             if (isSecure(cluster)) {
                 // This client is an administrator but no gateway, so it would have only the rights of that user.
                 store.createBucket(bucket, List.of());

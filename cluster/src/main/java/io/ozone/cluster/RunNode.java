@@ -10,6 +10,7 @@ import io.ozone.cluster.node.NodeDirectories;
 import io.ozone.cluster.node.Peers;
 import io.ozone.common.settings.Environment;
 import io.ozone.common.settings.Settings;
+import io.ozone.common.signin.ClientCredentials;
 import io.ozone.common.text.PrintableText;
 import io.ozone.raft.admin.GroupMembers;
 import io.ozone.s3.S3Settings;
@@ -170,7 +171,7 @@ final class RunNode extends DaemonCommand {
                 options.administrator().map(FirstAdministrator::accessKey).orElse("");
         try {
             apply.read().ifPresent(file -> {
-                try (OzoneClient client = OzoneClient.connect(settings)) {
+                try (OzoneClient client = OzoneClient.connect(settings, ClientCredentials.ofMember(settings))) {
                     file.applyOnce(client, settings, owner);
                 }
             });

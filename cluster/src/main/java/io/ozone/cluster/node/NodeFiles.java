@@ -28,7 +28,7 @@ final class NodeFiles {
     }
 
     static Optional<Path> writeRoot(NodeDirectories directories, Settings settings) {
-        return Optional.ofNullable(ClientCredentials.of(settings)).map(credentials -> {
+        return Optional.ofNullable(ClientCredentials.ofMember(settings)).map(credentials -> {
             Path file = directories.configuration().resolve("root.crt");
             write(file, new Pem(null, credentials.trust().roots()).format());
             return file;

@@ -26,7 +26,8 @@ record Opening(Settings settings, Progress progress) {
 
     /** @param isNew whether the node has never been up, so that the cluster may have no pipeline yet */
     void await(boolean isPeer, boolean isNew, Optional<FirstAdministrator> administrator) {
-        try (OzoneClient client = OzoneClient.connect(settings.with(ClientSettings.OM_TIMEOUT, CALL))) {
+        try (OzoneClient client = OzoneClient.connect(
+                settings.with(ClientSettings.OM_TIMEOUT, CALL), ClientCredentials.ofMember(settings))) {
             progress.repeat("OM's leader", client::services);
             // Peers may get a new pair only after the other nodes, which must not wait for that.
             administrator
@@ -34,7 +35,7 @@ record Opening(Settings settings, Progress progress) {
                     .ifPresent(
                             first -> progress.repeat("the key pair of " + first, () -> first.install(client, isPeer)));
         }
-        try (Channels channels = new Channels(ClientCredentials.of(settings))) {
+        try (Channels channels = new Channels(ClientCredentials.ofMember(settings))) {
             LeaderCalls scm = new LeaderCalls(
                     "SCM",
                     channels,

@@ -72,12 +72,19 @@ public final class ClientCredentials {
         if (!secure && KeyProof.endpoints(settings, variables).isEmpty()) {
             return null;
         }
-        List<Path> certificates = certificates(settings);
-        return certificates.stream()
+        return certificate(settings).orElseGet(() -> kerberos(settings, certificates(settings)));
+    }
+
+    /** For the calls of a node to its own cluster. A key or token in the shell that has started it is not for them. */
+    public static Credentials ofMember(Settings settings) {
+        return settings.get(SecuritySettings.ENABLED) ? certificate(settings).orElseGet(() -> of(settings)) : null;
+    }
+
+    private static Optional<Credentials> certificate(Settings settings) {
+        return certificates(settings).stream()
                 .filter(Files::isReadable)
                 .findFirst()
-                .map(ClientCredentials::read)
-                .orElseGet(() -> kerberos(settings, certificates));
+                .map(ClientCredentials::read);
     }
 
     /** As {@link #of}; empty when this user has nothing to show, or is refused. */

@@ -12,6 +12,7 @@ import io.ozone.common.text.TextFile;
 import io.ozone.wire.security.KeyLoginReply;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,17 +61,22 @@ final class KeyProof {
 
     /** The reply has at least one address. */
     KeyLoginReply signIn() {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                return signIn(endpoints.get((attempt - 1) % endpoints.size()));
-            } catch (OzoneException e) {
-                if (e.code() != ErrorCode.UNREACHABLE || attempt == ROUNDS * endpoints.size()) {
-                    throw e;
-                }
-                if (attempt % endpoints.size() == 0) {
-                    Uninterruptibles.sleepUninterruptibly(attempt / endpoints.size(), TimeUnit.SECONDS);
+        for (int round = 1; ; round++) {
+            List<OzoneException> failures = new ArrayList<>();
+            for (StsEndpoint endpoint : endpoints) {
+                try {
+                    return signIn(endpoint);
+                } catch (OzoneException e) {
+                    failures.add(e);
                 }
             }
+            Optional<OzoneException> refusal = failures.stream()
+                    .filter(e -> e.code() != ErrorCode.UNREACHABLE)
+                    .findFirst();
+            if (refusal.isPresent() || round == ROUNDS) {
+                throw refusal.orElse(failures.get(0));
+            }
+            Uninterruptibles.sleepUninterruptibly(round, TimeUnit.SECONDS);
         }
     }
 

@@ -64,8 +64,9 @@ public final class KeyOwners {
         String owner = value(key, OWNER).isEmpty() ? writer : value(key, OWNER);
         Key before = throughGateway || replaced == null ? Key.getDefaultInstance() : inForce(bucket, replaced);
         boolean rewritesOwn = before.getStoredByOwner() && before.getOwner().equals(writer);
+        // Under modes, a writer needs its files and their new directories. S3 sees them as the bucket owner's.
         Key owned = with(key, OWNER, "").toBuilder()
-                .setOwner(owner)
+                .setOwner(bucket.getAttributes().getEnforced() ? writer : owner)
                 .setStoredByOwner(owner.equals(writer) && (throughGateway || rewritesOwn))
                 .build();
         String acl = value(key, ACL);

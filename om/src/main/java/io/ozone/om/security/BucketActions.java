@@ -41,6 +41,10 @@ record BucketActions(CallPermit permit, Visibility visible, boolean isInS3Volume
                 || Set.of(GET_INFO, LIST_SNAPSHOTS, DELETE, PUT_VERSIONING).contains(action.name());
     }
 
+    static boolean needsOwnName(Action action) {
+        return Set.of(DELETE, PUT_VERSIONING).contains(action.name());
+    }
+
     void require(Message call) {
         switch (call) {
             case InfoBucketQuery _ -> {

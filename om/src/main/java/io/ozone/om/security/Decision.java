@@ -111,15 +111,6 @@ final class Decision {
         }
         if (demand.target() == Target.BUCKET
                 || AclObject.BUCKET_ACL.getValueDescriptor().equals(named)) {
-            boolean configures = demand.right() == Right.WRITE_ACL
-                    || demand.right() == Right.DELETE
-                    || message instanceof SetBucketPropertyCommand;
-            if (configures && bucket.getAttributes().getEnforced()) {
-                throw new Refusal(
-                        ErrorCode.PERMISSION_DENIED,
-                        "Bucket " + bucket.getName()
-                                + " enforces modes, so only its owners and administrators may configure or delete it");
-            }
             require(request(bucket, demand.right(), "", new AclPath(rows, volume, bucket).here()));
             return;
         }
@@ -141,10 +132,16 @@ final class Decision {
     /** Call it after all grants were checked, because its refusals tell owners and modes. */
     void requireModes(Demand demand) {
         Object named = demand.target() == Target.NAMED ? Demand.field(message, "object") : null;
-        if (demand.fields().isEmpty()
-                || !demand.condition().test(message)
-                || AclObject.VOLUME_ACL.getValueDescriptor().equals(named)
+        if (!demand.condition().test(message)) {
+            return;
+        }
+        if (demand.target() == Target.BUCKET
                 || AclObject.BUCKET_ACL.getValueDescriptor().equals(named)) {
+            requireModesOfBucket(demand.right());
+            return;
+        }
+        if (demand.fields().isEmpty()
+                || AclObject.VOLUME_ACL.getValueDescriptor().equals(named)) {
             return;
         }
         Bucket bucket = bucket(demand.right());
@@ -162,6 +159,25 @@ final class Decision {
                 case UPLOAD -> modes.requireUpload(name, Demand.text(message, "upload_id"));
                 default -> modes.require(demand, message, name);
             }
+        }
+    }
+
+    /**
+     * A lifecycle or a notification would reach past the modes. Administrators of IAM must be able to repair a policy.
+     */
+    private void requireModesOfBucket(Right right) {
+        if (right != Right.WRITE_ACL && right != Right.DELETE && !(message instanceof SetBucketPropertyCommand)) {
+            return;
+        }
+        Bucket bucket = bucket(right);
+        if (bucket.getAttributes().getEnforced()
+                && !isUser(bucket.getOwner())
+                && !isSuperuser(bucket)
+                && (actor.isNative() || !actor.principal().rights().isAdministrator())) {
+            throw new Refusal(
+                    ErrorCode.PERMISSION_DENIED,
+                    "Bucket " + bucket.getName()
+                            + " enforces modes, so only its owners and administrators may configure or delete it");
         }
     }
 

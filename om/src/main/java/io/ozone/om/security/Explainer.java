@@ -104,7 +104,8 @@ final class Explainer {
             }
             answer.setS3(
                     verdict(withKey, bucket, byS3Name ? facts.named(asked.getBucket(), bucket) : facts, need, true));
-            if (!withKey.name().isEmpty() && BucketActions.isGrantable(need.action)) {
+            boolean reaches = bucket.getVolume().equals(options.s3Volume()) || !BucketActions.needsOwnName(need.action);
+            if (!withKey.name().isEmpty() && reaches && BucketActions.isGrantable(need.action)) {
                 answer.setNativeWithKey(verdict(withKey, bucket, facts, need, false));
             }
         }

@@ -150,12 +150,18 @@ final class NeedFacts implements Resource {
 
     /** @throws Refusal PERMISSION_DENIED when the modes refuse the simplest call with this action */
     void requireModes() {
-        Demand demand = demand();
-        if (demand != null
-                && bucket.getAttributes().getEnforced()
-                && actor.options().hasAcls()) {
-            new Decision(actor, rows, message(), rules).requireModes(demand);
+        if (!bucket.getAttributes().getEnforced() || !actor.options().hasAcls()) {
+            return;
         }
+        Demand demand = demand();
+        if (demand == null) {
+            boolean reads =
+                    need.action.name().contains(":Get") || need.action.name().contains(":List");
+            demand = need.kind == Kind.BUCKET
+                    ? Demand.bucket(reads ? Right.READ : Right.WRITE_ACL)
+                    : Demand.key(reads ? Right.READ : Right.WRITE, "key");
+        }
+        new Decision(actor, rows, message(), rules).requireModes(demand);
     }
 
     /** Null = no entry allows the action. */

@@ -15,9 +15,11 @@ import io.ozone.om.state.LinkRecords;
 import io.ozone.om.tree.PathEntry;
 import io.ozone.wire.Block;
 import io.ozone.wire.Caller;
+import io.ozone.wire.KeyValue;
 import io.ozone.wire.om.AccessChange;
 import io.ozone.wire.om.AclChange;
 import io.ozone.wire.om.AclObject;
+import io.ozone.wire.om.AttributeChange;
 import io.ozone.wire.om.BucketConfiguration;
 import io.ozone.wire.om.BucketConfigurationKind;
 import io.ozone.wire.om.BucketLayout;
@@ -191,23 +193,34 @@ class UnifiedBucketTest {
     @Test
     void aKeyWithoutDefaultRightsObeysModesInItsOwnBucket() {
         replica.put(V, B, "private", 1);
-        for (String path : List.of("private", "")) {
-            OmCommand.Builder set = OmCommand.newBuilder();
-            var change = set.getSetAttributesBuilder()
-                    .setVolume(V)
-                    .setBucket(B)
-                    .setPath(path)
-                    .getChangeBuilder();
-            if (path.isEmpty()) {
-                change.setEnforced(true);
-            } else {
-                change.setMode(0600);
-            }
-            replica.must(set.build());
-        }
+        change("private", AttributeChange.newBuilder().setMode(0600));
+        change("", AttributeChange.newBuilder().setEnforced(true));
         Origin olga = om.signIn("olga", V, List.of(statement("Allow", "GetObject", B + "/*")));
 
         assertDenied(om.query(olga, lookup("olga", "private")), "private");
+    }
+
+    @Test
+    void underModesNoPolicyLetsAGuestConfigureTheBucket() {
+        change("", AttributeChange.newBuilder().setEnforced(true));
+        OmCommand expiry = Commands.configure(
+                V, B, "", Commands.lifecycle(Commands.rule("all", "").setExpirationDays(1)));
+
+        assertDenied(
+                om.submit(NATIVE, expiry.toBuilder().setCaller(gateway("ann")).build()), "enforces modes");
+        assertDenied(om.submit("ann", ann(statement("Allow", "*", B)), Commands.deleteBucket(V, B)), "enforces modes");
+    }
+
+    @Test
+    void underModesAWriterKeepsTheDirectoryOfAnObjectThatBelongsToTheBucketsOwner() {
+        change("", AttributeChange.newBuilder().setEnforced(true));
+
+        putThroughS3("ann", B, "out/part", Commands.pair(GatewayMetadata.OWNER, "olga"));
+
+        assertThat(List.of(key("out"), key("out/part")))
+                .extracting(Key::getOwner)
+                .containsOnly("ann");
+        assertThat(key("out/part").getStoredByOwner()).isFalse();
     }
 
     @Test
@@ -248,12 +261,24 @@ class UnifiedBucketTest {
         replica.must(command.build());
     }
 
+    private void change(String path, AttributeChange.Builder change) {
+        OmCommand.Builder set = OmCommand.newBuilder();
+        set.getSetAttributesBuilder().setVolume(V).setBucket(B).setPath(path).setChange(change);
+        replica.must(set.build());
+    }
+
+    private static Caller gateway(String user) {
+        return Caller.newBuilder().setUser(user).setGateway(true).build();
+    }
+
     private void putThroughS3(String user, String bucket, String name) {
+        putThroughS3(user, bucket, name, Commands.pair(GatewayMetadata.ACL, PUBLIC));
+    }
+
+    private void putThroughS3(String user, String bucket, String name, KeyValue metadata) {
         Block block = replica.block(5);
-        var create = Commands.open(V, bucket, name, block)
-                .setOwner(user)
-                .addMetadata(Commands.pair(GatewayMetadata.ACL, PUBLIC));
-        Caller gateway = Caller.newBuilder().setUser(user).setGateway(true).build();
+        var create = Commands.open(V, bucket, name, block).setOwner(user).addMetadata(metadata);
+        Caller gateway = gateway(user);
         long session = replica.must(
                         Commands.of(create).toBuilder().setCaller(gateway).build())
                 .getOpenedKey()

@@ -124,7 +124,7 @@ public final class RenameKey {
         String writer = whole.getCaller().getUser();
         String owner = whole.getRenameKey().getCopyOwner();
         Key.Builder copy = key.toBuilder()
-                .setOwner(owner)
+                .setOwner(bucket.getAttributes().getEnforced() ? writer : owner)
                 .setStoredByOwner(owner.equals(writer))
                 .clearAclOrigin()
                 .clearAcls()
@@ -139,9 +139,9 @@ public final class RenameKey {
             if (replaced.hasAttributes()) {
                 copy.setAttributes(replaced.getAttributes())
                         .addAllExtendedAttributes(replaced.getExtendedAttributesList());
-if (bucket.getAttributes().getEnforced() && !replaced.getOwner().equals(owner)) {
-copy.setOwner(replaced.getOwner()).setStoredByOwner(false);
-}
+                if (bucket.getAttributes().getEnforced() && !replaced.getOwner().equals(writer)) {
+                    copy.setOwner(replaced.getOwner()).setStoredByOwner(false);
+                }
             }
         }
         return copy.build();

@@ -124,6 +124,12 @@ final class AccessKeyIT {
                         .orElseThrow()
                         .user())
                 .isEqualTo("variables");
+        Settings ofNode = cluster.clientSettings()
+                .with("ozone.client.s3.endpoint", endpoints.s3().toString())
+                .with("ozone.client.s3.access.key", key.accessKeyId())
+                .with("ozone.client.s3.secret.key", key.secretAccessKey());
+        assertThat(ClientCredentials.ofMember(ofNode).login()).isEmpty();
+
         variables.put("AWS_SECRET_ACCESS_KEY", "wrong");
         assertDenied("check the secret", () -> ClientCredentials.of(cluster.clientSettings(), variables));
     }

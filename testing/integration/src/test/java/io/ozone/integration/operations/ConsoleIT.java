@@ -215,11 +215,11 @@ final class ConsoleIT {
             user.signIn(ozone.administrator);
             user.open("user?name=guest");
             user.sees("Read: archive/2030/q*/");
-user.type("bucket", "archive");
-user.type("key", "2030/q*/mine.txt" + Keys.ENTER);
-user.sees("S3 and the console", "Allowed", "of the user guest allows it", "with an access key", "Allowed");
-user.replace("key", "2030/q1/other.txt" + Keys.ENTER);
-user.sees("S3 and the console", "Denied", "with an access key", "Denied");
+            user.type("bucket", "archive");
+            user.type("key", "2030/q*/mine.txt" + Keys.ENTER);
+            user.sees("S3 and the console", "Allowed", "of the user guest allows it", "with an access key", "Allowed");
+            user.replace("key", "2030/q1/other.txt" + Keys.ENTER);
+            user.sees("S3 and the console", "Denied", "with an access key", "Denied");
             user.click("Delete user");
             user.type("confirmation", "guest");
             user.submit("Delete user");

@@ -326,7 +326,7 @@ class RenameAndAppendIT {
     }
 
     @Test
-    void aRenameRevivesNoAclThatEndedWithTheFormerOwnerOfTheBucket() {
+    void aPublicGrantOfTheFormerOwnerOfTheBucketStaysUntilARename() {
         List.of("cy", "di").forEach(user -> cluster.ozone.setS3Secret(user, "some-secret", ""));
         S3Client guest = cluster.s3("cy", "some-secret");
         S3Client next = cluster.s3("di", "some-secret");
@@ -341,7 +341,7 @@ class RenameAndAppendIT {
         s3.putObjectAcl(request -> request.bucket(bucket).key("key").acl("public-read"));
         assertThat(get(guest, bucket, "key")).isEqualTo("text");
         cluster.ozone.setBucket("s3v", bucket, BucketChange.NONE.withOwner("di"));
-        assertFails("AccessDenied", () -> get(guest, bucket, "key"));
+        assertThat(get(guest, bucket, "key")).isEqualTo("text");
 
         rename(next, "key", "new", request -> {});
 
