@@ -803,9 +803,10 @@ public final class MemoryObjectStore implements ObjectStore {
             Map<String, String> metadata = new TreeMap<>(whole.upload().metadata());
             metadata.putAll(options.metadata());
             String bucketOwner = shelf(bucket).info().owner();
-            if (!whole.upload().owner().equals(user) && !whole.upload().owner().equals(bucketOwner)) {
-                metadata.put(GatewayMetadata.OWNER, bucketOwner);
-                metadata.replace(GatewayMetadata.ACL, "FULL_CONTROL user:" + bucketOwner);
+            boolean passes = !whole.upload().owner().equals(user)
+                    && !whole.upload().owner().equals(bucketOwner);
+            if (passes) {
+                metadata.keySet().removeAll(List.of(GatewayMetadata.OWNER, GatewayMetadata.ACL));
             }
             KeyInfo info = commit(
                     bucket,
@@ -818,7 +819,7 @@ public final class MemoryObjectStore implements ObjectStore {
                             .withLock(whole.lock())
                             .withEncryption(whole.upload().encryption())
                             .withEtag(whole.etag()),
-                    whole.upload().owner(),
+                    passes ? bucketOwner : whole.upload().owner(),
                     whole.parts());
             shared.uploads.remove(bucket, key, uploadId);
             shared.completed.put(info.generation(), uploadId);

@@ -774,7 +774,12 @@ final class CommandLineIT {
 
         createBucket("s3v", "warned");
         assertThat(ozone("sh bucket addacl s3v/warned -a user:dave:r")).isZero();
-        assertThat(err()).startsWith("Warning: S3 requests ignore this ACL");
+        assertThat(err()).isEmpty();
+        assertThat(ozone("iam unify --new-buckets --undo")).isZero();
+        createBucket("s3v", "split");
+        assertThat(ozone("iam unify --new-buckets")).isZero();
+        assertThat(ozone("sh bucket addacl s3v/split -a user:dave:r")).isZero();
+        assertThat(err()).startsWith("Warning: S3 requests and access keys ignore this ACL");
         createBucket("native", "bkt");
         assertThat(ozone("sh bucket addacl native/bkt -a user:dave:r")).isZero();
         assertThat(err()).isEmpty();

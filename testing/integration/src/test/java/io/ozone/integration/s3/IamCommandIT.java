@@ -234,7 +234,8 @@ class IamCommandIT {
         assertThat(iam("explain auditor read reports/q1"))
                 .contains("ozone iam grant read reports --user auditor", "addacl /s3v/reports/q1 -a user:auditor:r");
         assertThat(iam("explain owner read reports/q1"))
-                .contains("owns the bucket, and", "owns the bucket s3v/reports");
+                .contains(
+                        "s3:GetObject is allowed. The user owns the bucket, and", "a token: The user owns the bucket");
         assertThat(iam("explain auditor CreateAccessKey arn:aws:iam:::user/auditor"))
                 .contains("is allowed");
         assertThat(iam("explain auditor CreateAccessKey arn:aws:iam:::user/owner"))
@@ -306,7 +307,10 @@ class IamCommandIT {
         Set<String> seen = new TreeSet<>();
         for (int round = 0; round < ROUNDS; round++) {
             String bucket = "round-" + round;
+            // The two answers differ only in split buckets. The last round restores the default.
+            client.access().setNewBucketsUnified(round >= ROUNDS - 2);
             arrange(bucket, random);
+
             for (int user = 0; user < names.size(); user++) {
                 for (String action : List.of("read", "list", "write", "delete")) {
                     String name = pick(random, "in/", "out/") + (action.equals("list") ? "" : "key");

@@ -11,6 +11,7 @@ import io.ozone.client.BucketFiles;
 import io.ozone.client.OzoneClient;
 import io.ozone.client.PutOptions;
 import io.ozone.cluster.EmbeddedCluster;
+import io.ozone.common.acl.AclText;
 import io.ozone.wire.om.AttributeChange;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -156,6 +157,8 @@ final class AuthorizationIT {
                             + " \"Action\": \"s3:GetObject\", \"Resource\": \"arn:aws:s3:::carols/*\"}}"));
             assertThat(dave.getObjectAsBytes(r -> r.bucket("carols").key("key")).asUtf8String())
                     .isEqualTo("text");
+            assertThat(ozone("dave", "sh key cat s3v/carols/key")).isZero();
+            client.access().setUnified("s3v", "carols", false);
             assertThat(ozone("dave", "sh key cat s3v/carols/key")).isEqualTo(7);
             assertThat(ozone("carol", "sh key cat s3v/carols/key")).isZero();
         }
@@ -462,6 +465,7 @@ final class AuthorizationIT {
         alice.putObjectAcl(r -> r.bucket("revoked").key("file").acl(ObjectCannedACL.PRIVATE));
 
         assertThatThrownBy(rewrite::close).hasMessageContaining("has changed since this write began");
+        administrator.bucketAcl("s3v", "revoked").remove(AclText.parseAll("user:bob:a,user:bob:a[DEFAULT]"));
         assertBobHasNoRight("revoked", "file");
     }
 
