@@ -24,7 +24,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullUnmarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -61,16 +63,23 @@ final class NativeLookupsIT {
             AwsBasicCredentials key = endpoints.createUser("ann");
             Invocation.output(cluster.clientSettings(), "iam grant write team/sales/ --user ann");
 
-            Map<String, OzoneClient> cases = new LinkedHashMap<>();
+            Map<String, List<OzoneClient>> cases = new LinkedHashMap<>();
             for (String title : List.of("a token and an entry", "the same again (noise)")) {
-                cases.put(title, OzoneClient.connect(Settings.defaults(), administrator.createToken("ben", "")));
+                cases.put(
+                        title,
+                        clients(() -> OzoneClient.connect(Settings.defaults(), administrator.createToken("ben", ""))));
             }
-            cases.put("an access key and a policy", endpoints.connect(key));
+            cases.put("an access key and a policy", clients(() -> endpoints.connect(key)));
             rounds(threads, cases);
             report(rounds(threads, cases));
-            cases.values().forEach(OzoneClient::close);
+            cases.values().forEach(clients -> clients.forEach(OzoneClient::close));
             administrator.close();
         }
+    }
+
+    /** The rate of one connection depends on the network threads that it happens to get. */
+    private static List<OzoneClient> clients(Supplier<OzoneClient> connect) {
+        return Stream.generate(connect).limit(THREADS).toList();
     }
 
     private static String name(int key) {
@@ -78,7 +87,7 @@ final class NativeLookupsIT {
     }
 
     /** Returns the lookups a second of each case, in each round. */
-    private static Map<String, List<Double>> rounds(ExecutorService threads, Map<String, OzoneClient> cases)
+    private static Map<String, List<Double>> rounds(ExecutorService threads, Map<String, List<OzoneClient>> cases)
             throws Exception {
         Map<String, List<Double>> rates = new LinkedHashMap<>();
         cases.keySet().forEach(title -> rates.put(title, new ArrayList<>()));
@@ -87,12 +96,14 @@ final class NativeLookupsIT {
         for (long end = System.nanoTime() + PHASE.toNanos(); System.nanoTime() < end; ) {
             Collections.shuffle(order, random);
             for (String title : order) {
-                var bucket = cases.get(title).bucket("s3v", BUCKET);
-                Callable<Long> batch = () -> random.ints(BATCH, 0, KEYS)
-                        .mapToLong(key -> bucket.head(name(key)).length())
-                        .sum();
+                List<Callable<Long>> batches = cases.get(title).stream()
+                        .map(client -> client.bucket("s3v", BUCKET))
+                        .<Callable<Long>>map(bucket -> () -> random.ints(BATCH, 0, KEYS)
+                                .mapToLong(key -> bucket.head(name(key)).length())
+                                .sum())
+                        .toList();
                 long start = System.nanoTime();
-                for (Future<Long> bytes : threads.invokeAll(Collections.nCopies(THREADS, batch))) {
+                for (Future<Long> bytes : threads.invokeAll(batches)) {
                     assertThat(bytes.get()).isEqualTo(4L * BATCH);
                 }
                 rates.get(title).add(1e9 * THREADS * BATCH / (System.nanoTime() - start));

@@ -326,7 +326,7 @@ class RenameAndAppendIT {
     }
 
     @Test
-    void aPublicGrantOfTheFormerOwnerOfTheBucketStaysUntilARename() {
+    void aRenameCarriesNoAclOfTheFormerOwnerOfTheBucketToAnotherName() {
         List.of("cy", "di").forEach(user -> cluster.ozone.setS3Secret(user, "some-secret", ""));
         S3Client guest = cluster.s3("cy", "some-secret");
         S3Client next = cluster.s3("di", "some-secret");
@@ -343,7 +343,7 @@ class RenameAndAppendIT {
         cluster.ozone.setBucket("s3v", bucket, BucketChange.NONE.withOwner("di"));
         assertThat(get(guest, bucket, "key")).isEqualTo("text");
 
-        rename(next, "key", "new", request -> {});
+        assertFails("NotImplemented", () -> rename(next, "key", "new", request -> {}));
 
         assertFails("AccessDenied", () -> get(guest, bucket, "new"));
     }

@@ -27,8 +27,16 @@ class MemoryStoreContractIT {
     private static final Set<String> VIEWS =
             Set.of("as", "forRequest", "basedOn", "boundTo", "expectingSnapshots", "close");
     /** The memory store has no snapshots, quotas or blocks, and refuses to rename. */
-    private static final Set<String> ONLY_IN_CLUSTERS =
-            Set.of("hasSnapshots", "share", "snapshots", "changeBucket", "rename");
+    private static final Set<String> ONLY_IN_CLUSTERS = Set.of(
+            "checkEntries",
+            "createBucketWithDirectories",
+            "explain",
+            "logIn",
+            "hasSnapshots",
+            "share",
+            "snapshots",
+            "changeBucket",
+            "rename");
     /** The operations that a healthy cluster does not refuse to a gateway. */
     private static final Set<String> NEVER_REFUSED =
             Set.of("listBuckets", "createEncryptionKey", "read", "defaultReplication");
