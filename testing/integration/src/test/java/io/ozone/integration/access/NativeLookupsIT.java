@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.ozone.client.BucketOptions;
+import io.ozone.client.OzoneBucket;
 import io.ozone.client.OzoneClient;
 import io.ozone.client.PutOptions;
 import io.ozone.client.VolumeOptions;
@@ -26,7 +27,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullUnmarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,26 +60,20 @@ final class NativeLookupsIT {
                 administrator.bucket("s3v", BUCKET).put(name(key), ByteString.copyFromUtf8("text"), PutOptions.DEFAULT);
             }
             administrator.bucketAcl("s3v", BUCKET).add(AclText.parseAll("user:ben:r[DEFAULT]"));
+            var token = administrator.createToken("ben", "");
             AwsBasicCredentials key = endpoints.createUser("ann");
             Invocation.output(cluster.clientSettings(), "iam grant write team/sales/ --user ann");
 
-            Map<String, List<OzoneClient>> cases = new LinkedHashMap<>();
+            Map<String, Supplier<OzoneClient>> cases = new LinkedHashMap<>();
             for (String title : List.of("a token and an entry", "the same again (noise)")) {
-                cases.put(
-                        title,
-                        clients(() -> OzoneClient.connect(Settings.defaults(), administrator.createToken("ben", ""))));
+                cases.put(title, () -> OzoneClient.connect(Settings.defaults(), token));
             }
-            cases.put("an access key and a policy", clients(() -> endpoints.connect(key)));
+            cases.put("an access key and a policy", () -> endpoints.connect(key));
             rounds(threads, cases);
             report(rounds(threads, cases));
-            cases.values().forEach(clients -> clients.forEach(OzoneClient::close));
+
             administrator.close();
         }
-    }
-
-    /** The rate of one connection depends on the network threads that it happens to get. */
-    private static List<OzoneClient> clients(Supplier<OzoneClient> connect) {
-        return Stream.generate(connect).limit(THREADS).toList();
     }
 
     private static String name(int key) {
@@ -87,7 +81,7 @@ final class NativeLookupsIT {
     }
 
     /** Returns the lookups a second of each case, in each round. */
-    private static Map<String, List<Double>> rounds(ExecutorService threads, Map<String, List<OzoneClient>> cases)
+    private static Map<String, List<Double>> rounds(ExecutorService threads, Map<String, Supplier<OzoneClient>> cases)
             throws Exception {
         Map<String, List<Double>> rates = new LinkedHashMap<>();
         cases.keySet().forEach(title -> rates.put(title, new ArrayList<>()));
@@ -96,20 +90,25 @@ final class NativeLookupsIT {
         for (long end = System.nanoTime() + PHASE.toNanos(); System.nanoTime() < end; ) {
             Collections.shuffle(order, random);
             for (String title : order) {
-                List<Callable<Long>> batches = cases.get(title).stream()
-                        .map(client -> client.bucket("s3v", BUCKET))
-                        .<Callable<Long>>map(bucket -> () -> random.ints(BATCH, 0, KEYS)
-                                .mapToLong(key -> bucket.head(name(key)).length())
-                                .sum())
-                        .toList();
-                long start = System.nanoTime();
-                for (Future<Long> bytes : threads.invokeAll(batches)) {
-                    assertThat(bytes.get()).isEqualTo(4L * BATCH);
+                // The rate of a connection depends on the network threads that it happens to get.
+                try (OzoneClient client = cases.get(title).get()) {
+                    rates.get(title).add(rate(threads, client.bucket("s3v", BUCKET), random));
                 }
-                rates.get(title).add(1e9 * THREADS * BATCH / (System.nanoTime() - start));
             }
         }
         return rates;
+    }
+
+    private static double rate(ExecutorService threads, OzoneBucket bucket, Random random) throws Exception {
+        assertThat(bucket.head(name(0)).length()).isEqualTo(4);
+        Callable<Long> batch = () -> random.ints(BATCH, 0, KEYS)
+                .mapToLong(key -> bucket.head(name(key)).length())
+                .sum();
+        long start = System.nanoTime();
+        for (Future<Long> bytes : threads.invokeAll(Collections.nCopies(THREADS, batch))) {
+            assertThat(bytes.get()).isEqualTo(4L * BATCH);
+        }
+        return 1e9 * THREADS * BATCH / (System.nanoTime() - start);
     }
 
     private static void report(Map<String, List<Double>> rates) {
