@@ -45,7 +45,7 @@ public final class JoinSecrets {
      * @return the text for {@link SecuritySettings#JOIN_SECRET_FILE}
      */
     public static String create(Settings settings, Duration lifetime, List<String> roles) {
-        Credentials own = ClientCredentials.ofMember(settings);
+        Credentials own = ClientCredentials.of(settings);
         if (own == null) {
             throw ErrorCode.CONFIGURATION.failure(
                     "The cluster has no security, so daemons need no join secret: see %s",
