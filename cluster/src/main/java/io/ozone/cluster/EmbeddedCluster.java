@@ -266,7 +266,8 @@ public final class EmbeddedCluster implements AutoCloseable {
             return;
         }
         try {
-            String secret = JoinSecrets.create(settings, JoinSecrets.lifetime(settings, JOINING));
+            String secret = JoinSecrets.create(
+                    settings, ClientCredentials.ofMember(settings), JoinSecrets.lifetime(settings, JOINING), List.of());
             DurableFiles.replaceSecret(layout.joinSecret(), secret.getBytes(StandardCharsets.US_ASCII));
         } catch (IOException e) {
             throw ErrorCode.CONFIGURATION.failure("The directory can't be used: %s", IoReason.of(e));

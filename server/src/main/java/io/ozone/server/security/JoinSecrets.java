@@ -45,7 +45,11 @@ public final class JoinSecrets {
      * @return the text for {@link SecuritySettings#JOIN_SECRET_FILE}
      */
     public static String create(Settings settings, Duration lifetime, List<String> roles) {
-        Credentials own = ClientCredentials.of(settings);
+        return create(settings, ClientCredentials.of(settings), lifetime, roles);
+    }
+
+    /** The same with these credentials; null = security is off. */
+    public static String create(Settings settings, Credentials own, Duration lifetime, List<String> roles) {
         if (own == null) {
             throw ErrorCode.CONFIGURATION.failure(
                     "The cluster has no security, so daemons need no join secret: see %s",
