@@ -66,7 +66,7 @@ public final class KeyOwners {
         boolean rewritesOwn = before.getStoredByOwner() && before.getOwner().equals(writer);
         // Under modes, a writer needs its files and their new directories. S3 sees them as the bucket owner's.
         Key owned = with(key, OWNER, "").toBuilder()
-                .setOwner(bucket.getAttributes().getEnforced() ? writer : owner)
+                .setOwner(throughGateway && bucket.getAttributes().getEnforced() ? writer : owner)
                 .setStoredByOwner(owner.equals(writer) && (throughGateway || rewritesOwn))
                 .build();
         String acl = value(key, ACL);
@@ -84,7 +84,8 @@ public final class KeyOwners {
                 && !key.getOwner().equals(caller.getUser())
                 && !key.getOwner().equals(bucket.getOwner());
         Key named = passes ? with(with(key, OWNER, bucket.getOwner()), ACL, "") : key;
-        return written(stamp, bucket, caller.getGateway(), named, replaced);
+        Key whole = written(stamp, bucket, caller.getGateway(), named, replaced);
+        return passes ? whole.toBuilder().setOwner(bucket.getOwner()).build() : whole;
     }
 
     /** For a key that is appended to, truncated or concatenated. */

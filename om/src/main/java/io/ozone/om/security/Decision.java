@@ -23,6 +23,8 @@ import io.ozone.wire.om.AclType;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.BucketName;
 import io.ozone.wire.om.CreateKeyCommand;
+import io.ozone.wire.om.DeleteKeyCommand;
+import io.ozone.wire.om.DeleteKeysCommand;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.SetAttributesCommand;
 import io.ozone.wire.om.SetBucketPropertyCommand;
@@ -166,7 +168,10 @@ final class Decision {
      * A lifecycle or a notification would reach past the modes. Administrators of IAM must be able to repair a policy.
      */
     private void requireModesOfBucket(Right right) {
-        if (right != Right.WRITE_ACL && right != Right.DELETE && !(message instanceof SetBucketPropertyCommand)) {
+        boolean configures =
+                right == Right.WRITE_ACL || right == Right.DELETE || message instanceof SetBucketPropertyCommand;
+        // A deletion needs such a right only to bypass a lock.
+        if (!configures || message instanceof DeleteKeyCommand || message instanceof DeleteKeysCommand) {
             return;
         }
         Bucket bucket = bucket(right);

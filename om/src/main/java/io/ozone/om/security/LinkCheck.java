@@ -120,8 +120,11 @@ final class LinkCheck {
         }
         BucketFacts facts = bucket.getUnified() ? BucketFacts.of(rows, bucket, options.s3Volume(), true) : null;
         try {
-            new Decision(creator, rows, LinkRecords.nameOf(bucket), facts == null ? null : facts.rules())
-                    .require(Demand.bucket(Right.WRITE_ACL));
+            Decision decision =
+                    new Decision(creator, rows, LinkRecords.nameOf(bucket), facts == null ? null : facts.rules());
+            Demand granting = Demand.bucket(Right.WRITE_ACL);
+            decision.require(granting);
+            decision.requireModes(granting);
             return facts == null
                     || !new ActionCheck(creator, rows, bucket, facts, () -> NativeResult.NO_GRANT)
                             .isDenied(Need.onBucket("ozone:PutNativeAcl"));

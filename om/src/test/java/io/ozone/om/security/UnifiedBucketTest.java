@@ -224,6 +224,29 @@ class UnifiedBucketTest {
     }
 
     @Test
+    void underModesOnlyAnOwnerOpensTheBucketWithALink() {
+        give(V, "", "world::c");
+        give(V, B, "user:bob:a");
+        om.submit("bob", NATIVE, link("before", V, B)).join();
+        change("", AttributeChange.newBuilder().setEnforced(true));
+
+        assertDenied(om.submit("bob", NATIVE, link("mine", V, B)), "needs 'write_acl'");
+    }
+
+    @Test
+    void underModesADeletionThatWouldBypassALockIsNoConfiguration() {
+        change("", AttributeChange.newBuilder().setEnforced(true));
+        putThroughS3("ann", B, "out/part");
+        OmCommand.Builder delete = Commands.delete(V, B, "out/part").toBuilder().setCaller(gateway("ann"));
+        delete.getDeleteKeyBuilder().setBypassGovernance(true);
+
+        om.submit(NATIVE, delete.build()).join();
+
+        assertThat(PathEntry.find(replica.reader(), replica.bucket(V, B), "out/part"))
+                .isNull();
+    }
+
+    @Test
     void anEarlierGatewayGetsNoRulesOfAUnifiedBucket() {
         OmQuery.Builder rules = query("gateway");
         rules.getCallerBuilder().setGateway(true);
