@@ -43,6 +43,7 @@ import io.ozone.wire.scm.ScmBlocksGrpc;
 import io.ozone.wire.scm.ScmDatanodesGrpc;
 import io.ozone.wire.security.AccessGrant;
 import io.ozone.wire.security.ConsolesGrpc;
+import io.ozone.wire.security.IamGrant;
 import io.ozone.wire.security.LoginGrpc;
 import io.ozone.wire.security.ScmSecurityGrpc;
 import io.ozone.wire.security.SecretKey;
@@ -75,29 +76,23 @@ class AccessTest {
     private static final String CLUSTER = "CID-1";
     private static final Pattern ROW = Pattern.compile("(?m)^\\| (\\w+/\\w+) \\| (.+) \\|$");
     private static final Duration DAY = Duration.ofDays(1);
+    private static final String KEY = "an access key with the administrator's name";
+    private static final Set<String> EVERYBODY =
+            Set.of("nobody", "alice", "admin", KEY, "om", "scm", "datanode", "s3g", "recon");
 
     /** What the page says, and which of the callers below that means. */
-    private static final Map<String, Set<String>> PARTIES = Map.of(
-            "anyone",
-            Set.of("nobody", "alice", "admin", "om", "scm", "datanode", "s3g", "recon"),
-            "holders of a block token",
-            Set.of("nobody", "alice", "admin", "om", "scm", "datanode", "s3g", "recon"),
-            "users",
-            Set.of("alice", "admin", "om", "scm", "s3g"),
-            "administrators",
-            Set.of("admin", "om", "scm"),
-            "the cluster's daemons",
-            Set.of("om", "scm", "datanode", "s3g", "recon"),
-            "datanodes",
-            Set.of("datanode"),
-            "OM",
-            Set.of("om"),
-            "SCM",
-            Set.of("scm"),
-            "S3 gateways",
-            Set.of("s3g"),
-            "Recon",
-            Set.of("recon"));
+    private static final Map<String, Set<String>> PARTIES = Map.ofEntries(
+            Map.entry("anyone", EVERYBODY),
+            Map.entry("holders of a block token", EVERYBODY),
+            Map.entry("users", Set.of("alice", "admin", "om", "scm", "s3g")),
+            Map.entry("access keys", Set.of(KEY)),
+            Map.entry("administrators", Set.of("admin", "om", "scm")),
+            Map.entry("the cluster's daemons", Set.of("om", "scm", "datanode", "s3g", "recon")),
+            Map.entry("datanodes", Set.of("datanode")),
+            Map.entry("OM", Set.of("om")),
+            Map.entry("SCM", Set.of("scm")),
+            Map.entry("S3 gateways", Set.of("s3g")),
+            Map.entry("Recon", Set.of("recon")));
 
     /** They have no methods of their own: who passes is told that the call is not implemented. */
     private static final List<BindableService> SERVICES = List.of(
@@ -146,14 +141,13 @@ class AccessTest {
                             if (Role.serving(method.getServiceName()).contains(role)) {
                                 Status status = status(channels, server, method);
                                 String name = caller.getKey();
+                                boolean named = Stream.of(who.split(" and "))
+                                        .anyMatch(party -> PARTIES.get(party).contains(name));
+                                // SCM refuses the token of an access key for every call.
                                 expected.computeIfAbsent(call, key -> new TreeMap<>())
-                                        .put(
-                                                name,
-                                                Stream.of(who.split(" and "))
-                                                        .anyMatch(party -> PARTIES.get(party)
-                                                                .contains(name)));
+                                        .put(name + " at " + role, named && !(role == Role.SCM && name.equals(KEY)));
                                 found.computeIfAbsent(call, key -> new TreeMap<>())
-                                        .put(name, status.getCode() == Status.Code.UNIMPLEMENTED);
+                                        .put(name + " at " + role, status.getCode() == Status.Code.UNIMPLEMENTED);
                             }
                         });
                     }
@@ -184,14 +178,13 @@ class AccessTest {
         Trust trust = security.credentials().trust();
         Map<String, Credentials> callers = new LinkedHashMap<>();
         callers.put("nobody", new Credentials(trust));
-        for (String user : List.of("alice", "admin")) {
-            ByteString token = security.keys()
-                    .sign(
-                            Purpose.ACCESS,
-                            AccessGrant.newBuilder()
-                                    .setUser(user)
-                                    .setExpiresMillis(Clock.SYSTEM.millis() + DAY.toMillis())
-                                    .build());
+        for (String user : List.of("alice", "admin", KEY)) {
+            AccessGrant.Builder grant =
+                    AccessGrant.newBuilder().setUser(user).setExpiresMillis(Clock.SYSTEM.millis() + DAY.toMillis());
+            if (user.equals(KEY)) {
+                grant.setUser("admin").setIam(IamGrant.newBuilder().setAccessId("admin"));
+            }
+            ByteString token = security.keys().sign(Purpose.ofAccess(grant), grant.build());
             UserAccess access = UserAccess.newBuilder()
                     .setToken(token)
                     .setLifetimeMillis(DAY.toMillis())
