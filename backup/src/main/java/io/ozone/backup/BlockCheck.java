@@ -9,6 +9,7 @@ import io.ozone.kv.Reader;
 import io.ozone.kv.Table;
 import io.ozone.kv.buffer.ReplicatedStore;
 import io.ozone.om.OmRestore;
+import io.ozone.om.snapshot.SharedBlocks;
 import io.ozone.om.snapshot.Snapshots;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
@@ -19,6 +20,7 @@ import io.ozone.wire.Block;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.om.BackupStatus;
 import io.ozone.wire.om.FreeOrphansRequest;
+import io.ozone.wire.om.Key;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.raft.CheckpointFile;
@@ -167,7 +169,7 @@ public final class BlockCheck {
         long total = store.estimateRows(OmTables.KEYS);
         Set<String> damagedBuckets = new TreeSet<>();
         forEach(rows, OmTables.KEYS, null, (row, key) -> {
-            if (use(blocks, key.getBlocksList()).isPresent()) {
+            if (use(blocks, resolved(rows, key)).isPresent()) {
                 damagedBuckets.add(Rows.bucketOf(row));
             }
             if (++keys % 1000 == 0) {
@@ -180,7 +182,7 @@ public final class BlockCheck {
                     new TreeReader(rows),
                     OmTables.KEYS,
                     bucket + "/",
-                    (path, key) -> report(path, blocks, key.getBlocksList()));
+                    (path, key) -> report(path, blocks, resolved(rows, key)));
         }
         forEach(
                 rows,
@@ -189,7 +191,7 @@ public final class BlockCheck {
                 (row, key) -> report(
                         row.substring(0, row.indexOf(0)) + " version " + key.getVersion(),
                         blocks,
-                        key.getBlocksList()));
+                        resolved(rows, key)));
         forEach(
                 rows,
                 OmTables.PARTS,
@@ -199,10 +201,17 @@ public final class BlockCheck {
                 rows,
                 OmTables.SAVED_ROWS,
                 null,
-                (row, key) -> report(Snapshots.describe(rows, row), blocks, key.getBlocksList()));
+                (row, key) -> report(Snapshots.describe(rows, row), blocks, resolved(rows, key)));
         forEach(rows, OmTables.OPEN_KEYS, null, (row, key) -> use(blocks, key.getBlocksList()));
         forEach(rows, OmTables.BLOCK_LEASES, null, (row, lease) -> use(blocks, lease.getBlocksList()));
         forEach(rows, OmTables.DELETED, null, (row, deleted) -> use(blocks, deleted.getBlocksList()));
+    }
+
+    /** Whatever the bucket's row says, because the files of a deleted bucket can outlive that row. */
+    private static List<Block> resolved(Reader rows, Key key) {
+        return key.getBlocksList().stream()
+                .map(block -> SharedBlocks.resolve(rows, block))
+                .toList();
     }
 
     /** Marks the blocks as used, and returns the first one that can't be read. */

@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Asks datanodes for the stored checksums of one block. It reads data only in place of a shard that fails. */
@@ -41,13 +42,24 @@ final class BlockChecksums {
 
     /** In the order of the block's bytes. */
     List<DataChecksum> read() {
-        return Schemes.isStriped(block.getPipeline().getReplication()) ? ofCells() : ofChunks();
+        // A rewrite can give the block another form between two rounds.
+        Supplier<List<DataChecksum>> fromRows = retries.run(location -> {
+            if (!Schemes.isStriped(location.getPipeline().getReplication())) {
+                BlockRow row = row(location, 0, block.getBlock().getLength());
+                return () -> ofChunks(row);
+            }
+            StripeLayout layout = new StripeLayout(
+                    location.getPipeline().getReplication().getCode(),
+                    location.getBlock().getLength());
+            Map<Integer, BlockRow> shards = shards(location, layout);
+            return () -> ofCells(layout, shards);
+        });
+        return fromRows.get();
     }
 
     /** The stored block is longer after its file was truncated. */
-    private List<DataChecksum> ofChunks() {
+    private List<DataChecksum> ofChunks(BlockRow row) {
         List<DataChecksum> chunks = new ArrayList<>();
-        BlockRow row = retries.run(location -> row(location, 0, block.getBlock().getLength()));
         for (ChunkRow chunk : row.getChunksList()) {
             long rest = block.getBlock().getLength() - chunk.getOffset();
             if (rest > 0) {
@@ -64,18 +76,20 @@ final class BlockChecksums {
         return new DataChecksum(chunk.getExtent().getLength(), chunk.getChecksum());
     }
 
-    private List<DataChecksum> ofCells() {
-        StripeLayout layout = new StripeLayout(
-                block.getPipeline().getReplication().getCode(), block.getBlock().getLength());
-        Map<Integer, BlockRow> shards = retries.run(location -> shards(location, layout));
+    private List<DataChecksum> ofCells(StripeLayout layout, Map<Integer, BlockRow> shards) {
         Checksum kind = shards.values().iterator().next().getChunks(0).getChecksum();
         List<DataChecksum> cells = new ArrayList<>();
         for (int stripe = 0; stripe < layout.stripes(); stripe++) {
             for (int index = 1; index <= layout.code().getData() && layout.cellLength(stripe, index) > 0; index++) {
-                cells.add(
-                        shards.containsKey(index)
-                                ? stored(shards.get(index).getChunks(stripe))
-                                : computed(layout.cellStart(stripe, index), layout.cellLength(stripe, index), kind));
+                long start = layout.cellStart(stripe, index);
+                int length = (int) Math.min(
+                        layout.cellLength(stripe, index), block.getBlock().getLength() - start);
+                if (length > 0) {
+                    cells.add(
+                            shards.containsKey(index) && length == layout.cellLength(stripe, index)
+                                    ? stored(shards.get(index).getChunks(stripe))
+                                    : computed(start, length, kind));
+                }
             }
         }
         return cells;
@@ -115,8 +129,8 @@ final class BlockChecksums {
 
     /** From the first replica of this index that has the whole length. */
     private BlockRow row(BlockLocation location, int index, long length) {
-        long container = block.getBlock().getId().getContainerId();
-        long local = block.getBlock().getId().getLocalId();
+        long container = location.getBlock().getId().getContainerId();
+        long local = location.getBlock().getId().getLocalId();
         OzoneException failure = ErrorCode.BLOCK_NOT_FOUND.failure("Block %d/%d has no replicas", container, local);
         for (Datanode replica : datanodes.readOrder(location, index)) {
             String address = Datanodes.address(replica);
@@ -124,7 +138,7 @@ final class BlockChecksums {
                 BlockRow row = DatanodeDataGrpc.newBlockingStub(datanodes.channel(address, retries.mayLeave(address)))
                         .withDeadlineAfter(datanodes.readOptions().timeout().toNanos(), TimeUnit.NANOSECONDS)
                         .getBlock(GetBlockRequest.newBuilder()
-                                .setBlock(block.getBlock())
+                                .setBlock(location.getBlock())
                                 .setToken(location.getToken())
                                 .setReplicaIndex(index)
                                 .build())

@@ -3,6 +3,7 @@ package io.ozone.client;
 import io.ozone.client.datanode.Datanodes;
 import io.ozone.client.read.BlockReader;
 import io.ozone.client.read.ReadRetries;
+import io.ozone.common.block.Origins;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.wire.Block;
@@ -227,27 +228,43 @@ public final class KeyInputStream extends InputStream {
                 position, locations.size());
     }
 
-    /** Looks the key up again, and uses the new locations for the later blocks too. */
+    /** Looks the key up again, and uses the new locations for the later blocks too. A block may have been rewritten. */
     BlockLocation relocate(BlockLocation stale) {
-        BlockId id = stale.getBlock().getId();
+        BlockId origin = Origins.of(stale.getBlock());
         long start = locations.stream()
                 .map(BlockLocation::getBlock)
-                .takeWhile(before -> !before.getId().equals(id))
+                .takeWhile(before -> !Origins.of(before).equals(origin))
                 .mapToLong(Block::getLength)
                 .sum();
         Map<BlockId, BlockLocation> fresh = new HashMap<>();
-        lookup.refresh(ReadRange.of(start, Math.max(1, end - start)), id.getContainerId())
-                .forEach(location -> fresh.put(location.getBlock().getId(), location));
-        if (!fresh.containsKey(id)) {
+        lookup.refresh(
+                        ReadRange.of(start, Math.max(1, end - start)),
+                        stale.getBlock().getId().getContainerId())
+                .forEach(location -> fresh.put(Origins.of(location.getBlock()), location));
+        UnaryOperator<BlockLocation> moved = old -> moved(old, fresh.get(Origins.of(old.getBlock())));
+        BlockLocation found = moved.apply(stale);
+        if (found == null) {
             throw ErrorCode.BLOCK_NOT_FOUND.failure("the key was replaced while it was read");
         }
-        // The last block of a synced file may have grown, and this stream reads the file as it was.
-        UnaryOperator<BlockLocation> moved =
-                old -> fresh.getOrDefault(old.getBlock().getId(), old).toBuilder()
-                        .setBlock(old.getBlock())
-                        .build();
-        locations = locations.stream().map(moved).toList();
-        return moved.apply(stale);
+        locations = locations.stream()
+                .map(old -> Objects.requireNonNullElse(moved.apply(old), old))
+                .toList();
+        return found;
+    }
+
+    /**
+     * Where the bytes of a block are now; null = in no block of the key. The last block of a synced file may have grown,
+     * and this stream reads the file as it was.
+     */
+    private static BlockLocation moved(BlockLocation old, BlockLocation fresh) {
+        if (fresh == null) {
+            return null;
+        }
+        if (fresh.getBlock().getId().equals(old.getBlock().getId())) {
+            return fresh.toBuilder().setBlock(old.getBlock()).build();
+        }
+        // A copy keeps its own length, which determines its stripes. Only a key's last block can be longer.
+        return fresh.getBlock().getLength() < old.getBlock().getLength() ? null : fresh;
     }
 
     private void closeBlock() {

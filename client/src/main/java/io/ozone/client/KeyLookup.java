@@ -1,5 +1,6 @@
 package io.ozone.client;
 
+import io.ozone.common.block.Origins;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.wire.Block;
 import io.ozone.wire.BlockLocation;
@@ -76,7 +77,7 @@ final class KeyLookup {
             List<BlockLocation> page = locations(answer);
             if (answer.getKey().getReopenedId() != key.getReopenedId()
                     || page.size() < 2
-                    || !page.get(0).getBlock().equals(last)) {
+                    || !Origins.content(page.get(0).getBlock()).equals(Origins.content(last))) {
                 return false;
             }
             locations.addAll(page.subList(1, page.size()));

@@ -263,6 +263,11 @@ public final class OzoneBucket {
         }
     }
 
+    /** Converts the existing keys to another replication. Makes no call to OM. */
+    public BucketRewrites rewrites() {
+        return new BucketRewrites(om, volume, bucket);
+    }
+
     /**
      * Deletes a key.
      *

@@ -426,6 +426,12 @@ public final class OzoneClient implements AutoCloseable {
         if (configuration.getKind() == BucketConfigurationKind.WEBSITE) {
             om.requireVersion("A website", ClusterVersion.PROVISIONING);
         }
+        if (configuration.getLifecycle().getRulesList().stream()
+                .anyMatch(rule -> rule.getTransitionDays() != 0
+                        || rule.getTransitionDateMillis() != 0
+                        || rule.getNoncurrentTransitionDays() != 0)) {
+            om.requireVersion("A transition", ClusterVersion.REWRITING);
+        }
         om.submit(OmCommand.newBuilder()
                 .setPutBucketConfiguration(PutBucketConfigurationCommand.newBuilder()
                         .setVolume(volume)

@@ -19,6 +19,7 @@ import io.ozone.om.admission.NotificationTargets;
 import io.ozone.om.admission.Replications;
 import io.ozone.om.background.LinkRecording;
 import io.ozone.om.background.Proposals;
+import io.ozone.om.background.RewriteSearch;
 import io.ozone.om.background.VersionFollower;
 import io.ozone.om.block.BlockSource;
 import io.ozone.om.block.BlockTokens;
@@ -40,6 +41,8 @@ import io.ozone.om.service.BackupService;
 import io.ozone.om.service.BlockLocator;
 import io.ozone.om.service.CallThreads;
 import io.ozone.om.service.OmService;
+import io.ozone.om.service.RewriteService;
+import io.ozone.om.service.RewriteWork;
 import io.ozone.om.state.Names;
 import io.ozone.raft.GroupClock;
 import io.ozone.raft.RaftNode;
@@ -66,6 +69,7 @@ import io.ozone.wire.om.BackupStatus;
 import io.ozone.wire.om.OmBackupsGrpc;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmReply;
+import io.ozone.wire.om.OmRewritesGrpc;
 import io.ozone.wire.om.OzoneManagerGrpc;
 import io.ozone.wire.raft.LogFeedGrpc;
 import io.ozone.wire.scm.OmServiceRow;
@@ -79,6 +83,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -88,9 +93,11 @@ import org.slf4j.LoggerFactory;
 public final class OmServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OmServer.class);
     /** Deletions, lifecycles and clean-ups can run for hours, and must leave threads for the short tasks. */
-    private static final int TASK_THREADS = 10;
+    private static final int TASK_THREADS = 11;
     /** Enough to fill the queue of an SSD. */
     private static final int READ_THREADS = 32;
+
+    private static final int REWRITE_THREADS = 4;
 
     private static final String STORE_SIZE = "store-size";
     /** Synchronised clocks differ by far less, and no user notices this much in a modification time. */
@@ -241,7 +248,7 @@ public final class OmServer implements AutoCloseable {
             scm.guardWith(claim);
             ContainerLocations locations = new ContainerLocations(
                     scm, settings.get(OmSettings.LOCATION_CACHE_SIZE), settings.get(OmSettings.LOCATION_CACHE_TTL));
-            blocks = newBlockSource(settings, scm, locations);
+            blocks = newBlockSource(settings, scm, locations, node::version);
 
             // The gRPC server for clients. Its calls never block, so they run on the network threads.
             KeyAdmission keys = new KeyAdmission(
@@ -274,7 +281,11 @@ public final class OmServer implements AutoCloseable {
                     node,
                     new Admission(authorizer, names, limits, keys, targets),
                     authorizer,
-                    new OmQueries(settings.get(OmSettings.LIST_MAX_SIZE), services::list),
+                    new OmQueries(
+                            settings.get(OmSettings.LIST_MAX_SIZE),
+                            () -> services.list().toBuilder()
+                                    .setLeastStripedLength(settings.get(OmSettings.LEAST_STRIPED))
+                                    .build()),
                     new BlockLocator(locations, ends),
                     recovery,
                     tokens,
@@ -286,6 +297,12 @@ public final class OmServer implements AutoCloseable {
             parts.add(readers::shutdownNow);
             CallThreads callThreads = new CallThreads(() -> node.store().exceedsCache(), readers);
             service.beginCallsOn(callThreads);
+            RewriteSearch rewrites = new RewriteSearch(Clock.SYSTEM, settings.get(OmSettings.REWRITE_LEASE));
+            RewriteWork work =
+                    new RewriteWork(proposals, rewrites, scm, blocks, locations, tokens, service::countKeyCalls);
+            work.describe(metrics);
+            ExecutorService rewriteThreads = DaemonThreads.pool("om-rewrites", REWRITE_THREADS);
+            parts.add(rewriteThreads::shutdownNow);
             parts.add(lane::stopServing);
             server = parts.add(openServer(
                     configured,
@@ -296,6 +313,7 @@ public final class OmServer implements AutoCloseable {
                                     lane.serve(service, interceptors(), node),
                                     new ConsolePassService(security),
                                     new BackupService(node, backupConstants(configured), addresses),
+                                    new RewriteService(node, work, addresses, rewriteThreads),
                                     withoutTokens(new LogFeedService(
                                             identity.version().clusterId(),
                                             node,
@@ -316,7 +334,7 @@ public final class OmServer implements AutoCloseable {
             // Background work, which the leader does.
             tasks = parts.add(new PeriodicTasks("om", TASK_THREADS, Clock.SYSTEM, metrics));
             new OmTasks(tasks, node, group, clock, scm, proposals, notifier.everConfigured())
-                    .schedule(settings, recovery, listThreads, metrics);
+                    .schedule(settings, recovery, rewrites, listThreads, metrics);
             service.onSnapshotWork(() -> {
                 tasks.trigger(OmTasks.SNAPSHOT_RESTORE);
                 tasks.trigger(OmTasks.SNAPSHOT_SCHEDULE);
@@ -460,6 +478,7 @@ public final class OmServer implements AutoCloseable {
                         LoginGrpc.getServiceDescriptor(),
                         ConsolesGrpc.getServiceDescriptor(),
                         OmBackupsGrpc.getServiceDescriptor(),
+                        OmRewritesGrpc.getServiceDescriptor(),
                         LogFeedGrpc.getServiceDescriptor())
                 .map(service -> new NotServed(service, "This OM waits for its group"));
         List<BindableService> services =
@@ -504,14 +523,16 @@ public final class OmServer implements AutoCloseable {
                 .build();
     }
 
-    private static BlockSource newBlockSource(Settings settings, ScmCalls scm, ContainerLocations locations) {
+    private static BlockSource newBlockSource(
+            Settings settings, ScmCalls scm, ContainerLocations locations, IntSupplier version) {
         return new BlockSource(
                 scm,
                 locations,
                 settings.get(OmSettings.BLOCK_SIZE),
                 settings.get(OmSettings.BLOCK_PREFETCH),
                 settings.get(OmSettings.BLOCK_PREFETCH_AGE),
-                Clock.SYSTEM);
+                Clock.SYSTEM,
+                version);
     }
 
     private GrpcServer openServer(OmPeers group, List<? extends BindableService> services) {

@@ -1,5 +1,6 @@
 package io.ozone.om;
 
+import io.ozone.common.erasure.InfrequentAccess;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
@@ -306,6 +307,16 @@ public final class OmSettings {
             "A gateway's lease of blocks expires after this time. OM then deletes the leased blocks that no key"
                     + " has used.");
 
+    public static final Setting<Duration> REWRITE_LEASE = Setting.duration(
+            "ozone.om.rewrite.lease",
+            "1h",
+            "OM keeps a block that the rewriter has replaced for at least this time, so that its readers can finish. A gateway has the same time for a batch of copies.");
+
+    public static final Setting<Duration> SWEEP_INTERVAL = Setting.duration(
+            "ozone.om.rewrite.sweep.interval",
+            "7d",
+            "OM asks SCM for sparse containers at this interval. If ten are new, it reads all keys, and has the rewriter empty the containers.");
+
     public static final Setting<Duration> OPEN_KEY_CLEANUP_INTERVAL = Setting.duration(
             "ozone.om.open.key.cleanup.service.interval",
             "24h",
@@ -542,6 +553,9 @@ public final class OmSettings {
             FILE_LEASE,
             OPEN_KEY_EXPIRE,
             BLOCK_LEASE_EXPIRE,
+            REWRITE_LEASE,
+            SWEEP_INTERVAL,
+            InfrequentAccess.CODE,
             LEAST_STRIPED,
             UPLOAD_CLEANUP_INTERVAL,
             UPLOAD_EXPIRE,

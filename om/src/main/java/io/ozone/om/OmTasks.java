@@ -1,5 +1,6 @@
 package io.ozone.om;
 
+import io.ozone.common.erasure.InfrequentAccess;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.TokenSettings;
 import io.ozone.common.time.Clock;
@@ -11,9 +12,12 @@ import io.ozone.om.background.KeyDeletion;
 import io.ozone.om.background.LifecycleExpiry;
 import io.ozone.om.background.OpenKeyCleanup;
 import io.ozone.om.background.Proposals;
+import io.ozone.om.background.RewritePasses;
+import io.ozone.om.background.RewriteSearch;
 import io.ozone.om.background.ScheduledSnapshots;
 import io.ozone.om.background.SnapshotDeletion;
 import io.ozone.om.background.SnapshotRestores;
+import io.ozone.om.background.SparseSweep;
 import io.ozone.om.background.TaskRuns;
 import io.ozone.om.background.TokenCleanup;
 import io.ozone.om.background.TrashEmptier;
@@ -21,6 +25,7 @@ import io.ozone.om.background.UploadCleanup;
 import io.ozone.om.block.ScmCalls;
 import io.ozone.om.notification.NotificationCleanup;
 import io.ozone.om.openfile.FileRecovery;
+import io.ozone.om.rewrite.Conversion;
 import io.ozone.raft.GroupClock;
 import io.ozone.raft.Peer;
 import io.ozone.raft.RaftNode;
@@ -51,6 +56,8 @@ final class OmTasks {
     static final String SNAPSHOT_DELETION = "snapshot-deletion";
     static final String SNAPSHOT_RESTORE = "snapshot-restore";
     static final String SNAPSHOT_SCHEDULE = "snapshot-schedule";
+    static final String REWRITE_PASSES = "rewrite-passes";
+    static final String SPARSE_SWEEP = "sparse-sweep";
 
     /** Lifecycles count days, so this excludes only hosts whose clock nobody synchronises. */
     private static final Duration CLOCK_TOLERANCE = Duration.ofHours(1);
@@ -88,7 +95,8 @@ final class OmTasks {
         this.keptTargets = keptTargets;
     }
 
-    void schedule(Settings settings, FileRecovery recovery, Executor listThreads, Metrics metrics) {
+    void schedule(
+            Settings settings, FileRecovery recovery, RewriteSearch rewrites, Executor listThreads, Metrics metrics) {
         GroupTime time = new GroupTime(
                 Clock.SYSTEM, () -> group.majorityConfirmsTime(Clock.SYSTEM, node.peers(), CLOCK_TOLERANCE));
         KeyDeletion deletion = new KeyDeletion(
@@ -103,7 +111,19 @@ final class OmTasks {
         holds.describe(metrics, clock::millis);
         tasks.add(HOLD_EXPIRY, settings.get(OmSettings.KEY_DELETION_INTERVAL), holds);
         Duration lease = settings.get(OmSettings.BLOCK_LEASE_EXPIRE);
-        tasks.add(LEASE_CLEANUP, lease, new BlockLeaseCleanup(proposals, clock::millis, lease));
+        tasks.add(
+                LEASE_CLEANUP,
+                lease,
+                new BlockLeaseCleanup(proposals, clock::millis, lease, settings.get(OmSettings.REWRITE_LEASE)));
+        long leastStriped = settings.get(OmSettings.LEAST_STRIPED);
+        tasks.add(
+                REWRITE_PASSES,
+                DIRECTORY_DELETION_INTERVAL,
+                new RewritePasses(
+                        proposals, rewrites, clock::millis, OmSettings.defaultReplication(settings), leastStriped));
+        add(
+                new TaskRuns(proposals, time, SPARSE_SWEEP, settings.get(OmSettings.SWEEP_INTERVAL)),
+                runs -> new SparseSweep(proposals, scm));
         tasks.add(DIRECTORY_DELETION, DIRECTORY_DELETION_INTERVAL, new DirectoryDeletion(proposals));
         tasks.add(SNAPSHOT_DELETION, DIRECTORY_DELETION_INTERVAL, new SnapshotDeletion(proposals));
         tasks.add(SNAPSHOT_RESTORE, DIRECTORY_DELETION_INTERVAL, new SnapshotRestores(proposals));
@@ -147,7 +167,12 @@ final class OmTasks {
         if (settings.get(OmSettings.LIFECYCLE_ENABLED)) {
             add(
                     new TaskRuns(proposals, time, LIFECYCLE_EXPIRY, settings.get(OmSettings.LIFECYCLE_INTERVAL)),
-                    runs -> new LifecycleExpiry(proposals, time, settings.get(OmSettings.LIFECYCLE_BATCH), runs));
+                    runs -> new LifecycleExpiry(
+                            proposals,
+                            time,
+                            settings.get(OmSettings.LIFECYCLE_BATCH),
+                            runs,
+                            new Conversion(InfrequentAccess.code(settings), leastStriped)));
         }
         tasks.add(DUE_TASKS, TaskRuns.CHECK_INTERVAL, this::triggerDue);
     }

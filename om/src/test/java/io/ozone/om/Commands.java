@@ -1,6 +1,8 @@
 package io.ozone.om;
 
 import com.google.protobuf.ByteString;
+import io.ozone.common.erasure.Schemes;
+import io.ozone.om.rewrite.Conversion;
 import io.ozone.om.snapshot.SchedulePeriod;
 import io.ozone.wire.Block;
 import io.ozone.wire.BlockId;
@@ -67,6 +69,8 @@ import java.util.List;
 
 /** Builds commands as they are in the Raft log, with the fields that the leader fills. */
 public final class Commands {
+    public static final Replication CODE = Schemes.parse("rs-2-1");
+    public static final Conversion TO_INFREQUENT_ACCESS = new Conversion(CODE, 256 << 10);
     public static final Replication THREE = ratis(3);
     public static final Replication ONE = ratis(1);
     public static final int MANY = 1_000_000;

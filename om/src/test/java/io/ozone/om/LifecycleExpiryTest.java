@@ -58,7 +58,13 @@ class LifecycleExpiryTest extends OneOmTest {
     }
 
     private void run(int batchSize) throws InterruptedException {
-        new LifecycleExpiry(new Proposals(log), new GroupTime(clock, () -> clockIsTrusted), batchSize, runs()).run();
+        new LifecycleExpiry(
+                        new Proposals(log),
+                        new GroupTime(clock, () -> clockIsTrusted),
+                        batchSize,
+                        runs(),
+                        Commands.TO_INFREQUENT_ACCESS)
+                .run();
     }
 
     /** As in a process that has just started. */
@@ -428,7 +434,8 @@ class LifecycleExpiryTest extends OneOmTest {
                             return true;
                         }),
                         10,
-                        runs())
+                        runs(),
+                        Commands.TO_INFREQUENT_ACCESS)
                 .run();
         assertThat(log.submitted).isEmpty();
     }

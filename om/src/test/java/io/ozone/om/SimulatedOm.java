@@ -5,6 +5,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.common.time.Clock;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.om.admission.Admission;
 import io.ozone.om.admission.KeyAdmission;
 import io.ozone.om.admission.Limits;
@@ -50,7 +51,8 @@ final class SimulatedOm {
         Names names = new Names(true);
         Limits limits = new Limits(100, 100, 1, 1024, BucketLayout.OBJECT_STORE, 0);
         ContainerLocations locations = new ContainerLocations(NO_SCM, 10, Duration.ofHours(1));
-        BlockSource blocks = new BlockSource(NO_SCM, locations, 1 << 20, 1, Duration.ofHours(1), Clock.SYSTEM);
+        BlockSource blocks = new BlockSource(
+                NO_SCM, locations, 1 << 20, 1, Duration.ofHours(1), Clock.SYSTEM, () -> ClusterVersion.LATEST);
         KeyAdmission keys = new KeyAdmission(
                 names,
                 limits,

@@ -145,7 +145,7 @@ class TaskRunsTest extends OneOmTest {
 
     private List<String> expire(Meddler log) throws Exception {
         TaskRuns runs = runs("lifecycles");
-        runs.run(new LifecycleExpiry(new Proposals(log), time, 1, runs));
+        runs.run(new LifecycleExpiry(new Proposals(log), time, 1, runs, Commands.TO_INFREQUENT_ACCESS));
         return log.submitted.stream()
                 .flatMap(command -> command.getExpireKeys().getKeysList().stream())
                 .map(ExpiredKey::getKey)

@@ -292,7 +292,8 @@ class VersionExpiryTest {
             om.markers.clear();
             GroupTime time = new GroupTime(om, () -> true);
             TaskRuns runs = new TaskRuns(new Proposals(om), time, "lifecycles", Duration.ofDays(1));
-            new LifecycleExpiry(new Proposals(om), time, 1 + random.nextInt(4), runs).run();
+            new LifecycleExpiry(new Proposals(om), time, 1 + random.nextInt(4), runs, Commands.TO_INFREQUENT_ACCESS)
+                    .run();
             history.expire(built, om.markers, om.millis);
             assertThat(left(om))
                     .as("seed %d, step %d, %s, %s", seed, step, Instant.ofEpochMilli(om.millis), built)

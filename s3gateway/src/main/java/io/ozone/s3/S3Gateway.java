@@ -1,6 +1,7 @@
 package io.ozone.s3;
 
 import io.ozone.client.ClientSettings;
+import io.ozone.client.rewrite.Rewriter;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.settings.SecuritySettings;
@@ -75,6 +76,9 @@ public final class S3Gateway implements AutoCloseable {
     private ServerSecurity security = ServerSecurity.off();
     private PeriodicTasks securityTasks;
 
+    /** Null = this gateway copies nothing. */
+    private Rewriter rewriter;
+
     private S3Gateway(
             ObjectStore store,
             RequestLogs logs,
@@ -116,6 +120,8 @@ public final class S3Gateway implements AutoCloseable {
             S3Gateway gateway =
                     start(security.http(settings), store, security, Clock.SYSTEM, new OmProbe(store::ping), prepare);
             gateway.keepCurrent(security);
+            long bandwidth = settings.get(S3Settings.REWRITE_BANDWIDTH);
+            gateway.rewriter = bandwidth > 0 ? Rewriter.start(settings, security.credentials(), bandwidth) : null;
             if (!SecuritySettings.checksRights(settings, S3Settings.ACL_ENABLED)) {
                 LOG.warn(
                         "{} is false, so every user with an S3 secret can read, write and delete the objects of"
@@ -152,7 +158,10 @@ public final class S3Gateway implements AutoCloseable {
         }
     }
 
-    private void closeSecurity() {
+    private void closeBackground() {
+        if (rewriter != null) {
+            rewriter.close();
+        }
         if (securityTasks != null) {
             securityTasks.close();
         }
@@ -363,7 +372,7 @@ public final class S3Gateway implements AutoCloseable {
     /** Waits briefly for open requests, then stores the remaining bucket access logs. */
     @Override
     public void close() {
-        closeSecurity();
+        closeBackground();
         shut(server, logs, console, metrics, store);
     }
 
@@ -371,7 +380,7 @@ public final class S3Gateway implements AutoCloseable {
     public void kill() {
         server.setStopTimeout(0);
         logs.kill();
-        closeSecurity();
+        closeBackground();
         shut(server, logs, console, metrics, store);
     }
 

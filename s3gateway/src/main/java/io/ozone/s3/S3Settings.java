@@ -161,6 +161,10 @@ public final class S3Settings {
             "32MB",
             "The gateway caches the data of objects of up to 64 KB in this much memory, and in at most an eighth of"
                     + " the heap. Each request still asks OM for the current object. 0 disables the cache.");
+    public static final Setting<Long> REWRITE_BANDWIDTH = Setting.size(
+            "ozone.s3g.rewrite.bandwidth",
+            "100MB",
+            "The gateway copies at most this many bytes a second for the rewriter, and less while clients are active. With 0, it copies nothing.");
     public static final Setting<Duration> SECRET_CACHE_TIME = Setting.duration(
             "ozone.s3g.secret.cache.time",
             "3s",
@@ -321,6 +325,7 @@ public final class S3Settings {
             DOCUMENT_TIMEOUT,
             SMALL_OBJECT_SIZE,
             BLOCK_CACHE_SIZE,
+            REWRITE_BANDWIDTH,
             SECRET_CACHE_TIME,
             ACL_ENABLED,
             ACCESS_CACHE_TIME,

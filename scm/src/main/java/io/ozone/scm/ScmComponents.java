@@ -35,6 +35,7 @@ import io.ozone.scm.service.Finalization;
 import io.ozone.scm.service.LeaderGate;
 import io.ozone.scm.service.OmServices;
 import io.ozone.scm.service.PipelineChanges;
+import io.ozone.scm.service.RewriteFacts;
 import io.ozone.scm.state.BlockSpace;
 import io.ozone.scm.state.ScmLog;
 import io.ozone.scm.state.ScmTables;
@@ -234,7 +235,17 @@ public final class ScmComponents {
                 finalization,
                 () -> tasks.trigger(ScmTasks.DELETION),
                 this::info,
-                this::reportedSpace);
+                this::reportedSpace,
+                space::version,
+                new RewriteFacts(
+                        space,
+                        nodes,
+                        health,
+                        striped,
+                        repairs.containers::status,
+                        clock,
+                        settings.get(ScmSettings.CONTAINER_SIZE) / 4,
+                        settings.get(ScmSettings.SPARSE_AGE)));
     }
 
     /** Why this SCM allocates no blocks now; empty = it does. */

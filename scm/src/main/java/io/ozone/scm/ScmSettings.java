@@ -222,6 +222,11 @@ public final class ScmSettings {
             0.1,
             1,
             "A container is closed when it reaches this fraction of ozone.scm.container.size."));
+    public static final Setting<Duration> SPARSE_AGE = own(
+            Setting.duration(
+                    "ozone.scm.container.sparse.age",
+                    "7d",
+                    "The rewriter empties a container that is less than a quarter full once it has been closed for this time."));
     public static final Setting<Integer> OWNER_CONTAINER_COUNT = own(Setting.integer(
             "ozone.scm.pipeline.owner.container.count",
             3,

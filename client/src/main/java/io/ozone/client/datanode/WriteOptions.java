@@ -2,6 +2,7 @@ package io.ozone.client.datanode;
 
 import io.ozone.client.ClientSettings;
 import io.ozone.common.settings.Settings;
+import io.ozone.wire.Checksum;
 import io.ozone.wire.ChecksumType;
 import java.time.Duration;
 
@@ -49,6 +50,23 @@ public record WriteOptions(
                 settings.get(ClientSettings.MAX_RETRIES),
                 settings.get(ClientSettings.MAX_STRIPE_RETRIES),
                 settings.get(ClientSettings.RETRY_INTERVAL));
+    }
+
+    /** The same options, with checksums of this type and window. */
+    public WriteOptions withChecksumsLike(Checksum kind) {
+        return new WriteOptions(
+                chunkSize,
+                streamChunkSize,
+                window,
+                segmentLimit,
+                blockSize,
+                kind.getType(),
+                kind.getBytesPerChecksum() > 0 ? kind.getBytesPerChecksum() : bytesPerChecksum,
+                timeout,
+                leaderTimeout,
+                maxRetries,
+                maxStripeRetries,
+                retryInterval);
     }
 
     private static long clamp(long value, long least, long most) {

@@ -4,6 +4,7 @@ import io.ozone.client.datanode.Datanodes;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.OzoneException;
 import io.ozone.wire.BlockLocation;
+import io.ozone.wire.Checksum;
 import java.nio.ByteBuffer;
 
 /** Reads a range of one block. A retry continues behind the last good byte. Used by one thread at a time. */
@@ -35,6 +36,11 @@ public final class BlockReader {
      */
     public ByteBuffer next() {
         return position < end ? retries.run(this::read) : null;
+    }
+
+    /** Tells the type and the window of the block's checksums, after {@link #next} has returned bytes. */
+    public Checksum checksum() {
+        return reader.checksum();
     }
 
     private ByteBuffer read(BlockLocation location) {

@@ -8,6 +8,7 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.common.lane.DataCall;
 import io.ozone.common.lane.SharedBuffer;
 import io.ozone.wire.BlockLocation;
+import io.ozone.wire.Checksum;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.datanode.ReadReply;
 import io.ozone.wire.datanode.ReadRequest;
@@ -38,6 +39,8 @@ public final class ReplicaReader implements RangeReader {
 
     /** That of the last replica. */
     private OzoneException failure;
+
+    private Checksum checksum = Checksum.getDefaultInstance();
 
     /**
      * Asks the first replica at once.
@@ -92,6 +95,7 @@ public final class ReplicaReader implements RangeReader {
                 DataCall.Reply<ReadReply> reply = attempt.take();
                 lent = reply.data();
                 ByteBuffer bytes = check(reply.message(), lent.bytes());
+                checksum = reply.message().getChecksum();
                 position += bytes.remaining();
                 if (position == end) {
                     attempt.finish();
@@ -107,6 +111,11 @@ public final class ReplicaReader implements RangeReader {
                 ? failure
                 : ErrorCode.BLOCK_NOT_FOUND.failure(
                         "Block %s has no replicas%s", Datanodes.name(location), index == 0 ? "" : " of index " + index);
+    }
+
+    @Override
+    public Checksum checksum() {
+        return checksum;
     }
 
     /** Verifies the checksums of a reply and returns the part of it that lies in the range. */

@@ -2,6 +2,7 @@ package io.ozone.client.read;
 
 import io.ozone.client.datanode.Datanodes;
 import io.ozone.wire.BlockLocation;
+import io.ozone.wire.Checksum;
 import java.nio.ByteBuffer;
 
 /** Reads ranges of one shard. Ranges that follow each other take one call. */
@@ -17,6 +18,7 @@ final class ShardReader {
     private ReplicaReader reader;
 
     private ByteBuffer received = NOTHING;
+    private Checksum checksum = Checksum.getDefaultInstance();
     private long position;
     private long end;
 
@@ -51,11 +53,16 @@ final class ShardReader {
     ByteBuffer next(long most) {
         if (!received.hasRemaining()) {
             received = reader.next();
+            checksum = reader.checksum();
         }
         ByteBuffer bytes = received.slice(received.position(), (int) Math.min(most, received.remaining()));
         received.position(received.position() + bytes.remaining());
         position += bytes.remaining();
         return bytes;
+    }
+
+    Checksum checksum() {
+        return checksum;
     }
 
     /** Frees the memory of what was returned. */

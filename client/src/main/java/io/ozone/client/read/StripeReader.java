@@ -6,6 +6,7 @@ import io.ozone.common.erasure.Coder;
 import io.ozone.common.erasure.StripeLayout;
 import io.ozone.common.error.OzoneException;
 import io.ozone.wire.BlockLocation;
+import io.ozone.wire.Checksum;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -87,6 +88,15 @@ final class StripeReader implements RangeReader {
                 }
             }
         }
+    }
+
+    @Override
+    public Checksum checksum() {
+        return shards.stream()
+                .map(ShardReader::checksum)
+                .filter(one -> one.getBytesPerChecksum() > 0)
+                .findFirst()
+                .orElse(Checksum.getDefaultInstance());
     }
 
     private ByteBuffer read() {

@@ -45,10 +45,15 @@ final class PipelineTransfer implements SegmentTransfer {
     private long bcsid;
 
     PipelineTransfer(
-            BlockSupply session, Datanodes datanodes, Segment segment, boolean mayMove, Departures departures) {
+            BlockSupply session,
+            Datanodes datanodes,
+            WriteOptions options,
+            Segment segment,
+            boolean mayMove,
+            Departures departures) {
         this.session = session;
         this.datanodes = datanodes;
-        this.options = datanodes.writeOptions();
+        this.options = options;
         this.segment = segment;
         this.route = new PipelineRoute(
                 datanodes, segment.location().getPipeline(), options.leaderTimeout(), mayMove, departures);

@@ -48,10 +48,14 @@ public final class SegmentWriter {
     private long stuckSinceNanos;
 
     public SegmentWriter(BlockSupply session, Datanodes datanodes, Segment segment) {
+        this(session, datanodes, datanodes.writeOptions(), segment);
+    }
+
+    public SegmentWriter(BlockSupply session, Datanodes datanodes, WriteOptions options, Segment segment) {
         this.session = session;
         this.datanodes = datanodes;
         this.departures = new Departures(datanodes::liveness);
-        this.options = datanodes.writeOptions();
+        this.options = options;
 
         begin(segment);
     }
@@ -189,8 +193,8 @@ public final class SegmentWriter {
         segment = place;
         boolean mayMove = blocksTried < maxRetries();
         transfer = place.isStriped()
-                ? new StripeTransfer(session, datanodes, place, mayMove, departures)
-                : new PipelineTransfer(session, datanodes, place, mayMove, departures);
+                ? new StripeTransfer(session, datanodes, options, place, mayMove, departures)
+                : new PipelineTransfer(session, datanodes, options, place, mayMove, departures);
         // The container of a continued block may have closed long ago, which must not use up a retry.
         blocksTried += place.number() == 0 ? 1 : 0;
     }

@@ -72,10 +72,16 @@ final class StripeTransfer implements SegmentTransfer {
         }
     }
 
-    StripeTransfer(BlockSupply session, Datanodes datanodes, Segment segment, boolean mayMove, Departures departures) {
+    StripeTransfer(
+            BlockSupply session,
+            Datanodes datanodes,
+            WriteOptions options,
+            Segment segment,
+            boolean mayMove,
+            Departures departures) {
         this.session = session;
         this.datanodes = datanodes;
-        this.options = datanodes.writeOptions();
+        this.options = options;
         this.segment = segment;
         this.mayMove = mayMove;
         this.departures = departures;

@@ -15,9 +15,17 @@ public final class Schemes {
     public static final Replication ONE_COPY = copies(1);
     public static final Replication THREE_COPIES = copies(3);
 
+    /** A page of a lookup is sized for this many replica indexes. */
+    private static final int WIDEST = 14;
+
+    private static final int MOST_PARITY = 4;
+
     private static final String KNOWN =
-            "1 or 3 copies, or rs-3-2, rs-6-3, rs-10-4 or xor-2-1 with cells of 512k, 1024k, 2048k or 4096k, such as rs-6-3-1024k";
-    private static final Pattern CODE = Pattern.compile("(rs-3-2|rs-6-3|rs-10-4|xor-2-1)(?:-(512|1024|2048|4096)k)?");
+            "1 or 3 copies, xor-2-1, or rs-DATA-PARITY, such as rs-2-1, rs-4-2 or rs-6-3. DATA is at least 2, PARITY is 1 to "
+                    + MOST_PARITY + " and at most DATA, and their sum is at most " + WIDEST
+                    + ". A code can end with a cell size of 512k, 1024k, 2048k or 4096k, as in rs-6-3-1024k";
+    private static final Pattern CODE = Pattern.compile("(rs-[1-9][0-9]?-[1-9]|xor-2-1)(?:-(512|1024|2048|4096)k)?");
+    private static final Pattern FIRST_CODES = Pattern.compile("(rs-3-2|rs-6-3|rs-10-4|xor-2-1)-.*");
     private static final int KILOBYTE = 1024;
 
     private Schemes() {}
@@ -69,8 +77,7 @@ public final class Schemes {
         };
         if (wanted != null && wanted != parsed.getType()) {
             throw ErrorCode.INVALID_ARGUMENT.failure(
-                    "'%s' is a replication of the type %s, not %s; there are %s",
-                    scheme, parsed.getType(), wanted, KNOWN);
+                    "'%s' is a replication of the type %s, not %s; use %s", scheme, parsed.getType(), wanted, KNOWN);
         }
         return parsed;
     }
@@ -97,6 +104,11 @@ public final class Schemes {
                 .setData(Integer.parseInt(words[1]))
                 .setParity(Integer.parseInt(words[2]))
                 .setCellBytes(KILOBYTE * Integer.parseInt(Objects.requireNonNullElse(matcher.group(2), "1024")));
+        if (code.getData() < 2
+                || code.getParity() > Math.min(code.getData(), MOST_PARITY)
+                || code.getData() + code.getParity() > WIDEST) {
+            return Optional.empty();
+        }
         return Optional.of(Replication.newBuilder()
                 .setType(ReplicationType.EC)
                 .setFactor(code.getData() + code.getParity())
@@ -121,6 +133,12 @@ public final class Schemes {
         } else if (!isStriped(replication) || !code(scheme(replication)).equals(Optional.of(replication))) {
             throw ErrorCode.NOT_IMPLEMENTED.failure("Replication %s is not served; use %s", name(replication), KNOWN);
         }
+    }
+
+    /** Whether this is a code that releases before 0.4 refuse. */
+    public static boolean isNewCode(Replication replication) {
+        return isStriped(replication)
+                && !FIRST_CODES.matcher(scheme(replication)).matches();
     }
 
     /** RATIS/3, EC/rs-6-3-1024k. */

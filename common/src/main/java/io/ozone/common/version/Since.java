@@ -5,6 +5,8 @@ import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
+import io.ozone.common.erasure.Schemes;
+import io.ozone.wire.Replication;
 import io.ozone.wire.SchemaOptions;
 import java.util.HashSet;
 import java.util.List;
@@ -78,6 +80,8 @@ public final class Since {
 
     private static boolean leadsToNewer(FieldDescriptor field, Set<Descriptor> visited) {
         return of(field) > ClusterVersion.FIRST
+                || (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
+                        && field.getMessageType().equals(Replication.getDescriptor()))
                 || switch (field.getJavaType()) {
                     case ENUM ->
                         field.getEnumType().getValues().stream()
@@ -95,6 +99,9 @@ public final class Since {
     }
 
     private static int ofValue(Object value) {
+        if (value instanceof Replication replication) {
+            return Schemes.isNewCode(replication) ? ClusterVersion.REWRITING : 0;
+        }
         return value instanceof EnumValueDescriptor constant
                 ? constant.getOptions().getExtension(SchemaOptions.valueSince)
                 : 0;

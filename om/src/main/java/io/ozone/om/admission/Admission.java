@@ -114,6 +114,7 @@ public final class Admission {
             case DELETE_SNAPSHOT -> ready(SnapshotAdmission.delete(command));
             case RESTORE_SNAPSHOT -> ready(SnapshotAdmission.restore(command, names));
             case SET_SNAPSHOT_SCHEDULE -> ready(SnapshotAdmission.schedule(command));
+            case REWRITE_BUCKET -> keys.rewriteBucket(command);
             case DELETE_OPEN_KEYS,
                     END_BLOCK_LEASES,
                     EXPIRE_KEYS,
@@ -135,6 +136,13 @@ public final class Admission {
                     RECORD_TASK,
                     CONFIRM_RESTORE,
                     FREE_ORPHANS,
+                    NOTE_DEFAULT_REPLICATION,
+                    SWEEP_CONTAINERS,
+                    CONTINUE_REWRITE_PASS,
+                    TRANSITION_KEYS,
+                    LEASE_COPIES,
+                    REPLACE_BLOCKS,
+                    PAUSE_REWRITES,
                     COMMAND_NOT_SET ->
                 throw new Refusal(ErrorCode.NOT_IMPLEMENTED, command.getCommandCase() + " is not for clients");
         };

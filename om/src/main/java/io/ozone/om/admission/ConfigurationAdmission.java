@@ -2,6 +2,7 @@ package io.ozone.om.admission;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.om.state.Refusal;
+import io.ozone.om.tree.Lifecycles;
 import io.ozone.wire.om.BucketConfiguration;
 import io.ozone.wire.om.BucketConfigurationKind;
 import io.ozone.wire.om.DeleteBucketConfigurationCommand;
@@ -118,7 +119,9 @@ final class ConfigurationAdmission {
         boolean abort = rule.getAbortUploadDays() != 0;
         boolean noncurrent = rule.getNoncurrentDays() != 0;
         boolean markers = rule.hasExpiredDeleteMarkers();
-        if (!days && !date && !abort && !noncurrent && !markers) {
+        checkTransitions(rule);
+        boolean converts = Lifecycles.transitions(rule) || rule.getNoncurrentTransitionDays() > 0;
+        if (!days && !date && !abort && !noncurrent && !markers && !converts) {
             throw invalid("Rule '" + rule.getId() + "' does nothing");
         }
         if (days && date) {
@@ -142,6 +145,24 @@ final class ConfigurationAdmission {
         if ((abort || markers) && (rule.getTagsCount() > 0 || rule.hasSizeGreaterThan() || rule.hasSizeLessThan())) {
             throw invalid("Rule '" + rule.getId() + "' chooses uploads or delete markers by tags or sizes, which they"
                     + " don't have");
+        }
+    }
+
+    private static void checkTransitions(LifecycleRule rule) {
+        long date = rule.getTransitionDateMillis();
+        if (rule.getTransitionDays() < 0
+                || rule.getNoncurrentTransitionDays() < 0
+                || date < 0
+                || date % DAY_MILLIS != 0
+                || (date != 0 && rule.getTransitionDays() != 0)) {
+            throw invalid("A transition of rule '" + rule.getId()
+                    + "' needs either a positive number of days, or a date at midnight UTC");
+        }
+        int newer = rule.getNewerNoncurrentBeforeTransition();
+        if (newer < 0 || newer > MAX_NEWER_VERSIONS || (newer > 0 && rule.getNoncurrentTransitionDays() == 0)) {
+            throw invalid(
+                    "Rule '" + rule.getId() + "' leaves " + newer + " versions in their class; it may leave up to "
+                            + MAX_NEWER_VERSIONS + " of those that it moves after days");
         }
     }
 

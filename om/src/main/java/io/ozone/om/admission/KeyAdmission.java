@@ -5,6 +5,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Reader;
 import io.ozone.om.block.BlockSource;
 import io.ozone.om.block.Exclusions;
+import io.ozone.om.rewrite.Conversion;
 import io.ozone.om.state.Names;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Refusal;
@@ -26,6 +27,7 @@ import io.ozone.wire.om.Key;
 import io.ozone.wire.om.LeaseBlocksCommand;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.RenameKeyCommand;
+import io.ozone.wire.om.RewriteBucketCommand;
 import io.ozone.wire.om.SetKeyLockCommand;
 import io.ozone.wire.om.SetKeyMetadataCommand;
 import io.ozone.wire.om.SetKeyTagsCommand;
@@ -176,6 +178,25 @@ public final class KeyAdmission {
                             .build();
                     return new Prepared(ready, taken);
                 });
+    }
+
+    CompletableFuture<Prepared> rewriteBucket(OmCommand command) {
+        RewriteBucketCommand request = command.getRewriteBucket();
+        names.checkVolume(request.getVolume());
+        names.checkBucket(request.getVolume(), request.getBucket());
+        if (request.getCancel()) {
+            return CompletableFuture.completedFuture(Prepared.of(command));
+        }
+        Replication target = Conversion.checked(
+                request.hasReplication()
+                        ? request.getReplication()
+                        : defaultOf(request.getVolume(), request.getBucket()));
+        return blocks.requireDatanodesFor(target)
+                .thenApply(enough -> Prepared.of(command.toBuilder()
+                        .setRewriteBucket(request.toBuilder()
+                                .setReplication(target)
+                                .setLeastStripedLength(replications.leastLength(target)))
+                        .build()));
     }
 
     OmCommand commitKey(OmCommand command) {

@@ -20,9 +20,11 @@ public final class BlockLeaseCleanup implements PeriodicTasks.Task {
     private final Proposals proposals;
     private final LongSupplier millis;
     private final Duration lifetime;
+    private final Duration ofRewriter;
 
     /** @param millis the time with which rows are stamped */
-    public BlockLeaseCleanup(Proposals proposals, LongSupplier millis, Duration lifetime) {
+    public BlockLeaseCleanup(Proposals proposals, LongSupplier millis, Duration lifetime, Duration ofRewriter) {
+        this.ofRewriter = ofRewriter;
         this.proposals = proposals;
         this.millis = millis;
         this.lifetime = lifetime;
@@ -42,12 +44,13 @@ public final class BlockLeaseCleanup implements PeriodicTasks.Task {
     }
 
     private EndBlockLeasesCommand oldest(long after) {
-        long before = millis.getAsLong() - lifetime.toMillis();
+        long now = millis.getAsLong();
         EndBlockLeasesCommand.Builder batch = EndBlockLeasesCommand.newBuilder();
         try (Snapshot rows = proposals.rows();
                 Cursor<Long, BlockLease> leases = rows.scan(OmTables.BLOCK_LEASES, null, after)) {
             while (batch.getLeasesCount() < BATCH && leases.next()) {
-                if (leases.value().getCreatedMillis() < before) {
+                BlockLease lease = leases.value();
+                if (now - lease.getCreatedMillis() > (lease.getOfRewriter() ? ofRewriter : lifetime).toMillis()) {
                     batch.addLeases(leases.key());
                 }
             }

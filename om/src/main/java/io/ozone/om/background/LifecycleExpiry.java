@@ -6,17 +6,25 @@ import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Snapshot;
 import io.ozone.kv.Table;
+import io.ozone.om.rewrite.Conversion;
+import io.ozone.om.rewrite.KeyRows;
+import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
+import io.ozone.om.tree.Directories;
 import io.ozone.om.tree.Lifecycles;
+import io.ozone.om.tree.PathEntry;
 import io.ozone.om.tree.TreeReader;
+import io.ozone.om.tree.WriteTimes;
 import io.ozone.server.PeriodicTasks;
 import io.ozone.wire.om.AbortMultipartUploadCommand;
+import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.BucketConfiguration;
 import io.ozone.wire.om.BucketConfigurationKind;
 import io.ozone.wire.om.ExpireKeysCommand;
 import io.ozone.wire.om.ExpiredKey;
 import io.ozone.wire.om.Key;
+import io.ozone.wire.om.KeyRow;
 import io.ozone.wire.om.Lifecycle;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.Upload;
@@ -27,7 +35,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out the lifecycles of buckets: deletes keys, removes versions and aborts uploads whose time is up.
+ * Carries out the lifecycles of buckets: deletes keys, removes versions, aborts uploads and begins transitions.
  *
  * <p>The leader reads a bucket page by page, each with the rows and rules of that moment, so it holds no old rows while
  * commands are under way. A command names the generations of the keys and of the lifecycle it was decided by, and skips
@@ -64,10 +72,13 @@ public final class LifecycleExpiry implements PeriodicTasks.Task {
     private final GroupTime time;
     private final int batchSize;
     private final TaskRuns runs;
+    private final Conversion toInfrequentAccess;
     private GroupTime.Round round;
 
     /** @param batchSize most keys or versions deleted by one command */
-    public LifecycleExpiry(Proposals proposals, GroupTime time, int batchSize, TaskRuns runs) {
+    public LifecycleExpiry(
+            Proposals proposals, GroupTime time, int batchSize, TaskRuns runs, Conversion toInfrequentAccess) {
+        this.toInfrequentAccess = toInfrequentAccess;
         this.runs = runs;
         this.proposals = proposals;
         this.time = time;
@@ -101,9 +112,10 @@ public final class LifecycleExpiry implements PeriodicTasks.Task {
             Place place = new Place(parts[1], parts[2]);
             LifecycleCursor cursor = new LifecycleCursor(runs, row);
             try {
-                keys += expireKeys(place, cursor);
-                versions +=
-                        new VersionExpiry(proposals, place.volume, place.bucket, batchSize).expire(round.now(), cursor);
+                Transitions transitions = new Transitions(proposals, toInfrequentAccess);
+                keys += expireKeys(place, cursor, transitions);
+                versions += new VersionExpiry(proposals, place.volume, place.bucket, batchSize, transitions)
+                        .expire(round.now(), cursor);
                 uploads += abortUploads(place, cursor);
             } catch (OzoneException e) {
                 if (!TaskRuns.isLasting(e)) {
@@ -142,12 +154,21 @@ public final class LifecycleExpiry implements PeriodicTasks.Task {
         return null;
     }
 
-    private long expireKeys(Place place, LifecycleCursor cursor) throws InterruptedException {
+    private long expireKeys(Place place, LifecycleCursor cursor, Transitions transitions) throws InterruptedException {
         long expired = 0;
         for (String prefix : cursor.remaining(OmTables.KEYS, prefixes(place))) {
             String last = cursor.after(OmTables.KEYS, prefix);
             do {
-                Page<ExpiredKey> page = due(OmTables.KEYS, place, prefix, last, LifecycleExpiry::dueKey);
+                Page<ExpiredKey> page = due(OmTables.KEYS, place, prefix, last, (rows, rules, row, key, now) -> {
+                    Optional<ExpiredKey> due = dueKey(rows, place, rules.getLifecycle(), row, key, now);
+                    if (due.isEmpty() && transitions.concern(key)) {
+                        findTransition(rows, place, rules.getLifecycle(), row, key, now)
+                                .ifPresent(stored ->
+                                        transitions.add(place.volume, place.bucket, rules.getUpdateId(), stored, key));
+                    }
+                    return due;
+                });
+                transitions.propose();
                 if (!page.due.isEmpty()) {
                     expire(place, page);
                 }
@@ -162,7 +183,7 @@ public final class LifecycleExpiry implements PeriodicTasks.Task {
     private List<String> prefixes(Place place) {
         try (Snapshot rows = proposals.rows()) {
             return Lifecycles.of(rows, place.volume, place.bucket)
-                    .map(found -> Lifecycles.prefixesOfExpiration(found.getLifecycle()))
+                    .map(found -> Lifecycles.prefixesOfKeys(found.getLifecycle()))
                     .orElse(List.of());
         }
     }
@@ -181,6 +202,23 @@ public final class LifecycleExpiry implements PeriodicTasks.Task {
                         .build());
     }
 
+    /** The stored row of a key whose transition is due. */
+    private static Optional<KeyRow> findTransition(
+            Reader rows, Place place, Lifecycle lifecycle, String row, Key key, long nowMillis) {
+        String name = row.substring(Rows.bucketOf(row).length() + 1);
+        if (!Lifecycles.isTransitionDue(lifecycle, name, key, WriteTimes.of(key), nowMillis)) {
+            return Optional.empty();
+        }
+        Bucket bucket = Namespace.bucket(rows, place.volume, place.bucket);
+        return Lifecycles.isTransitionDue(lifecycle, name, key, WriteTimes.of(rows, bucket, name, key), nowMillis)
+                ? Optional.of(KeyRows.of(
+                        OmTables.KEYS,
+                        Directories.areIn(bucket)
+                                ? PathEntry.require(rows, bucket, name).row()
+                                : row))
+                : Optional.empty();
+    }
+
     private void expire(Place place, Page<ExpiredKey> page) throws InterruptedException {
         proposals.propose(
                 OmCommand.newBuilder()
@@ -197,7 +235,12 @@ public final class LifecycleExpiry implements PeriodicTasks.Task {
         long aborted = 0;
         String last = cursor.after(OmTables.UPLOADS, "");
         do {
-            Page<String> page = due(OmTables.UPLOADS, place, "", last, LifecycleExpiry::dueUpload);
+            Page<String> page = due(
+                    OmTables.UPLOADS,
+                    place,
+                    "",
+                    last,
+                    (rows, rules, row, upload, now) -> dueUpload(rules.getLifecycle(), row, upload, now));
             for (String row : page.due) {
                 abort(place, row, page.lifecycleId);
             }
@@ -208,8 +251,7 @@ public final class LifecycleExpiry implements PeriodicTasks.Task {
         return aborted;
     }
 
-    private static Optional<String> dueUpload(
-            Reader rows, Place place, Lifecycle lifecycle, String row, Upload upload, long nowMillis) {
+    private static Optional<String> dueUpload(Lifecycle lifecycle, String row, Upload upload, long nowMillis) {
         return Lifecycles.abortion(lifecycle, Rows.keyName(row), upload)
                 .filter(abortion -> abortion.getMillis() <= nowMillis)
                 .map(abortion -> row);
@@ -230,7 +272,7 @@ public final class LifecycleExpiry implements PeriodicTasks.Task {
     }
 
     private interface Finding<V, T> {
-        Optional<T> due(Reader rows, Place place, Lifecycle lifecycle, String row, V value, long nowMillis);
+        Optional<T> due(Reader rows, BucketConfiguration rules, String row, V value, long nowMillis);
     }
 
     /** Reads one page of the bucket's rows in a table, below a prefix of key names. */
@@ -249,8 +291,7 @@ public final class LifecycleExpiry implements PeriodicTasks.Task {
                     return new Page<>(due, rules.getUpdateId(), null);
                 }
                 last = found.key();
-                finding.due(rows, place, rules.getLifecycle(), last, found.value(), now)
-                        .ifPresent(due::add);
+                finding.due(rows, rules, last, found.value(), now).ifPresent(due::add);
             }
             return new Page<>(due, rules.getUpdateId(), last);
         }

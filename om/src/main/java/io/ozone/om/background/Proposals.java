@@ -39,7 +39,7 @@ public final class Proposals {
      * @return whether OM has accepted the command
      */
     public boolean propose(OmCommand command, ErrorCode... tolerated) throws InterruptedException {
-        OmReply reply = await(command, node.submit(command));
+        OmReply reply = submit(command);
         boolean done = reply.getError().isEmpty()
                 || reply.getError().equals(ErrorCode.READ_ONLY.name())
                 || Arrays.stream(tolerated).anyMatch(code -> code.name().equals(reply.getError()));
@@ -48,6 +48,15 @@ public final class Proposals {
                     "%s was refused: %s %s", command.getCommandCase(), reply.getError(), reply.getMessage());
         }
         return reply.getError().isEmpty();
+    }
+
+    /** Blocks until the command is applied or refused. */
+    public OmReply submit(OmCommand command) throws InterruptedException {
+        return await(command, node.submit(command));
+    }
+
+    public int version() {
+        return node.version();
     }
 
     /** Blocks for a step of the command. */

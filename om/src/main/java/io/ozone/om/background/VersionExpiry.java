@@ -1,6 +1,7 @@
 package io.ozone.om.background;
 
 import io.ozone.kv.Snapshot;
+import io.ozone.om.rewrite.KeyRows;
 import io.ozone.om.state.KeyLocks;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
@@ -17,7 +18,7 @@ import java.util.OptionalInt;
 
 /**
  * Applies a bucket's lifecycle to versions: removes expired noncurrent versions, and delete markers without other
- * versions.
+ * versions. Begins the transitions of the versions that stay.
  */
 final class VersionExpiry {
     private static final int PAGE_ROWS = 10_000;
@@ -26,9 +27,11 @@ final class VersionExpiry {
     private final String volume;
     private final String bucket;
     private final int batchSize;
+    private final Transitions transitions;
 
     /** @param batchSize most rows that one command removes or has to check */
-    VersionExpiry(Proposals proposals, String volume, String bucket, int batchSize) {
+    VersionExpiry(Proposals proposals, String volume, String bucket, int batchSize, Transitions transitions) {
+        this.transitions = transitions;
         this.proposals = proposals;
         this.volume = volume;
         this.bucket = bucket;
@@ -57,6 +60,7 @@ final class VersionExpiry {
                                     .build(),
                             LifecycleExpiry.OVERTAKEN);
                 }
+                transitions.propose();
                 expired += batch.due;
                 cursor.advance(OmTables.VERSIONS, more ? walk.beforeKey() : null);
             }
@@ -94,12 +98,17 @@ final class VersionExpiry {
 
         @Override
         public boolean noncurrent(VersionWalk.Position position, Key version, long sinceMillis, int newer) {
-            if (KeyLocks.isLocked(version, nowMillis)) {
-                return true;
-            }
-            OptionalInt needed =
-                    Lifecycles.noncurrentEnd(lifecycle, position.key(), version, sinceMillis, newer, nowMillis);
+            OptionalInt needed = KeyLocks.isLocked(version, nowMillis)
+                    ? OptionalInt.empty()
+                    : Lifecycles.noncurrentEnd(lifecycle, position.key(), version, sinceMillis, newer, nowMillis);
             needed.ifPresent(count -> add(position, version, count));
+            if (needed.isEmpty()
+                    && transitions.concern(version)
+                    && Lifecycles.isNoncurrentTransitionDue(
+                            lifecycle, position.key(), version, sinceMillis, newer, nowMillis)) {
+                String row = Rows.version(Rows.key(volume, bucket, position.key()), version.getVersion());
+                transitions.add(volume, bucket, command.getLifecycleId(), KeyRows.of(OmTables.VERSIONS, row), version);
+            }
             return needed.isEmpty();
         }
 

@@ -1,6 +1,9 @@
 package io.ozone.om.block;
 
+import io.ozone.common.erasure.Schemes;
+import io.ozone.common.error.ErrorCode;
 import io.ozone.common.time.Clock;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.Replication;
 import io.ozone.wire.scm.AllocateBlocksReply;
@@ -10,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntSupplier;
 
 /**
  * Blocks for new keys, without a call to SCM for each key. One {@link BlockPool} per replication is refilled in the
@@ -23,12 +27,16 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class BlockSource {
     private static final String OWNER = "OZONE";
 
+    /** Clients never fill its containers, so data that has lasted stays apart from data that may soon be deleted. */
+    private static final String REWRITER = "REWRITER";
+
     private final ScmCalls scm;
     private final ContainerLocations locations;
     private final long blockSize;
     private final int batch;
     private final Duration maxAge;
     private final Clock clock;
+    private final IntSupplier version;
     private final Map<Replication, BlockPool> pools = new ConcurrentHashMap<>();
 
     /**
@@ -36,9 +44,17 @@ public final class BlockSource {
      * @param blockSize longest block, in bytes
      * @param batch blocks in one call to SCM
      * @param maxAge how long a block may stay in the pool; after that its pipeline may have failed
+     * @param version the active cluster version
      */
     public BlockSource(
-            ScmCalls scm, ContainerLocations locations, long blockSize, int batch, Duration maxAge, Clock clock) {
+            ScmCalls scm,
+            ContainerLocations locations,
+            long blockSize,
+            int batch,
+            Duration maxAge,
+            Clock clock,
+            IntSupplier version) {
+        this.version = version;
         this.scm = scm;
         this.locations = locations;
         this.blockSize = blockSize;
@@ -54,8 +70,8 @@ public final class BlockSource {
 
     /**
      * @param ownDatanode the UUID of the datanode on the writer's host, or empty
-     * @return {@code count} blocks. Fails with SCM's error, for example NO_PIPELINE or SCM_IN_SAFE_MODE, and soon with
-     *     NOT_READY when SCM does not answer
+     * @return {@code count} blocks. Those of a code have three replicas, and say so, while datanodes are away. Fails with
+     *     SCM's error, for example NO_PIPELINE or SCM_IN_SAFE_MODE, and soon with NOT_READY when SCM does not answer
      */
     public CompletableFuture<List<BlockLocation>> take(
             Replication replication, int count, Exclusions exclusions, String ownDatanode) {
@@ -69,6 +85,28 @@ public final class BlockSource {
                     .thenApply(this::remember);
         }
         return scm.soon(pools.computeIfAbsent(replication, this::newPool).take(count, ownDatanode));
+    }
+
+    /** Blocks for the rewriter, which never fall back. Fails as {@link #take} does. */
+    public CompletableFuture<List<BlockLocation>> takeForCopies(
+            Replication replication, int count, Exclusions exclusions) {
+        return scm.soon(scm.allocate(request(replication, count, exclusions).toBuilder()
+                        .setOwner(REWRITER)
+                        .clearMayFallBack()
+                        .build()))
+                .thenApply(this::remember);
+    }
+
+    /** Fails when the cluster is too small for the replication, even with the datanodes that are away. */
+    public CompletableFuture<Void> requireDatanodesFor(Replication replication) {
+        ClusterVersion.requireActive("Rewriting a bucket", ClusterVersion.REWRITING, version.getAsInt());
+        return scm.rewriteConditions().thenAccept(conditions -> {
+            if (conditions.getExpectedDatanodes() < replication.getFactor()) {
+                throw ErrorCode.NOT_ENOUGH_DATANODES.failure(
+                        "%s needs %d datanodes with free space, and the cluster has %d. Add datanodes, or choose another replication",
+                        Schemes.name(replication), replication.getFactor(), conditions.getExpectedDatanodes());
+            }
+        });
     }
 
     /** Number of blocks in all pools. */
@@ -91,6 +129,7 @@ public final class BlockSource {
                 .setBlockSize(blockSize)
                 .setReplication(replication)
                 .setOwner(OWNER)
+                .setMayFallBack(version.getAsInt() >= ClusterVersion.REWRITING)
                 .addAllExcludePipelines(exclusions.pipelines())
                 .addAllExcludeDatanodes(exclusions.datanodes())
                 .addAllExcludeContainers(exclusions.containers())

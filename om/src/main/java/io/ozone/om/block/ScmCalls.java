@@ -23,10 +23,13 @@ import io.ozone.wire.scm.LocateContainersReply;
 import io.ozone.wire.scm.LocateContainersRequest;
 import io.ozone.wire.scm.OmClaim;
 import io.ozone.wire.scm.OmClaimReply;
+import io.ozone.wire.scm.RewriteConditions;
+import io.ozone.wire.scm.RewriteConditionsRequest;
 import io.ozone.wire.scm.ScmBlocksGrpc;
 import io.ozone.wire.scm.ScmBlocksGrpc.ScmBlocksBlockingStub;
 import io.ozone.wire.scm.ScmInfo;
 import io.ozone.wire.scm.ScmInfoRequest;
+import io.ozone.wire.scm.SparseContainersRequest;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -146,6 +149,18 @@ public final class ScmCalls implements AutoCloseable {
     /** Fails with NOT_READY when SCM does not answer soon. */
     public CompletableFuture<ClusterSpace> space() {
         return soon(async(() -> call(stub -> stub.getClusterSpace(ClusterSpaceRequest.getDefaultInstance()))));
+    }
+
+    /** Fails as {@link #space} does. */
+    public CompletableFuture<RewriteConditions> rewriteConditions() {
+        return soon(
+                async(() -> call(stub -> stub.getRewriteConditions(RewriteConditionsRequest.getDefaultInstance()))));
+    }
+
+    /** Blocks until SCM answers. */
+    public List<Long> sparseContainers() {
+        return call(stub -> stub.listSparseContainers(SparseContainersRequest.getDefaultInstance()))
+                .getContainerIdsList();
     }
 
     /** Fails the future with NOT_READY when it is not complete within {@link #SOON}. */

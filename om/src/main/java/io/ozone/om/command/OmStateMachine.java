@@ -43,6 +43,10 @@ import io.ozone.om.command.path.RecoverLease;
 import io.ozone.om.command.path.RenamePath;
 import io.ozone.om.command.path.SetAttributes;
 import io.ozone.om.command.path.SetPathTime;
+import io.ozone.om.command.rewrite.BeginPass;
+import io.ozone.om.command.rewrite.ContinuePass;
+import io.ozone.om.command.rewrite.ReplaceBlocks;
+import io.ozone.om.command.rewrite.TransitionKeys;
 import io.ozone.om.command.secret.CreateEncryptionKey;
 import io.ozone.om.command.secret.RevokeS3Secret;
 import io.ozone.om.command.secret.SealSecrets;
@@ -60,6 +64,7 @@ import io.ozone.om.command.token.RenewDelegationToken;
 import io.ozone.om.command.volume.CreateVolume;
 import io.ozone.om.command.volume.DeleteVolume;
 import io.ozone.om.command.volume.SetVolumeProperty;
+import io.ozone.om.rewrite.RewriteQueue;
 import io.ozone.om.snapshot.SnapshotTx;
 import io.ozone.om.state.BucketIds;
 import io.ozone.om.state.OwnerUsage;
@@ -173,13 +178,29 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
                             CommandCase.SET_SNAPSHOT_SCHEDULE,
                             OmCommand::getSetSnapshotSchedule,
                             SetSnapshotSchedule::apply)
+                    .on(CommandCase.REWRITE_BUCKET, OmCommand::getRewriteBucket, BeginPass::rewriteBucket)
+                    .on(
+                            CommandCase.NOTE_DEFAULT_REPLICATION,
+                            OmCommand::getNoteDefaultReplication,
+                            BeginPass::noteDefault)
+                    .on(CommandCase.SWEEP_CONTAINERS, OmCommand::getSweepContainers, BeginPass::sweep)
+                    .on(CommandCase.CONTINUE_REWRITE_PASS, OmCommand::getContinueRewritePass, ContinuePass::apply)
+                    .on(CommandCase.TRANSITION_KEYS, OmCommand::getTransitionKeys, TransitionKeys::apply)
+                    .on(CommandCase.LEASE_COPIES, OmCommand::getLeaseCopies, ReplaceBlocks::lease)
+                    .on(CommandCase.REPLACE_BLOCKS, OmCommand::getReplaceBlocks, ReplaceBlocks::apply)
+                    .on(CommandCase.PAUSE_REWRITES, OmCommand::getPauseRewrites, ReplaceBlocks::pause)
                     .build();
 
     @Override
     public OmReply apply(Tx tx, Stamp stamp, OmCommand command) {
         try {
             ReadOnly.check(tx, stamp, command);
-            SnapshotTx rows = new SnapshotTx(new OwnerUsage(RememberedRows.of(tx)), command);
+            Tx stored = new RewriteQueue(new OwnerUsage(RememberedRows.of(tx)), stamp);
+            if (command.hasContinueRewritePass() || command.hasTransitionKeys() || command.hasReplaceBlocks()) {
+                // A saved value would keep the old blocks.
+                return commands.apply(stored, stamp, command);
+            }
+            SnapshotTx rows = new SnapshotTx(stored, command);
             if (command.getBucketId() != 0) {
                 BucketIds.check(rows, command);
             }
@@ -216,6 +237,7 @@ public final class OmStateMachine implements ReplicatedState<OmCommand, OmReply>
         return switch (command.getCommandCase()) {
             case COMPLETE_MULTIPART_UPLOAD, ABORT_MULTIPART_UPLOAD, DELETE_KEYS, DELETE_BUCKET, CONCAT_FILES -> true;
             case CREATE_SNAPSHOT, DELETE_SNAPSHOT, RESTORE_SNAPSHOT, SET_OWNER_QUOTA -> true;
+            case CONTINUE_REWRITE_PASS, TRANSITION_KEYS, REPLACE_BLOCKS -> true;
             case CREATE_KEY -> !command.getCreateKey().getSourceKey().isEmpty();
             default -> false;
         };

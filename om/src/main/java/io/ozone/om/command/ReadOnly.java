@@ -48,6 +48,7 @@ final class ReadOnly {
                     HOLD_DELETIONS,
                     RELEASE_HOLD,
                     LIMIT_HOLDS,
+                    PAUSE_REWRITES,
                     CONFIRM_RESTORE -> {
                 return;
             }

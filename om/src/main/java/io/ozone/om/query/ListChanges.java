@@ -100,9 +100,9 @@ record ListChanges(Pages pages) {
                         .build());
     }
 
-    /** Leaves out what a rename changes, and what a directory's entries change. */
+    /** Leaves out what a rename or a rewrite changes, and what a directory's entries change. */
     private static ByteString digest(Key key) {
-        Key content = key.toBuilder()
+        Key content = SnapshotReader.asWritten(key)
                 .clearUpdateId()
                 .clearModifiedMillis()
                 .clearWrittenMillis()

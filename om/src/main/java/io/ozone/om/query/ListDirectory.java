@@ -2,6 +2,7 @@ package io.ozone.om.query;
 
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
+import io.ozone.om.snapshot.SharedBlocks;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
@@ -35,8 +36,8 @@ final class ListDirectory {
         if (!found.isDirectory()) {
             String name = Directories.nameOf(found.row());
             return OmAnswer.newBuilder()
-                    .setDirectory(
-                            list.addEntries(entry(name, found.key(), query)).setIsFile(true))
+                    .setDirectory(list.addEntries(entry(stored, bucket, name, found.key(), query))
+                            .setIsFile(true))
                     .build();
         }
         String rows = Directories.rowsIn(
@@ -53,7 +54,7 @@ final class ListDirectory {
                     list.setTruncated(true);
                     break;
                 }
-                list.addEntries(entry(entries.key().substring(rows.length()), entries.value(), query));
+                list.addEntries(entry(stored, bucket, entries.key().substring(rows.length()), entries.value(), query));
                 bytes += list.getEntries(list.getEntriesCount() - 1).getSerializedSize();
             }
         }
@@ -61,7 +62,7 @@ final class ListDirectory {
     }
 
     /** Without what listings don't show. */
-    private static KeyInfo.Builder entry(String name, Key key, ListDirectoryQuery query) {
+    private static KeyInfo.Builder entry(Reader stored, Bucket bucket, String name, Key key, ListDirectoryQuery query) {
         Key.Builder light = key.toBuilder()
                 .clearParts()
                 .clearExtendedAttributes()
@@ -70,6 +71,6 @@ final class ListDirectory {
         if (!query.getLocations()) {
             light.clearBlocks();
         }
-        return KeyInfo.newBuilder().setName(name).setKey(light);
+        return KeyInfo.newBuilder().setName(name).setKey(SharedBlocks.resolve(stored, bucket, light.build()));
     }
 }

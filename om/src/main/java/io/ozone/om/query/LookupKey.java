@@ -1,6 +1,7 @@
 package io.ozone.om.query;
 
 import io.ozone.kv.Reader;
+import io.ozone.om.snapshot.SharedBlocks;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Rows;
@@ -31,6 +32,9 @@ final class LookupKey {
         // The range of a growing file is located when its length is known.
         if (query.hasRange() && !key.hasGrowing()) {
             KeyWindow.narrow(info, query.getRange());
+        }
+        if (!query.getHead()) {
+            info.setKey(SharedBlocks.resolve(reader, bucket, info.getKey()));
         }
         return OmAnswer.newBuilder().setKey(info).build();
     }

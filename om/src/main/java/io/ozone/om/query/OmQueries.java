@@ -60,6 +60,8 @@ public final class OmQueries {
         on(QueryCase.LIST_SNAPSHOTS, OmQuery::getListSnapshots, new ListSnapshots(pages)::answer);
         on(QueryCase.LIST_CHANGES, OmQuery::getListChanges, new ListChanges(pages)::answer);
         on(QueryCase.PLAN_RESTORE, OmQuery::getPlanRestore, new PlanRestore(pages)::answer);
+        on(QueryCase.PLAN_REWRITE, OmQuery::getPlanRewrite, new BucketRewrites(services)::plan);
+        on(QueryCase.GET_BUCKET_REWRITE, OmQuery::getGetBucketRewrite, BucketRewrites::status);
         on(QueryCase.LIST_OWNER_QUOTAS, OmQuery::getListOwnerQuotas, new ListOwnerQuotas(pageSize)::answer);
         on(QueryCase.SERVICE_LIST, OmQuery::getServiceList, new ServiceList(services)::answer);
     }
@@ -83,7 +85,7 @@ public final class OmQueries {
         return switch (query.getQueryCase()) {
             case LIST_VOLUMES, LIST_BUCKETS, LIST_KEYS, LIST_KEY_VERSIONS, LIST_MULTIPART_UPLOADS, LIST_PARTS -> true;
             case GET_BUCKET_ACCESS, LIST_DIRECTORY, LIST_OPEN_FILES, LIST_SNAPSHOTS, LIST_CHANGES, PLAN_RESTORE -> true;
-            case CHECK_ENTRIES, EXPLAIN_ACCESS, PLAN_UNIFICATION -> true;
+            case CHECK_ENTRIES, EXPLAIN_ACCESS, PLAN_UNIFICATION, PLAN_REWRITE, GET_BUCKET_REWRITE -> true;
             case GET_S3_SECRET, READ_IDENTITIES, GET_PRINCIPAL, LIST_OWNER_QUOTAS -> true;
             case LOOKUP_KEY ->
                 !query.getLookupKey().getVersionId().isEmpty()

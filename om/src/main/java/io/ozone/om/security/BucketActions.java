@@ -10,13 +10,16 @@ import io.ozone.wire.om.DeleteBucketConfigurationCommand;
 import io.ozone.wire.om.DeleteSnapshotCommand;
 import io.ozone.wire.om.GetBucketAccessQuery;
 import io.ozone.wire.om.GetBucketConfigurationQuery;
+import io.ozone.wire.om.GetBucketRewriteQuery;
 import io.ozone.wire.om.InfoBucketQuery;
 import io.ozone.wire.om.ListChangesQuery;
 import io.ozone.wire.om.ListSnapshotsQuery;
 import io.ozone.wire.om.PlanRestoreQuery;
+import io.ozone.wire.om.PlanRewriteQuery;
 import io.ozone.wire.om.PutBucketConfigurationCommand;
 import io.ozone.wire.om.RenameSnapshotCommand;
 import io.ozone.wire.om.RestoreSnapshotCommand;
+import io.ozone.wire.om.RewriteBucketCommand;
 import io.ozone.wire.om.SetAttributesCommand;
 import io.ozone.wire.om.SetBucketPropertyCommand;
 import io.ozone.wire.om.SetSnapshotScheduleCommand;
@@ -71,6 +74,8 @@ record BucketActions(CallPermit permit, Visibility visible, boolean isInS3Volume
                 permit.refuseIfDenied(Need.making(Action.PUT_OBJECT, "").allBelow());
                 permit.refuseIfDenied(Need.onObject(Action.DELETE_OBJECT, "").allBelow());
             }
+            case RewriteBucketCommand _, PlanRewriteQuery _, GetBucketRewriteQuery _ ->
+                requireNative("ozone:PutBucketReplication");
             case ListChangesQuery _ -> requireNative("s3:ListBucketVersions");
             case GetBucketAccessQuery _ -> requireNative(Action.GET_BUCKET_POLICY);
             case GetBucketConfigurationQuery get -> requireNative("s3:Get" + nameOf(get.getKind()));

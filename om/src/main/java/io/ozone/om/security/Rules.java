@@ -83,6 +83,8 @@ final class Rules {
         on(CommandCase.DELETE_SNAPSHOT, bucket(WRITE_ACL));
         on(CommandCase.SET_SNAPSHOT_SCHEDULE, bucket(WRITE_ACL));
         on(CommandCase.RESTORE_SNAPSHOT, Demand.ownership());
+        // It can lower the redundancy of all keys, also of those in snapshots.
+        on(CommandCase.REWRITE_BUCKET, Demand.ownership());
         on(CommandCase.CREATE_KEY, stored(WRITE, "key"), upload(), LOCKING, SHARING);
         on(CommandCase.LEASE_BLOCKS, bucket(WRITE));
         on(CommandCase.ALLOCATE_BLOCK, session());
@@ -163,6 +165,13 @@ final class Rules {
         on(CommandCase.RECORD_TASK, Who.OM_ITSELF);
         on(CommandCase.CONFIRM_RESTORE, Who.OM_ITSELF);
         on(CommandCase.FREE_ORPHANS, Who.OM_ITSELF);
+        on(CommandCase.NOTE_DEFAULT_REPLICATION, Who.OM_ITSELF);
+        on(CommandCase.SWEEP_CONTAINERS, Who.OM_ITSELF);
+        on(CommandCase.CONTINUE_REWRITE_PASS, Who.OM_ITSELF);
+        on(CommandCase.TRANSITION_KEYS, Who.OM_ITSELF);
+        on(CommandCase.LEASE_COPIES, Who.OM_ITSELF);
+        on(CommandCase.REPLACE_BLOCKS, Who.OM_ITSELF);
+        on(CommandCase.PAUSE_REWRITES, Who.OM_ITSELF);
 
         on(QueryCase.INFO_VOLUME, volume(READ));
         on(QueryCase.LIST_VOLUMES, Who.USER_OF_VOLUMES);
@@ -174,6 +183,8 @@ final class Rules {
         // It shows names in all directories, whatever their modes are.
         on(QueryCase.LIST_CHANGES, bucket(WRITE_ACL));
         on(QueryCase.PLAN_RESTORE, Demand.ownership());
+        on(QueryCase.PLAN_REWRITE, Demand.ownership());
+        on(QueryCase.GET_BUCKET_REWRITE, Demand.ownership());
         on(QueryCase.LOOKUP_KEY, key(READ, "key"));
         on(QueryCase.LIST_KEYS, names("prefix"));
         on(QueryCase.LIST_KEY_VERSIONS, names("prefix"));

@@ -4,6 +4,7 @@ import io.ozone.common.erasure.Schemes;
 import io.ozone.om.block.ContainerLocations;
 import io.ozone.om.openfile.BlockEnds;
 import io.ozone.om.openfile.GrowingLengths;
+import io.ozone.om.state.BlockMarks;
 import io.ozone.wire.Block;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.Pipeline;
@@ -154,19 +155,21 @@ public final class BlockLocator {
         return true;
     }
 
-    /**
-     * Readers get the key's own erasure code. That of an adopted container is only what an administrator has named, and
-     * with other cells a reader would put intact bytes in the wrong order.
-     */
     private static void addLocation(KeyInfo.Builder info, BlockLocation location) {
-        Replication written = info.getKey().getReplication();
+        info.addLocations(withCode(BlockMarks.storedAs(info.getKey(), location.getBlock()), location));
+    }
+
+    /**
+     * Readers get the erasure code that OM's rows have for the block. That of an adopted container is only what an
+     * administrator has named, and with other cells a reader would put intact bytes in the wrong order.
+     */
+    static BlockLocation withCode(Replication written, BlockLocation location) {
         Replication named = location.getPipeline().getReplication();
-        info.addLocations(
-                Schemes.isStriped(written) && Schemes.isStriped(named) && !written.equals(named)
-                        ? location.toBuilder()
-                                .setPipeline(location.getPipeline().toBuilder().setReplication(written))
-                                .build()
-                        : location);
+        return Schemes.isStriped(written) && Schemes.isStriped(named) && !written.equals(named)
+                ? location.toBuilder()
+                        .setPipeline(location.getPipeline().toBuilder().setReplication(written))
+                        .build()
+                : location;
     }
 
     private CompletableFuture<List<BlockLocation>> located(List<BlockLocation> blocks, List<BlockLocation> taken) {
@@ -199,7 +202,7 @@ public final class BlockLocator {
     }
 
     /** A block whose container SCM does not know gets no location; the client's error then names the block. */
-    private static BlockLocation location(Block block, Map<Long, Pipeline> pipelines) {
+    static BlockLocation location(Block block, Map<Long, Pipeline> pipelines) {
         BlockLocation.Builder location = BlockLocation.newBuilder().setBlock(block);
         Pipeline pipeline = pipelines.get(block.getId().getContainerId());
         return pipeline == null

@@ -26,6 +26,10 @@ final class CallMeters<E extends Enum<E>> {
         (failure ? failed : succeeded).get(one).record(System.nanoTime() - startNanos, TimeUnit.NANOSECONDS);
     }
 
+    long succeeded(E one) {
+        return succeeded.get(one).count();
+    }
+
     private static Timer timer(Metrics metrics, String kind, String operation, String result) {
         return metrics.timer(
                 "ozone.om.call",

@@ -113,6 +113,13 @@ public final class OmService extends OzoneManagerImplBase {
         snapshotWork = trigger;
     }
 
+    /** The number of reads and writes of keys so far. */
+    public long countKeyCalls() {
+        return queryMeters.succeeded(QueryCase.LOOKUP_KEY)
+                + commandMeters.succeeded(CommandCase.CREATE_KEY)
+                + commandMeters.succeeded(CommandCase.SYNC_FILE);
+    }
+
     @Override
     public void submit(OmCommand claimed, StreamObserver<OmReply> observer) {
         submit(claimed, Origin.ofCall(), observer);

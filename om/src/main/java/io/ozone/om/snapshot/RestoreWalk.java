@@ -101,9 +101,9 @@ public abstract sealed class RestoreWalk permits KeyRestoreWalk, TreeRestoreWalk
         return stored.get(row.table(), row.live()).orElse(SavedRows.ABSENT);
     }
 
-    /** Leaves out what a restore changes, and what a directory's entries change. */
+    /** Leaves out what a restore or a rewrite changes, and what a directory's entries change. */
     private static Key content(Key key) {
-        return SnapshotReader.closed(key).toBuilder()
+        return SnapshotReader.asWritten(SnapshotReader.closed(key))
                 .clearUpdateId()
                 .clearRenamedMillis()
                 .clearNoncurrentMillis()

@@ -1,5 +1,6 @@
 package io.ozone.om.snapshot;
 
+import io.ozone.common.block.Origins;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Table;
@@ -48,6 +49,14 @@ public final class SnapshotReader implements Reader {
             rows.seek(startAfter + "\0");
         }
         return (Cursor<K, V>) rows;
+    }
+
+    /** The row without what a conversion or the rewriter changes, for comparisons. */
+    public static Key.Builder asWritten(Key key) {
+        return key.toBuilder()
+                .clearReplication()
+                .clearBlocks()
+                .addAllBlocks(key.getBlocksList().stream().map(Origins::content).toList());
     }
 
     public static Key closed(Key file) {

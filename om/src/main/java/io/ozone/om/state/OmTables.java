@@ -20,6 +20,8 @@ import io.ozone.wire.om.NotificationTarget;
 import io.ozone.wire.om.OwnerQuota;
 import io.ozone.wire.om.Part;
 import io.ozone.wire.om.Prefix;
+import io.ozone.wire.om.RewriteBacklog;
+import io.ozone.wire.om.RewritePass;
 import io.ozone.wire.om.S3Secret;
 import io.ozone.wire.om.SharedBlock;
 import io.ozone.wire.om.SnapshotRestore;
@@ -157,9 +159,20 @@ public final class OmTables {
     public static final Table<String, SnapshotSchedule> SNAPSHOT_SCHEDULES =
             new Table<>("snapshotScheduleTable", Codec.TEXT, Codec.message(SnapshotSchedule.parser()));
 
-    /** Container/local id → the references to a block, unless one live row is its only one. */
+    /** Container/local id → the references to a block, unless it is not forwarded and has only one live row. */
     public static final Table<String, SharedBlock> SHARED_BLOCKS =
             new Table<>("sharedBlockTable", Codec.TEXT, Codec.message(SharedBlock.parser()));
+
+    /** The name of a backlog/table and row → nothing. It lists the rows that have marked blocks. */
+    public static final Table<String, String> REWRITES = new Table<>("rewriteTable", Codec.TEXT, Codec.TEXT);
+
+    /** /volume/bucket/replication → the sum of its rows in {@link #REWRITES}. */
+    public static final Table<String, RewriteBacklog> REWRITE_BACKLOGS =
+            new Table<>("rewriteBacklogTable", Codec.TEXT, Codec.message(RewriteBacklog.parser()));
+
+    /** Name → a walk that marks blocks for the rewriter. */
+    public static final Table<String, RewritePass> REWRITE_PASSES =
+            new Table<>("rewritePassTable", Codec.TEXT, Codec.message(RewritePass.parser()));
 
     /** Name → when a background task with a long interval has last run, or how far it is. */
     public static final Table<String, TaskProgress> TASKS =
@@ -184,6 +197,18 @@ public final class OmTables {
      * has left.
      */
     public static final String LEFT_HISTORY = "#LEFT_HISTORY";
+
+    /** Exists while an administrator has paused the rewriter. */
+    public static final String REWRITES_PAUSED = "#REWRITES_PAUSED";
+
+    /** Exists while OM's default is one replica. */
+    public static final String DEFAULT_IS_ONE = "#DEFAULT_IS_ONE";
+
+    /** Row of {@link #META}: the lengths of all blocks that were ever replaced. */
+    public static final String REWRITTEN_BYTES = "#REWRITTEN_BYTES";
+
+    /** Row of {@link #META}: what replaced blocks take on the disks until OM passes them to SCM. */
+    public static final String UNFREED_BYTES = "#UNFREED_BYTES";
 
     /** Prefix of the rows of {@link #META} that {@code VacatedNames} keeps. */
     public static final String VACATED = "#VACATED/";
@@ -224,6 +249,9 @@ public final class OmTables {
                     IDENTITIES,
                     OWNER_QUOTAS,
                     LINKS,
+                    REWRITES,
+                    REWRITE_BACKLOGS,
+                    REWRITE_PASSES,
                     META));
 
     private OmTables() {}

@@ -110,15 +110,43 @@ public final class Lifecycles {
                                 || (expires(rule) && expirationMillis(rule, WriteTimes.of(marker)) <= nowMillis)));
     }
 
-    /** The shortest prefixes that cover all keys that a rule may delete. */
-    public static List<String> prefixesOfExpiration(Lifecycle lifecycle) {
-        return leastPrefixes(lifecycle, Lifecycles::expires);
+    /** Whether a rule moves a key that was written at this time to STANDARD_IA now. */
+    public static boolean isTransitionDue(
+            Lifecycle lifecycle, String name, Key key, long writtenMillis, long nowMillis) {
+        return lifecycle.getRulesList().stream()
+                .anyMatch(rule -> rule.getEnabled()
+                        && transitions(rule)
+                        && isAbout(rule, name, key)
+                        && (rule.getTransitionDays() > 0
+                                        ? daysAfter(writtenMillis, rule.getTransitionDays())
+                                        : rule.getTransitionDateMillis())
+                                <= nowMillis);
     }
 
-    /** The shortest prefixes that cover all keys of which a rule may delete versions or delete markers. */
+    /** The same for a noncurrent version, with the arguments of {@link #noncurrentEnd}. */
+    public static boolean isNoncurrentTransitionDue(
+            Lifecycle lifecycle, String name, Key version, long sinceMillis, int newer, long nowMillis) {
+        return lifecycle.getRulesList().stream()
+                .anyMatch(rule -> rule.getEnabled()
+                        && rule.getNoncurrentTransitionDays() > 0
+                        && rule.getNewerNoncurrentBeforeTransition() <= newer
+                        && isAbout(rule, name, version)
+                        && daysAfter(sinceMillis, rule.getNoncurrentTransitionDays()) <= nowMillis);
+    }
+
+    /** The shortest prefixes that cover all keys that a rule may delete or convert. */
+    public static List<String> prefixesOfKeys(Lifecycle lifecycle) {
+        return leastPrefixes(lifecycle, rule -> expires(rule) || transitions(rule));
+    }
+
+    /** The shortest prefixes that cover all keys on whose versions or delete markers a rule may act. */
     public static List<String> prefixesOfVersions(Lifecycle lifecycle) {
         return leastPrefixes(
-                lifecycle, rule -> rule.getNoncurrentDays() > 0 || rule.getExpiredDeleteMarkers() || expires(rule));
+                lifecycle,
+                rule -> rule.getNoncurrentDays() > 0
+                        || rule.getNoncurrentTransitionDays() > 0
+                        || rule.getExpiredDeleteMarkers()
+                        || expires(rule));
     }
 
     private static List<String> leastPrefixes(Lifecycle lifecycle, Predicate<LifecycleRule> acting) {
@@ -145,6 +173,10 @@ public final class Lifecycles {
                     "The lifecycle of " + volume + "/" + bucket + " is not at generation " + generation
                             + " any more: it was changed or deleted in between");
         }
+    }
+
+    public static boolean transitions(LifecycleRule rule) {
+        return rule.getTransitionDays() > 0 || rule.getTransitionDateMillis() > 0;
     }
 
     private static boolean expires(LifecycleRule rule) {

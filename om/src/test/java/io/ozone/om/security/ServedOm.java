@@ -11,6 +11,7 @@ import io.ozone.common.identity.IdentityNames;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.common.time.Clock;
 import io.ozone.common.token.SecretKeys;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.om.Commands;
 import io.ozone.om.FakeScm;
 import io.ozone.om.HeldLog;
@@ -81,7 +82,8 @@ final class ServedOm implements AutoCloseable {
         Names names = new Names(true);
         Limits limits = new Limits(100, 100, 1, 1024, BucketLayout.OBJECT_STORE, 0);
         ContainerLocations locations = new ContainerLocations(scmCalls, 100, Duration.ofHours(1));
-        BlockSource blocks = new BlockSource(scmCalls, locations, 1 << 20, 100, Duration.ofHours(1), Clock.SYSTEM);
+        BlockSource blocks = new BlockSource(
+                scmCalls, locations, 1 << 20, 100, Duration.ofHours(1), Clock.SYSTEM, () -> ClusterVersion.LATEST);
         KeyAdmission keys =
                 new KeyAdmission(names, limits, new Replications(Commands.THREE, 0), blocks, replica::reader);
         SecretKeys secretKeys = new SecretKeys();

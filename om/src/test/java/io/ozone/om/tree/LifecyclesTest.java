@@ -179,7 +179,7 @@ class LifecyclesTest {
                         rule("5", "").setAbortUploadDays(1),
                         rule("6", "").setExpirationDays(1).setEnabled(false))
                 .getLifecycle();
-        assertThat(Lifecycles.prefixesOfExpiration(lifecycle)).containsExactlyInAnyOrder("a/", "c");
+        assertThat(Lifecycles.prefixesOfKeys(lifecycle)).containsExactlyInAnyOrder("a/", "c");
         Lifecycle ofVersions = lifecycle(
                         rule("1", "a/").setNoncurrentDays(1),
                         rule("2", "b/").setExpiredDeleteMarkers(true),

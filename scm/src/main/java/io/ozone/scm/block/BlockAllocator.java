@@ -64,6 +64,11 @@ public final class BlockAllocator {
         }
         List<Pipeline> candidates =
                 Schemes.isStriped(replication) ? striped.candidates(request) : candidates(request, replication);
+        boolean fallsBack = candidates.isEmpty();
+        if (fallsBack) {
+            replication = Schemes.THREE_COPIES;
+            candidates = candidates(request, replication);
+        }
         Set<Long> excluded =
                 request.getExcludeContainersCount() == 0 ? Set.of() : new HashSet<>(request.getExcludeContainersList());
         List<BlockLocation> blocks = new ArrayList<>(count);
@@ -75,6 +80,9 @@ public final class BlockAllocator {
             }
             localId = i == 0 ? ids.take(Sequences.LOCAL_ID, count) : localId + 1;
             block.getBlockBuilder().getIdBuilder().setLocalId(localId);
+            if (fallsBack) {
+                block.getBlockBuilder().setReplication(replication);
+            }
             blocks.add(block.build());
         }
         return blocks;

@@ -12,6 +12,7 @@ import io.ozone.wire.Pipeline;
 import io.ozone.wire.PipelineState;
 import io.ozone.wire.Replication;
 import io.ozone.wire.scm.AllocateBlocksRequest;
+import io.ozone.wire.scm.OperationalState;
 import io.ozone.wire.scm.PipelineRow;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -71,11 +72,10 @@ public final class StripedPipelines {
         this.runSoon = runSoon;
     }
 
-    /** At least one. For any thread. */
+    /** For any thread. Empty = the request may fall back, and has to. */
     List<Pipeline> candidates(AllocateBlocksRequest request) {
         Replication code = request.getReplication();
-        suspects.entrySet()
-                .removeIf(suspect -> !nodes.heardNanos(suspect.getKey()).equals(suspect.getValue()));
+        forgetHeardSuspects();
         request.getExcludeDatanodesList().stream()
                 .filter(nodes::healthy)
                 .forEach(uuid -> suspects.put(uuid, nodes.heardNanos(uuid)));
@@ -83,6 +83,9 @@ public final class StripedPipelines {
         excluded.addAll(request.getExcludePipelinesList());
         Set<String> avoided = new HashSet<>(suspects.keySet());
         avoided.addAll(excluded);
+        if (request.getMayFallBack() && countFit(avoided) < code.getFactor() && countExpected() >= code.getFactor()) {
+            return List.of();
+        }
         Set<String> without = suspects.isEmpty() || countFit(avoided) >= code.getFactor() ? avoided : excluded;
         List<Pipeline> found = writable.of(code).stream()
                 .filter(pipeline -> avoids(pipeline.getId(), pipeline.getMembersList(), without))
@@ -100,6 +103,30 @@ public final class StripedPipelines {
         throw ErrorCode.NO_PIPELINE.failure(
                 "There is no pipeline for %s yet: it needs %d datanodes, and %d take writes",
                 Schemes.name(code), code.getFactor(), countFit(without));
+    }
+
+    private void forgetHeardSuspects() {
+        suspects.entrySet()
+                .removeIf(suspect -> !nodes.heardNanos(suspect.getKey()).equals(suspect.getValue()));
+    }
+
+    /** The datanodes that take writes now. */
+    public int countWritable() {
+        forgetHeardSuspects();
+        return (int) countFit(suspects.keySet());
+    }
+
+    /** Those, and the ones that are only away. A full cluster must not fall back, which takes even more space. */
+    public int countExpected() {
+        Set<String> full = nodes.usable().stream()
+                .map(Datanode::getUuid)
+                .filter(uuid -> !nodes.disks(uuid).haveRoom(0))
+                .collect(Collectors.toSet());
+        return (int) space.datanodes().keySet().stream()
+                .filter(uuid ->
+                        nodes.operationalState(uuid) == OperationalState.IN_SERVICE || nodes.isInMaintenance(uuid))
+                .filter(uuid -> !full.contains(uuid))
+                .count();
     }
 
     private OzoneException tooFew(Replication code) {

@@ -1,10 +1,12 @@
 package io.ozone.scm.service;
 
 import io.grpc.stub.StreamObserver;
+import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.common.settings.ScmEndpoints;
 import io.ozone.common.storage.Space;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.scm.background.BlockDeletion;
 import io.ozone.scm.block.BlockAllocator;
 import io.ozone.scm.block.Locations;
@@ -21,9 +23,14 @@ import io.ozone.wire.scm.LocateContainersReply;
 import io.ozone.wire.scm.LocateContainersRequest;
 import io.ozone.wire.scm.OmClaim;
 import io.ozone.wire.scm.OmClaimReply;
+import io.ozone.wire.scm.RewriteConditions;
+import io.ozone.wire.scm.RewriteConditionsRequest;
 import io.ozone.wire.scm.ScmBlocksGrpc;
 import io.ozone.wire.scm.ScmInfo;
 import io.ozone.wire.scm.ScmInfoRequest;
+import io.ozone.wire.scm.SparseContainers;
+import io.ozone.wire.scm.SparseContainersRequest;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /** The gRPC service for OM: allocates, deletes and locates blocks. */
@@ -38,6 +45,8 @@ public final class BlockService extends ScmBlocksGrpc.ScmBlocksImplBase {
     private final Runnable deleteSoon;
     private final Supplier<ScmInfo> info;
     private final Supplier<Space> space;
+    private final IntSupplier version;
+    private final RewriteFacts rewrites;
 
     /** @param deleteSoon triggers the background deletion */
     public BlockService(
@@ -50,7 +59,11 @@ public final class BlockService extends ScmBlocksGrpc.ScmBlocksImplBase {
             Finalization finalization,
             Runnable deleteSoon,
             Supplier<ScmInfo> info,
-            Supplier<Space> space) {
+            Supplier<Space> space,
+            IntSupplier version,
+            RewriteFacts rewrites) {
+        this.version = version;
+        this.rewrites = rewrites;
         this.finalization = finalization;
         this.gate = gate;
         this.safeMode = safeMode;
@@ -75,6 +88,10 @@ public final class BlockService extends ScmBlocksGrpc.ScmBlocksImplBase {
     public void allocateBlocks(AllocateBlocksRequest request, StreamObserver<AllocateBlocksReply> observer) {
         answer(observer, () -> {
             safeMode.requireOff();
+            if (Schemes.isNewCode(request.getReplication())) {
+                ClusterVersion.requireActive(
+                        Schemes.name(request.getReplication()), ClusterVersion.REWRITING, version.getAsInt());
+            }
             return AllocateBlocksReply.newBuilder()
                     .addAllBlocks(allocator.allocate(request))
                     .build();
@@ -130,6 +147,22 @@ public final class BlockService extends ScmBlocksGrpc.ScmBlocksImplBase {
             LocateContainersReply.Builder reply = LocateContainersReply.newBuilder();
             request.getContainerIdsList().forEach(id -> locations.locate(id).ifPresent(reply::addContainers));
             return reply.build();
+        });
+    }
+
+    @Override
+    public void getRewriteConditions(RewriteConditionsRequest request, StreamObserver<RewriteConditions> observer) {
+        answer(observer, () -> {
+            safeMode.requireOff();
+            return rewrites.conditions();
+        });
+    }
+
+    @Override
+    public void listSparseContainers(SparseContainersRequest request, StreamObserver<SparseContainers> observer) {
+        answer(observer, () -> {
+            safeMode.requireOff();
+            return rewrites.sparseContainers();
         });
     }
 }

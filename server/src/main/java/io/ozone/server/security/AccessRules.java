@@ -18,6 +18,10 @@ final class AccessRules {
             Map.entry("ozone.raft.RaftAdmin/GetGroup", Set.of(Party.USERS, Party.ACCESS_KEYS, Party.RECON)),
             Map.entry("ozone.om.OmEntries", Set.of(Party.OM)),
             Map.entry("ozone.om.OmBackups", Set.of(Party.ADMINISTRATORS)),
+            Map.entry("ozone.om.OmRewrites", Set.of(Party.GATEWAYS)),
+            Map.entry(
+                    "ozone.om.OmRewrites/GetRewriteStatus", Set.of(Party.ADMINISTRATORS, Party.GATEWAYS, Party.RECON)),
+            Map.entry("ozone.om.OmRewrites/PauseRewrites", Set.of(Party.ADMINISTRATORS)),
             Map.entry("ozone.raft.LogFeed", Set.of(Party.ADMINISTRATORS, Party.RECON)),
             Map.entry("ozone.raft.LogFeed/TakeCheckpoint", Set.of(Party.ADMINISTRATORS)),
             Map.entry("ozone.raft.LogFeed/GetKeyFiles", Set.of(Party.ADMINISTRATORS)),

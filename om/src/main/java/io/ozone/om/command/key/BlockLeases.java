@@ -2,6 +2,7 @@ package io.ozone.om.command.key;
 
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Tx;
+import io.ozone.om.state.BlockMarks;
 import io.ozone.om.state.FreedBlocks;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
@@ -49,7 +50,7 @@ public final class BlockLeases {
     /** Takes the blocks that the command commits out of its lease, and returns them. */
     static List<Block> take(Tx tx, Caller caller, CreateKeyCommand command) {
         BlockLease lease = tx.get(OmTables.BLOCK_LEASES, command.getLease())
-                .filter(found -> found.getHolder().equals(caller.getClientId()))
+                .filter(found -> !found.getOfRewriter() && found.getHolder().equals(caller.getClientId()))
                 .orElseThrow(() -> refusal(command, "has ended"));
         if (!lease.getReplication().equals(command.getReplication())) {
             throw refusal(command, "is for another replication");
@@ -68,7 +69,7 @@ public final class BlockLeases {
                     command.getLease(),
                     lease.toBuilder().clearBlocks().addAllBlocks(left).build());
         }
-        return command.getCommit().getBlocksList();
+        return BlockMarks.asWritten(command.getCommit().getBlocksList(), lease.getBlocksList());
     }
 
     private static Refusal refusal(CreateKeyCommand command, String reason) {
@@ -82,8 +83,7 @@ public final class BlockLeases {
         for (long number : command.getLeasesList()) {
             tx.get(OmTables.BLOCK_LEASES, number).ifPresent(lease -> {
                 tx.delete(OmTables.BLOCK_LEASES, number);
-                // No volume has this name.
-                FreedBlocks.add(tx, stamp, "/#lease/" + number, lease.getReplication(), lease.getBlocksList());
+                FreedBlocks.add(tx, stamp, number, lease);
             });
         }
         return OmReply.getDefaultInstance();

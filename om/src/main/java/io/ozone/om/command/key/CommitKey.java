@@ -3,6 +3,7 @@ package io.ozone.om.command.key;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Tx;
 import io.ozone.om.owner.KeyOwners;
+import io.ozone.om.state.BlockMarks;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.Notifications;
 import io.ozone.om.state.OmTables;
@@ -157,7 +158,7 @@ public final class CommitKey {
                 .clearLease()
                 .clearPinned()
                 .clearBlocks()
-                .addAllBlocks(Tails.without(command.getBlocksList()))
+                .addAllBlocks(BlockMarks.asWritten(command.getBlocksList(), open.getBlocksList()))
                 .setEtag(command.getEtag());
         if (command.getMetadataCount() > 0) {
             key.clearMetadata().addAllMetadata(command.getMetadataList());

@@ -1,7 +1,7 @@
 package io.ozone.om.command.key;
 
 import io.ozone.kv.Tx;
-import io.ozone.om.state.OmTables;
+import io.ozone.om.state.FreedBlocks;
 import io.ozone.raft.state.Stamp;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.PurgeKeysCommand;
@@ -15,7 +15,7 @@ public final class PurgeKeys {
     public static OmReply apply(Tx tx, Stamp stamp, PurgeKeysCommand command) {
 
         for (String row : command.getRowsList()) {
-            tx.delete(OmTables.DELETED, row);
+            FreedBlocks.purge(tx, row);
         }
         return OmReply.getDefaultInstance();
     }

@@ -5,6 +5,7 @@ import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Tx;
 import io.ozone.om.owner.KeyOwners;
+import io.ozone.om.state.BlockMarks;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Quotas;
@@ -21,6 +22,7 @@ import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.OmReply;
 import io.ozone.wire.om.SyncFileCommand;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +73,8 @@ public final class SyncFile {
                     .build();
             file.clearGrowing();
         }
+        List<Block> known = new ArrayList<>(open.getBlocksList());
+        known.addAll(file.getBlocksList().subList(Math.max(0, file.getBlocksCount() - 1), file.getBlocksCount()));
         List<Block> left = without(open, command, removeGrown(file, command));
         long more = command.getBlocksList().stream().mapToLong(Block::getLength).sum();
         if (file.getBlocksCount() + command.getBlocksCount() > AllocateBlock.MAX_BLOCKS) {
@@ -78,7 +82,7 @@ public final class SyncFile {
                     ErrorCode.ENTITY_TOO_LARGE,
                     "File " + command.getKey() + " can't have more than " + AllocateBlock.MAX_BLOCKS + " blocks");
         }
-        file.addAllBlocks(Tails.without(command.getBlocksList()))
+        file.addAllBlocks(BlockMarks.asWritten(command.getBlocksList(), known))
                 .setLength(file.getLength() + more)
                 .setUpdateId(stamp.index())
                 .setModifiedMillis(stamp.timeMillis());

@@ -3,6 +3,7 @@ package io.ozone.om.command.key;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Tx;
+import io.ozone.om.state.BlockMarks;
 import io.ozone.om.state.FreedBlocks;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Quotas;
@@ -135,7 +136,7 @@ public final class SyncedFiles {
             return file;
         }
         Key.Builder grown = file.toBuilder()
-                .setGrowing(end.toBuilder().clearOpenEnded())
+                .setGrowing(BlockMarks.asWritten(end, known))
                 .setLength(file.getLength() + end.getLength() - known.getLength());
         // Answers to queries may lack the blocks.
         return (file.getBlocksCount() == 0 ? grown : grown.setBlocks(file.getBlocksCount() - 1, grown.getGrowing()))

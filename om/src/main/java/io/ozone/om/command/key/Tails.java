@@ -32,13 +32,4 @@ final class Tails {
     static boolean isTail(Block block) {
         return Segments.isLater(block.getId().getLocalId());
     }
-
-    /** The blocks as rows store them. */
-    static List<Block> without(List<Block> written) {
-        return written.stream()
-                .map(block -> block.getOpenEnded()
-                        ? block.toBuilder().clearOpenEnded().build()
-                        : block)
-                .toList();
-    }
 }

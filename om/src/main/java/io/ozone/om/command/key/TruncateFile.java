@@ -3,6 +3,8 @@ package io.ozone.om.command.key;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Tx;
+import io.ozone.om.snapshot.SharedBlocks;
+import io.ozone.om.state.BlockMarks;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.Refusal;
 import io.ozone.raft.state.Stamp;
@@ -48,7 +50,7 @@ public final class TruncateFile {
         for (Block block : file.getBlocksList()) {
             if (rest <= 0) {
                 freed.add(block);
-            } else if (rest < block.getLength() && Schemes.isStriped(file.getReplication())) {
+            } else if (rest < block.getLength() && isStriped(tx, file, block)) {
                 // The block's length determines which bytes its parity covers.
                 throw new Refusal(
                         ErrorCode.NOT_IMPLEMENTED,
@@ -65,5 +67,11 @@ public final class TruncateFile {
             rest -= block.getLength();
         }
         return ClosedFiles.store(tx, stamp, whole.getCaller(), bucket, command.getPath(), shorter.build(), freed);
+    }
+
+    /** Also a block that only waits for its code, so that the result does not depend on the rewriter. */
+    private static boolean isStriped(Tx tx, Key file, Block block) {
+        return Schemes.isStriped(file.getReplication())
+                || Schemes.isStriped(BlockMarks.storedAs(file, SharedBlocks.resolve(tx, block)));
     }
 }

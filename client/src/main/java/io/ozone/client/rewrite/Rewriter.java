@@ -1,0 +1,214 @@
+package io.ozone.client.rewrite;
+
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import io.ozone.client.ClientSettings;
+import io.ozone.client.datanode.Datanodes;
+import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
+import io.ozone.common.peers.KnownPeers;
+import io.ozone.common.rpc.Channels;
+import io.ozone.common.rpc.LeaderCalls;
+import io.ozone.common.rpc.RetryPolicy;
+import io.ozone.common.rpc.WaitNotices;
+import io.ozone.common.settings.Settings;
+import io.ozone.common.tls.Credentials;
+import io.ozone.wire.Pipeline;
+import io.ozone.wire.om.FinishRewritesRequest;
+import io.ozone.wire.om.OmRewritesGrpc;
+import io.ozone.wire.om.OmRewritesGrpc.OmRewritesBlockingStub;
+import io.ozone.wire.om.RewriteBatch;
+import io.ozone.wire.om.RewriteJob;
+import io.ozone.wire.om.TakeRewritesRequest;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/** Takes batches of blocks from OM, copies and proves them, and has OM put the copies in their place. */
+public final class Rewriter implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Rewriter.class);
+
+    private static final int THREADS = 4;
+    private static final int BATCH_SECONDS = 2;
+    private static final long BATCH_BYTES = 256 << 20;
+    private static final long AFTER_FAILURE_MILLIS = 5_000;
+
+    private final long id = new SecureRandom().nextLong();
+    private final long batchBytes;
+    private final Channels channels;
+    private final LeaderCalls om;
+    private final Datanodes datanodes;
+    private final Pace pace;
+    private final ExecutorService threads = Executors.newCachedThreadPool(new ThreadFactoryBuilder()
+            .setNameFormat("rewriter-%d")
+            .setDaemon(true)
+            .build());
+    private BlockCopy.Failures failures = new BlockCopy.Failures();
+
+    /** One job of a batch, with what has become of it. */
+    private static final class Task {
+        final RewriteJob job;
+        BlockCopy.@Nullable Written written;
+
+        @Nullable
+        RuntimeException failure;
+
+        Task(RewriteJob job) {
+            this.job = job;
+        }
+    }
+
+    private Rewriter(Settings settings, @Nullable Credentials own, long bytesPerSecond) {
+        batchBytes = BATCH_SECONDS * Math.min(BATCH_BYTES / BATCH_SECONDS, bytesPerSecond);
+        channels = new Channels(own);
+        om = new LeaderCalls(
+                "OM",
+                channels,
+                KnownPeers.following(settings.follow(ClientSettings::omAddresses)),
+                RetryPolicy.growing(Duration.ofMinutes(1), Duration.ofSeconds(30)),
+                (waited, reason) -> {});
+        datanodes = new Datanodes(
+                channels,
+                settings
+                        // The copy gets new checksums, which would cover damage of the source.
+                        .with(ClientSettings.VERIFY_CHECKSUM, true)
+                        // The proof reads followers as soon as they have applied the copy.
+                        .with(ClientSettings.READ_RETRY_INTERVAL, "100ms"),
+                new WaitNotices(reason -> LOG.debug("The rewriter waits: {}", reason)));
+        pace = new Pace(bytesPerSecond);
+    }
+
+    /**
+     * @param own the gateway's certificate; null = the cluster has no security
+     * @param bytesPerSecond above 0; counts each block once
+     */
+    public static Rewriter start(Settings settings, @Nullable Credentials own, long bytesPerSecond) {
+        Rewriter rewriter = new Rewriter(settings, own, bytesPerSecond);
+        rewriter.threads.execute(rewriter::run);
+        return rewriter;
+    }
+
+    private void run() {
+        while (!threads.isShutdown()) {
+            long restMillis = AFTER_FAILURE_MILLIS;
+            try {
+                restMillis = runBatch();
+            } catch (OzoneException e) {
+                // Also while OM has no leader, or runs an earlier release. 'ozone admin rewrite status' says what
+                // waits.
+                LOG.debug("The rewriter tries again: {}", e.getMessage());
+            } catch (RuntimeException e) {
+                LOG.atLevel(threads.isShutdown() ? Level.DEBUG : Level.ERROR)
+                        .setCause(e)
+                        .log("A batch of the rewriter has failed");
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(restMillis));
+        }
+    }
+
+    /** Returns the milliseconds until the next batch. */
+    private long runBatch() {
+        TakeRewritesRequest request = TakeRewritesRequest.newBuilder()
+                .setWorker(id)
+                .setBytes(batchBytes)
+                .addAllExcludeDatanodes(failures.datanodes())
+                .addAllExcludePipelines(failures.pipelines())
+                .build();
+        failures = new BlockCopy.Failures();
+        RewriteBatch batch = call(stub -> stub.takeRewrites(request));
+        if (batch.getJobsCount() == 0) {
+            return batch.getWaitMillis();
+        }
+        List<Task> tasks = batch.getJobsList().stream().map(Task::new).toList();
+        pace.beginBatch(batch.getYields());
+        int width = batch.getYields() ? 1 : THREADS;
+        forEach(tasks, width, task -> task.written = new BlockCopy(datanodes, pace, failures, task.job).write());
+        // Afterwards, so that followers have caught up.
+        forEach(tasks, width, task -> new CopyProof(datanodes, pace).require(Objects.requireNonNull(task.written)));
+        FinishRewritesRequest results = results(batch.getLease(), tasks);
+        call(stub -> stub.finishRewrites(results));
+        return results.getCommand().getReplacementsCount() == 0 ? AFTER_FAILURE_MILLIS : 0;
+    }
+
+    private FinishRewritesRequest results(long lease, List<Task> tasks) {
+        FinishRewritesRequest.Builder results =
+                FinishRewritesRequest.newBuilder().setWorker(id);
+        results.getCommandBuilder().setLease(lease);
+        for (Task task : tasks) {
+            if (task.failure == null) {
+                results.getCommandBuilder()
+                        .addReplacements(task.job.getReplacement().toBuilder()
+                                .setCopy(Objects.requireNonNull(task.written)
+                                        .location()
+                                        .getBlock()));
+            } else {
+                LOG.info(
+                        "Block {} is rewritten later: {}",
+                        Datanodes.name(task.job.getSource()),
+                        task.failure.getMessage());
+                results.addFailuresBuilder()
+                        .setSource(task.job.getReplacement().getSource())
+                        .setReason(String.valueOf(task.failure.getMessage()));
+            }
+        }
+        return results.build();
+    }
+
+    /** Returns only when the step has succeeded or failed for each task that had not failed before. */
+    private void forEach(List<Task> tasks, int width, Consumer<Task> step) {
+        Queue<Task> left = tasks.stream()
+                .filter(task -> task.failure == null)
+                .collect(Collectors.toCollection(ConcurrentLinkedQueue::new));
+        Runnable work = () -> {
+            for (Task task = left.poll(); task != null; task = left.poll()) {
+                try {
+                    requireNoFailureAt(task.job.getTarget().getPipeline());
+                    step.accept(task);
+                } catch (RuntimeException e) {
+                    task.failure = e;
+                }
+            }
+        };
+        CompletableFuture.allOf(Stream.generate(() -> CompletableFuture.runAsync(work, threads))
+                        .limit(Math.min(width, tasks.size()))
+                        .toArray(CompletableFuture<?>[]::new))
+                .join();
+    }
+
+    /** The batch must not wait for the same timeout again and again. */
+    private void requireNoFailureAt(Pipeline target) {
+        if (failures.pipelines().contains(target.getId())
+                || target.getMembersList().stream()
+                        .anyMatch(member -> failures.datanodes().contains(member.getUuid()))) {
+            throw ErrorCode.NO_PIPELINE.failure("Another copy has just failed in pipeline %s", target.getId());
+        }
+    }
+
+    private <T> T call(Function<OmRewritesBlockingStub, T> call) {
+        return om.call((channel, time) -> call.apply(
+                OmRewritesGrpc.newBlockingStub(channel).withDeadlineAfter(time.toNanos(), TimeUnit.NANOSECONDS)));
+    }
+
+    /** Gives up the batch. OM frees its copies when their lease ends. */
+    @Override
+    public void close() {
+        threads.shutdownNow();
+        datanodes.close();
+        channels.close();
+    }
+}
