@@ -168,7 +168,8 @@ final class Backups {
         }
         // Faults may destroy more of a block that no key has than its replication tolerates.
         Predicate<Ledger.BlockName> isSafe = block -> !cluster.plan.severe()
-                && !destruction.hasEverHit(block.container())
+                // The key may have had other blocks at that time.
+                && !(cluster.plan.rewrites() ? destruction.hasEverHitAny() : destruction.hasEverHit(block.container()))
                 && !cluster.mayBeBack.contains(block.container());
         long millis = newest ? Long.MAX_VALUE : gapless ? until : reached;
         ledger.rewind(millis, isSafe);

@@ -31,6 +31,7 @@ final class Census {
 
     private static final Pattern ORIGIN = Pattern.compile("origin: (\\S+)");
 
+    private final int dataShards;
     private final List<Replica> replicas = new ArrayList<>();
     private final Map<BlockName, List<Copy>> copies = new LinkedHashMap<>();
 
@@ -112,10 +113,11 @@ final class Census {
     }
 
     Census(Cluster cluster, Predicate<Long> containers) {
-        this(cluster.all(Daemon.Role.DATANODE), containers);
+        this(cluster, cluster.all(Daemon.Role.DATANODE), containers);
     }
 
-    Census(List<Daemon> datanodes, Predicate<Long> containers) {
+    Census(Cluster cluster, List<Daemon> datanodes, Predicate<Long> containers) {
+        dataShards = cluster.plan.code().getCode().getData();
         for (Daemon datanode : datanodes) {
             for (SimulatedDisk disk : datanode.dataDisks) {
                 for (Path root : List.of(disk.root(), Daemon.unmounted(disk.root()))) {
@@ -188,6 +190,6 @@ final class Census {
                 .map(copy -> striped ? copy.replica.index : copy.replica.datanode)
                 .distinct()
                 .count();
-        return (int) distinct - (striped ? Plan.STRIPED.getCode().getData() : 1);
+        return (int) distinct - (striped ? dataShards : 1);
     }
 }

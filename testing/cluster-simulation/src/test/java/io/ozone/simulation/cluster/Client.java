@@ -126,7 +126,9 @@ final class Client {
 
     private boolean readWithinTolerance(Key key) {
         Duration start = Scheduler.elapsed();
-        Optional<String> failure = read(key, random.nextInt(3) == 0);
+        // The blocks that a slow reader has looked up may be replaced and freed.
+        Duration pause = Duration.ofSeconds(plan.rewrites() && random.nextInt(12) == 0 ? 150 : 0);
+        Optional<String> failure = read(key, random.nextInt(3) == 0, pause);
         boolean settled = key.pending == null || key.pending == key.value;
         if (settled && !ledger.isGivenUp(key) && tolerance.holdsSince(start)) {
             journal.count("reads that must succeed");
@@ -137,9 +139,20 @@ final class Client {
 
     /** Returns why the key can't be read. Wrong results are violations. */
     Optional<String> read(Key key, boolean onlyPart) {
+        return read(key, onlyPart, Duration.ZERO);
+    }
+
+    private Optional<String> read(Key key, boolean onlyPart, Duration pause) {
         try {
             Optional<KeyInfo> found = lookUp(key);
             if (found.isPresent()) {
+                List<Ledger.BlockName> before = key.value.blocks;
+                if (!pause.isZero()) {
+                    Scheduler.delay(pause);
+                }
+                if (!before.equals(key.value.blocks)) {
+                    journal.count("reads of replaced blocks");
+                }
                 byte[] bytes = key.value.bytes();
                 int from = onlyPart ? random.nextInt(bytes.length) : 0;
                 int to = onlyPart ? random.nextInt(from, bytes.length) + 1 : bytes.length;
@@ -169,7 +182,8 @@ final class Client {
             Checksum sum = stored.get(i).checksum();
             int length = (int) stored.get(i).length();
             right = Checksums.compute(sum.getType(), sum.getBytesPerChecksum(), rest.slice(rest.position(), length))
-                    .equals(sum);
+                            .equals(sum)
+                    && sum.getType().name().equals("CHECKSUM_" + plan.settings().get("ozone.client.checksum.type"));
             rest.position(rest.position() + length);
         }
         if (!right) {

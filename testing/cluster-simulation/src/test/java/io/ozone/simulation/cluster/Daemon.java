@@ -216,6 +216,11 @@ final class Daemon {
         return process;
     }
 
+    /** Null unless it is up. */
+    AutoCloseable server() {
+        return server;
+    }
+
     boolean isUp() {
         return process != null && process.isAlive() && server != null;
     }

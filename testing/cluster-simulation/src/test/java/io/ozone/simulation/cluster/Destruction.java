@@ -67,6 +67,10 @@ final class Destruction {
         return hit != null && (isUnrepaired() || hit.compareTo(repairedBefore) >= 0);
     }
 
+    boolean hasEverHitAny() {
+        return !hitContainers.isEmpty();
+    }
+
     boolean hasEverHit(long container) {
         return hitContainers.containsKey(container);
     }
@@ -158,7 +162,7 @@ final class Destruction {
         cluster.mayBringBack(original, ledger.usedContainers());
 
         Census left = new Census(cluster);
-        Census taken = new Census(List.of(clone), any -> true);
+        Census taken = new Census(cluster, List.of(clone), any -> true);
         List<BlockName> blocks = taken.blocks().stream()
                 .filter(block -> !inherited.contains(block) && ledger.mayNeed(block))
                 .toList();

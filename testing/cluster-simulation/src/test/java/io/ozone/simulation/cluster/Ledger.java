@@ -3,6 +3,8 @@ package io.ozone.simulation.cluster;
 import io.ozone.client.KeyInfo;
 import io.ozone.common.block.Segments;
 import io.ozone.simulation.runtime.Scheduler;
+import io.ozone.wire.Block;
+import io.ozone.wire.BlockLocation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,7 +16,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** What the clients were told. The calls for one key don't overlap. */
@@ -82,6 +86,8 @@ final class Ledger {
         Stream<BlockName> blocks();
 
         boolean hasWriteSince(Duration time);
+
+        void replaceBlocks(UnaryOperator<List<BlockName>> current);
     }
 
     private final Map<String, Key> keys = new TreeMap<>();
@@ -90,6 +96,8 @@ final class Ledger {
 
     /** Blocks of which faults have destroyed more than their replication tolerates. */
     private final Set<BlockName> givenUp = new HashSet<>();
+
+    final Successors successors = new Successors();
 
     private final Journal journal;
     private int writes;
@@ -124,6 +132,25 @@ final class Ledger {
         return Stream.concat(own, others.blocks())
                 .filter(block -> !givenUp.contains(block))
                 .toList();
+    }
+
+    /** Follows the rewriter. The blocks that it has replaced need not exist any more. */
+    void see(Stream<Block> blocks) {
+        int replaced = successors.see(blocks);
+        if (replaced > 0) {
+            IntStream.range(0, replaced).forEach(any -> journal.count("rewritten blocks"));
+            keys.values().stream()
+                    .map(key -> key.value)
+                    .filter(value -> value != ABSENT && value.blocks != null)
+                    .forEach(value -> own(value, value.blocks));
+            others.replaceBlocks(successors::current);
+        }
+    }
+
+    /** Where the key's bytes are now. */
+    List<BlockName> currentBlocks(KeyInfo info) {
+        see(info.locations().stream().map(BlockLocation::getBlock));
+        return successors.current(blocksOf(info));
     }
 
     /** False only for a block that is known to be garbage, or to be lost. */
@@ -189,6 +216,7 @@ final class Ledger {
      * @param isSafe whether a block that no key had meanwhile must still be readable
      */
     void rewind(long millis, Predicate<BlockName> isSafe) {
+        successors.forgetOrder();
         for (Key key : keys()) {
             List<Change> begun = key.changes.stream()
                     .filter(change -> change.beginMillis <= millis)
@@ -237,11 +265,15 @@ final class Ledger {
     }
 
     private void learn(Value value, KeyInfo info) {
-        value.blocks = blocksOf(info);
+        own(value, currentBlocks(info));
+        value.blocks.stream()
+                .filter(block -> Segments.isLater(block.local()))
+                .forEach(any -> journal.count("later segments"));
+    }
+
+    private void own(Value value, List<BlockName> blocks) {
+        value.blocks = successors.current(blocks);
         for (BlockName block : value.blocks) {
-            if (Segments.isLater(block.local())) {
-                journal.count("later segments");
-            }
             Value other = owners.put(block.local(), value);
             if (other != null && other != value) {
                 journal.violation("the local id of block %s belongs to %s and to %s", block, other, value);

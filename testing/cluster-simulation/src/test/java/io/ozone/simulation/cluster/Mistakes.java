@@ -65,7 +65,7 @@ final class Mistakes {
         if (original.role == Role.OM && cluster.plan.oms() > 1) {
             return; // one member of three can't lead
         }
-        Set<Ledger.BlockName> inherited = new Census(List.of(original), any -> true).blocks();
+        Set<Ledger.BlockName> inherited = new Census(cluster, List.of(original), any -> true).blocks();
         Path backup = original.backUp();
         int acknowledged = ledger.acknowledged;
         Scheduler.delay(Duration.ofSeconds(random.nextInt(30, 60)));
@@ -208,7 +208,7 @@ final class Mistakes {
                                         Schemes.parse("rs-3-2"),
                                         Schemes.parse("xor-2-1"),
                                         Schemes.parse("rs-6-3"))
-                                : Plan.STRIPED);
+                                : cluster.plan.code());
                 operator.exitSafeMode();
                 return;
             } catch (OzoneException e) {

@@ -21,6 +21,7 @@ import java.util.TreeMap;
  * @param severe whether faults may destroy all but one copy of a block, and operators may force SCM
  * @param syncs whether clients also write {@link Logs}
  * @param snapshots whether clients also write {@link Snapshots}
+ * @param rewrites whether gateways run the rewriter, and an operator gives it work: see {@link Rewrites}
  */
 record Plan(
         int oms,
@@ -38,18 +39,26 @@ record Plan(
         boolean syncs,
         Duration duration,
         Map<String, String> settings,
-        boolean snapshots) {
+        boolean snapshots,
+        boolean rewrites) {
 
     static final int LONGEST_VALUE = 30_000;
-    static final Replication STRIPED = Schemes.parse("rs-3-2").toBuilder()
-            .setCode(Schemes.parse("rs-3-2").getCode().toBuilder().setCellBytes(4096))
-            .build();
+    private static final Replication WIDE_CODE = withSmallCells("rs-3-2");
+
+    /** Its data shards are no majority. It survives as much as the other replications. */
+    private static final Replication SMALL_CODE = withSmallCells("rs-2-2");
+
+    private static Replication withSmallCells(String name) {
+        Replication.Builder code = Schemes.parse(name).toBuilder();
+        code.getCodeBuilder().setCellBytes(4096);
+        return code.build();
+    }
 
     static Plan draw(Random random) {
         int datanodes = oneOf(random, 3, 3, 4, 4, 5, 5, 6, 6, 6, 7, 9);
         List<Replication> replications = new ArrayList<>();
         if (datanodes >= 5 && random.nextInt(4) > 0) {
-            replications.add(STRIPED);
+            replications.add(WIDE_CODE);
         }
         if (replications.isEmpty() || random.nextBoolean()) {
             replications.add(Schemes.THREE_COPIES);
@@ -77,7 +86,7 @@ record Plan(
         }
         int concurrentFaults = oneOf(random, 1, 2, 3, 4);
         String wanted = System.getProperty("cluster.simulation.faults", "");
-        return new Plan(
+        Plan plan = new Plan(
                 oms,
                 scms,
                 datanodes,
@@ -95,7 +104,28 @@ record Plan(
                 random.nextBoolean(),
                 Duration.ofSeconds(Long.getLong("cluster.simulation.seconds", 900)),
                 settings(random),
+                random.nextBoolean(),
                 random.nextBoolean());
+        if (plan.rewrites) {
+            plan.addRewrites(random);
+        }
+        return plan;
+    }
+
+    private void addRewrites(Random random) {
+        if (datanodes >= 4 && !beginsAtOldestVersion() && (datanodes == 4 || random.nextInt(3) == 0)) {
+            replications.remove(WIDE_CODE);
+            replications.add(0, SMALL_CODE);
+        }
+        settings.put("ozone.om.rewrite.lease", oneOf(random, "30s", "30s", "3m"));
+        settings.put("ozone.om.block.lease.expire.threshold", "20s");
+        settings.put("ozone.om.rewrite.sweep.interval", oneOf(random, "1m", "4m"));
+        settings.put("ozone.scm.container.sparse.age", oneOf(random, "10s", "2m"));
+    }
+
+    /** The only erasure code of the run, if it has one. */
+    Replication code() {
+        return replications.contains(SMALL_CODE) ? SMALL_CODE : WIDE_CODE;
     }
 
     /** Small sizes and short timers, so that a run crosses every boundary. */
@@ -193,13 +223,18 @@ record Plan(
                         datanodes,
                         racks,
                         replications.stream()
-                                .map(one -> Schemes.isStriped(one) ? "rs-3-2" : "3 copies")
+                                .map(one -> Schemes.isStriped(one)
+                                        ? "rs-" + one.getCode().getData() + "-2"
+                                        : "3 copies")
                                 .toList(),
                         faults.size(),
                         concurrentFaults,
                         faults,
                         wideShare,
                         burstShare,
-                        (syncs ? "; syncs" : "") + (snapshots ? "; snapshots" : "") + (severe ? "; severe" : ""));
+                        (syncs ? "; syncs" : "")
+                                + (snapshots ? "; snapshots" : "")
+                                + (rewrites ? "; rewrites" : "")
+                                + (severe ? "; severe" : ""));
     }
 }

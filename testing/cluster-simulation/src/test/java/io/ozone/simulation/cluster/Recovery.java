@@ -63,7 +63,7 @@ final class Recovery {
         this.journal = cluster.journal;
     }
 
-    void check(Logs logs) {
+    void check(Logs logs, Rewrites rewrites) {
         await("all daemons run", this::findMissingDaemon);
         await("the operator has finished", this::finishOperations);
         await("all daemons have the newest version", this::finalizeUpgrade);
@@ -81,10 +81,12 @@ final class Recovery {
             await("all logs are recovered", logs::finish);
             await("the synced files of snapshots can be read", snapshots::findUnreadableSyncedFile);
             await("all containers are healthy", this::findUnhealthyContainer);
+            await("all keys have the replication that they want", rewrites::findUnfinished);
             await("all blocks have their full reserve", () -> auditor.findWeakBlock(any -> true));
             decommissionOne();
             if (!cluster.hasPostponedDeletions && !cluster.plan.faults().contains(Fault.DISTURBED_BACKUP)) {
                 deleteSnapshots();
+                await("nothing waits for the rewriter", rewrites::findBacklog);
                 await("the disks have only blocks of keys", this::findLeak);
                 checkFreedSpace();
             }
@@ -304,7 +306,7 @@ final class Recovery {
 
     private Optional<String> findUnreadableKey() {
         if (mistakes.hasRestoredScm) {
-            operator.adoptContainers(Plan.STRIPED);
+            operator.adoptContainers(cluster.plan.code());
             operator.exitSafeMode();
         }
         return readAllKeys();
@@ -394,14 +396,14 @@ final class Recovery {
                 .filter(report -> report.getState() == ContainerState.CONTAINER_CLOSED)
                 .toList();
         return info.getReplicasCount() < cluster.all(Role.DATANODE).size()
-                || (intact.size() >= Plan.STRIPED.getCode().getData()
+                || (intact.size() >= cluster.plan.code().getCode().getData()
                         && intact.stream().allMatch(report -> report.getLostBlocksCount() == 0));
     }
 
     private void decommissionOne() {
         List<Daemon> datanodes = cluster.all(Role.DATANODE);
         if (cluster.plan.faults().contains(Fault.DECOMMISSION)
-                && datanodes.size() > (cluster.plan.replications().contains(Plan.STRIPED) ? 5 : 3)) {
+                && datanodes.size() > cluster.plan.replications().get(0).getFactor()) {
             Daemon leaving = datanodes.get(0);
             await(leaving + " is decommissioned", () -> {
                 if (operator.stateOf(leaving) == OperationalState.IN_SERVICE) {

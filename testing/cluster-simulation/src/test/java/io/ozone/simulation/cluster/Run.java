@@ -46,6 +46,7 @@ public final class Run {
     private final Backups backups;
     private final Nemesis nemesis;
     private final Snapshots snapshots;
+    private final Rewrites rewrites;
     private final List<SimulatedProcess> programs = new ArrayList<>();
     private boolean stopping;
     private int loops;
@@ -60,6 +61,7 @@ public final class Run {
         tolerance = new Tolerance(plan);
         snapshots = new Snapshots(cluster, ledger, tolerance);
         ledger.others = snapshots;
+        rewrites = new Rewrites(cluster, ledger);
         destruction = new Destruction(cluster, ledger, tolerance);
         auditor = new Auditor(cluster, ledger, tolerance, destruction);
         operator = new Operator(cluster, ledger, auditor);
@@ -145,18 +147,25 @@ public final class Run {
                 startSnapshots(BucketLayout.OBJECT_STORE);
                 startSnapshots(BucketLayout.FILE_SYSTEM_OPTIMIZED);
             }
+            if (plan.rewrites()) {
+                rewrites.start();
+                SimulatedProcess process = startProgram("converter");
+                repeat(process, Duration.ofSeconds(100), rewrites::operate);
+                repeat(process, Duration.ofSeconds(40), rewrites::disturb);
+            }
             await(() -> ledger.acknowledged >= FIRST_CHANGES, "the cluster takes no writes");
             causeFaults();
             Client reader = new Client(cluster, ledger, tolerance);
             Recovery recovery =
                     new Recovery(cluster, ledger, snapshots, reader, auditor, operator, mistakes, destruction);
-            recovery.check(logs);
+            recovery.check(logs, rewrites);
             if (backups.isPlanned()) {
                 recovery.checkRestore(backups);
             }
         } finally {
             programs.forEach(SimulatedProcess::kill);
             backups.stop();
+            rewrites.stop();
             cluster.daemons.forEach(Daemon::shutDownMachine);
             mistakes.clones.forEach(Daemon::shutDownMachine);
         }

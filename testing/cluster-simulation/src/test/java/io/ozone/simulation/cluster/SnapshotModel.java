@@ -39,6 +39,7 @@ final class SnapshotModel {
     boolean restoring;
 
     private final List<Snapshot> history = new ArrayList<>();
+    private final Ledger ledger;
     private final Journal journal;
 
     static final class Snapshot {
@@ -56,7 +57,8 @@ final class SnapshotModel {
         }
     }
 
-    SnapshotModel(OzoneBucket bucket, boolean hasDirectories, Journal journal) {
+    SnapshotModel(OzoneBucket bucket, boolean hasDirectories, Ledger ledger, Journal journal) {
+        this.ledger = ledger;
         this.bucket = bucket;
         this.hasDirectories = hasDirectories;
         this.journal = journal;
@@ -175,11 +177,13 @@ final class SnapshotModel {
     /** Learns the blocks of the content. */
     KeyInfo lookUp(String name, Content content) {
         KeyInfo info = bucket.lookup(name);
-        if (content.tracked && content.blocks.isEmpty()) {
-            content.blocks = Ledger.blocksOf(info);
-        } else if (content.tracked && !content.blocks.equals(Ledger.blocksOf(info))) {
-            journal.violation(
-                    "%s/%s is in %s, and must be in %s", bucket.name(), name, Ledger.blocksOf(info), content.blocks);
+        if (content.tracked) {
+            List<BlockName> found = ledger.currentBlocks(info);
+            List<BlockName> known = ledger.successors.current(content.blocks);
+            if (!known.isEmpty() && !known.equals(found)) {
+                journal.violation("%s/%s is in %s, and must be in %s", bucket.name(), name, found, known);
+            }
+            content.blocks = found;
         }
         return info;
     }

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -65,6 +66,11 @@ final class Snapshots implements Ledger.OtherBuckets {
                 .anyMatch(writer -> writer.writingSince != null && writer.writingSince.compareTo(time) <= 0);
     }
 
+    @Override
+    public void replaceBlocks(UnaryOperator<List<BlockName>> current) {
+        models().flatMap(SnapshotModel::contents).forEach(content -> content.blocks = current.apply(content.blocks));
+    }
+
     /** One change and some checks. Each layout has one thread. */
     void step(OzoneClient client, BucketLayout layout, Nemesis nemesis) {
         boolean hasDirectories = layout == BucketLayout.FILE_SYSTEM_OPTIMIZED;
@@ -76,7 +82,8 @@ final class Snapshots implements Ledger.OtherBuckets {
             if (writer == null || writer.model.pending != null) {
                 String name = "snapshots" + names++;
                 client.createBucket(Cluster.VOLUME, name, BucketOptions.DEFAULT.withLayout(layout));
-                SnapshotModel model = new SnapshotModel(client.bucket(Cluster.VOLUME, name), hasDirectories, journal);
+                SnapshotModel model =
+                        new SnapshotModel(client.bucket(Cluster.VOLUME, name), hasDirectories, ledger, journal);
                 writers.add(new SnapshotWriter(cluster, model, () -> hitLeader(client, nemesis)));
                 journal.count("snapshot buckets");
                 return;

@@ -4,8 +4,11 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.grpc.Server;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.ozone.common.checksum.Checksums;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.rpc.Channels;
+import io.ozone.wire.Checksum;
+import io.ozone.wire.ChecksumType;
 import io.ozone.wire.Replication;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
@@ -30,6 +33,14 @@ public final class LibraryCalls {
     /** Calls between the daemons of one JVM would bypass the network. */
     @Replaces(Channels.class)
     public static void localServerStarted(String address) {}
+
+    @Replaces(Checksums.class)
+    public static Checksum compute(ChecksumType type, int bytesPerChecksum, ByteBuffer data) {
+        if (!Scheduler.caller().isEmpty()) {
+            SimulatedProcess.current().machine.beforeChecksum(data);
+        }
+        return Checksums.compute(type, bytesPerChecksum, data);
+    }
 
     /** Allows cells of 4 KB, so that small keys have several stripes. */
     @Replaces(Schemes.class)

@@ -1,5 +1,6 @@
 package io.ozone.simulation.runtime;
 
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +22,9 @@ public final class SimulatedMachine {
     Consumer<Path> beforeRemoval = path -> {};
     boolean off;
     private int syncsUntilPowerCut;
+
+    private double flippedChunkShare;
+    private long checksums;
 
     public SimulatedMachine(String name, String address) {
         this.name = name;
@@ -82,6 +86,28 @@ public final class SimulatedMachine {
     }
 
     /** The listener runs in the thread that is about to move or delete a file or a directory. */
+    /** The share of chunks in which a bit flips just before their checksum is computed. No later check can see that. */
+    public void setFlippedChunkShare(double share) {
+        flippedChunkShare = share;
+    }
+
+    /** How many checksums its processes have computed. */
+    public long checksums() {
+        return checksums;
+    }
+
+    void beforeChecksum(ByteBuffer chunk) {
+        checksums++;
+        var random = Scheduler.get().random;
+        if (flippedChunkShare > 0
+                && chunk.hasRemaining()
+                && !chunk.isReadOnly()
+                && random.nextDouble() < flippedChunkShare) {
+            int at = chunk.position() + random.nextInt(chunk.remaining());
+            chunk.put(at, (byte) (chunk.get(at) ^ (1 << random.nextInt(8))));
+        }
+    }
+
     public void beforeRemoval(Consumer<Path> listener) {
         beforeRemoval = listener;
     }

@@ -20,6 +20,9 @@ public final class SmallLimits {
     /** Small in all seeds, as the other timers are. */
     private static final String COUNT_HOLDS = "io/ozone/datanode/container/RowCounts.SLOW_COUNT_HOLDS_SECONDS";
 
+    /** Small in all seeds, which have few containers. */
+    private static final String NEW_SPARSE = "io/ozone/om/background/SparseSweep.LEAST_NEW";
+
     /** The compiler has copied these constants from other classes, so the class that uses them has no such field. */
     static final Map<String, Integer> COPIED = Map.of(
             "io/ozone/om/background/SnapshotDeletion.BATCH", PurgeSnapshot.BATCH,
@@ -48,6 +51,10 @@ public final class SmallLimits {
             Map.entry("io/ozone/datanode/copy/ContainerCopies.WORTH_KEEPING_BYTES", 4_000),
             Map.entry(LEAST_COPY, 8_000),
             Map.entry("io/ozone/datanode/heartbeat/ReportPages.PAGE_BYTES", 1_000),
+            Map.entry("io/ozone/om/background/RewritePasses.COMMAND_WORK", 3),
+            Map.entry("io/ozone/om/background/RewriteSearch.BATCH_BLOCKS", 3),
+            Map.entry("io/ozone/om/background/RewriteSearch.CALL_WORK", 5),
+            Map.entry(NEW_SPARSE, 1),
             Map.entry("io/ozone/om/background/SnapshotDeletion.BATCH", 2),
             Map.entry("io/ozone/om/background/SnapshotRestores.BATCH", 2),
             Map.entry("io/ozone/om/query/KeyWindow.PAGE_BLOCKS", 2),
@@ -64,6 +71,7 @@ public final class SmallLimits {
         SMALL.keySet().stream().filter(any -> random.nextBoolean()).forEach(CHOSEN::add);
         CHOSEN.add(LEAST_COPY);
         CHOSEN.add(COUNT_HOLDS);
+        CHOSEN.add(NEW_SPARSE);
     }
 
     static Set<String> constants() {
