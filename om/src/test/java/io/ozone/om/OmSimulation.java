@@ -62,6 +62,10 @@ class OmSimulation {
     /** With this many seeds, every kind of command must have succeeded. */
     private static final long ENOUGH_SEEDS = 100;
 
+    /** {@link RewriteSimulation} has these, since the models here take a key's blocks for its content. */
+    private static final EnumSet<CommandCase> ELSEWHERE =
+            EnumSet.range(CommandCase.REWRITE_BUCKET, CommandCase.COMMAND_NOT_SET);
+
     @TempDir
     Path directory;
 
@@ -78,9 +82,7 @@ class OmSimulation {
             }
         }
         if (SEEDS >= ENOUGH_SEEDS) {
-            assertThat(succeeded)
-                    .as("commands that were done")
-                    .containsAll(EnumSet.complementOf(EnumSet.of(CommandCase.COMMAND_NOT_SET)));
+            assertThat(succeeded).as("commands that were done").containsAll(EnumSet.complementOf(ELSEWHERE));
             assertThat(conditions)
                     .as("conditions that were met and not")
                     .containsAll(ConditionModel.everything())

@@ -73,7 +73,9 @@ public final class RewritePasses implements PeriodicTasks.Task {
         boolean wasOne;
         List<RewritePass> passes;
         try (Snapshot rows = proposals.rows()) {
-            if (rows.contains(OmTables.META, OmTables.READ_ONLY) || DeletionHolds.restoredMillis(rows) > 0) {
+            if (rows.contains(OmTables.META, OmTables.REWRITES_PAUSED)
+                    || rows.contains(OmTables.META, OmTables.READ_ONLY)
+                    || DeletionHolds.restoredMillis(rows) > 0) {
                 return List.of();
             }
             wasOne = rows.contains(OmTables.META, OmTables.DEFAULT_IS_ONE);

@@ -81,6 +81,7 @@ public final class Invariants {
         invariants.checkOpenKeys();
         new SnapshotChecks(reader, invariants.violations).check(invariants.references);
         invariants.checkDeleted();
+        invariants.violations.addAll(RewriteChecks.violations(reader));
         invariants.checkEncryptionKeys();
         invariants.checkAccessKeys();
         return invariants.violations;
@@ -418,10 +419,12 @@ public final class Invariants {
         });
         try (Cursor<Long, BlockLease> leases = reader.scan(OmTables.BLOCK_LEASES, null, null)) {
             while (leases.next()) {
-                own(
-                        OmTables.BLOCK_LEASES,
-                        leases.key().toString(),
-                        leases.value().getBlocksList());
+                List<Block> leased = leases.value().getBlocksList();
+                if (leases.value().getOfRewriter()) {
+                    ownUnreferenced(OmTables.BLOCK_LEASES.name() + " " + leases.key(), leased);
+                } else {
+                    own(OmTables.BLOCK_LEASES, leases.key().toString(), leased);
+                }
             }
         }
     }
@@ -432,22 +435,31 @@ public final class Invariants {
 
     private void checkDeleted(String row, DeletedBlocks deleted) {
         require(deleted.getBlocksCount() > 0, "deleted row %s has no blocks", row);
-        own(OmTables.DELETED, row, deleted.getBlocksList());
+        ownUnreferenced(OmTables.DELETED.name() + " " + row, deleted.getBlocksList());
     }
 
     private void own(Table<?, ?> table, String row, List<Block> owned) {
         for (Block block : owned) {
-            String here = table.name() + " " + row;
-            String other = blocks.put(block.getId(), here);
             references.add(block.getId());
-            require(
-                    other == null || (RowName.isSaved(table) && SharedBlocks.isHeld(reader, block.getId())),
-                    "block %s/%s belongs to %s and %s",
-                    block.getId().getContainerId(),
-                    block.getId().getLocalId(),
-                    other,
-                    here);
+            boolean isShared = RowName.isSaved(table) && SharedBlocks.isHeld(reader, block.getId());
+            own(table.name() + " " + row, SharedBlocks.resolve(reader, block).getId(), isShared);
         }
+    }
+
+    /** Rows may still name a forwarded block among these. */
+    private void ownUnreferenced(String here, List<Block> owned) {
+        owned.forEach(block -> own(here, block.getId(), false));
+    }
+
+    private void own(String here, BlockId id, boolean isShared) {
+        String other = blocks.put(id, here);
+        require(
+                other == null || isShared,
+                "block %s/%s belongs to %s and %s",
+                id.getContainerId(),
+                id.getLocalId(),
+                other,
+                here);
     }
 
     private static long lengthOf(List<Block> written) {

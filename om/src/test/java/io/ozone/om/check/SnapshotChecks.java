@@ -34,7 +34,7 @@ public final class SnapshotChecks {
         this.violations = violations;
     }
 
-    /** @param live the blocks of keys, versions, parts, sessions and leases */
+    /** @param live the blocks of keys, versions, parts, sessions and the leases of clients */
     public void check(Multiset<BlockId> live) {
         checkSnapshots();
         checkIndex();
@@ -97,7 +97,9 @@ public final class SnapshotChecks {
                 (row, deleted) -> deleted.getBlocksList().forEach(block -> {
                     SharedBlock held = shared.get(SharedBlocks.row(block.getId()));
                     require(
-                            held == null || Segments.numberOf(block.getId().getLocalId()) > held.getLaterSegments(),
+                            held == null
+                                    || held.hasForward()
+                                    || Segments.numberOf(block.getId().getLocalId()) > held.getLaterSegments(),
                             "deleted row %s has data of a snapshot",
                             row);
                 }));
@@ -121,7 +123,8 @@ public final class SnapshotChecks {
         });
         for (BlockId block : live.elementSet()) {
             String row = SharedBlocks.row(block);
-            if (live.count(block) > 1 && !holders.containsKey(block)) {
+            boolean forwarded = shared.containsKey(row) && shared.get(row).hasForward();
+            if ((live.count(block) > 1 || forwarded) && !holders.containsKey(block)) {
                 SharedBlock counted = Objects.requireNonNullElse(shared.remove(row), SharedBlock.getDefaultInstance());
                 require(
                         counted.getSaved() == 0 && counted.getLive() == live.count(block),

@@ -23,6 +23,7 @@ import io.ozone.wire.om.RewritePass;
  */
 public final class ContinuePass {
     private static final long SHORTEST_REST_MILLIS = 5_000;
+    private static final long LONGEST_REST_MILLIS = 6 * 3_600_000;
 
     private ContinuePass() {}
 
@@ -78,8 +79,12 @@ public final class ContinuePass {
             tx.put(OmTables.REWRITE_PASSES, pass.getName(), pass.setEnded(true).build());
         } else if (converted || waits) {
             // The rests grow, so a file that stays open for months costs few rounds.
-            long rest =
-                    converted ? 0 : Math.max(SHORTEST_REST_MILLIS, (stamp.timeMillis() - pass.getBegunMillis()) / 2);
+            long rest = converted
+                    ? 0
+                    : Math.clamp(
+                            (stamp.timeMillis() - pass.getBegunMillis()) / 2,
+                            SHORTEST_REST_MILLIS,
+                            LONGEST_REST_MILLIS);
             tx.put(
                     OmTables.REWRITE_PASSES,
                     pass.getName(),
