@@ -9,9 +9,12 @@ import java.util.Optional;
 
 /** A command with subcommands. */
 public final class Group {
+    private static final List<String> HELP = List.of("help", "-h", "--help");
+
     private final String summary;
     private final List<Word> words = new ArrayList<>();
     private final List<String> examples = new ArrayList<>();
+    private Optional<Word> defaultWord = Optional.empty();
 
     public Group(String summary) {
         this.summary = summary;
@@ -25,6 +28,21 @@ public final class Group {
     public Group add(List<Word> more) {
         words.addAll(more);
         return this;
+    }
+
+    /** Adds the subcommand that also runs when the user names none. */
+    public Group addDefault(Word word) {
+        defaultWord = Optional.of(word);
+        return add(word);
+    }
+
+    /** The default subcommand, if the arguments after the group's name are only options for it. */
+    public Optional<Word> defaultFor(List<String> arguments) {
+        return defaultWord.filter(
+                word -> (arguments.isEmpty() || arguments.getFirst().startsWith("-"))
+                        && arguments.stream()
+                                .noneMatch(argument -> HELP.contains(argument)
+                                        || find(argument).isPresent()));
     }
 
     public Group example(String example) {

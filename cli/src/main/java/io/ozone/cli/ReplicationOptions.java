@@ -15,8 +15,9 @@ public final class ReplicationOptions {
     @Option(
             names = {"-r", "--replication", "--factor"},
             paramLabel = "SCHEME",
-            description = "The number of copies (1 or ONE, 3 or THREE), or an erasure code: rs-3-2, rs-6-3, rs-10-4 or"
-                    + " xor-2-1. A code can include the cell size, as in rs-6-3-1024k.")
+            description = "The number of copies (1 or ONE, 3 or THREE), or an erasure code: xor-2-1 or"
+                    + " rs-DATA-PARITY, such as rs-2-1, rs-4-2 or rs-6-3. A code needs DATA + PARITY datanodes, and"
+                    + " survives the loss of PARITY. A code can include the cell size, as in rs-6-3-1024k.")
     private String copies;
 
     /** Null when not given. */

@@ -39,6 +39,7 @@ public final class AdminCommands {
                 .add(word("usage", "Show the stored bytes of each owner or bucket", UsageReport::new))
                 .add(word("quota", "Limit all buckets of an owner together", OwnerQuotaCommands::group))
                 .add(word("containerbalancer", "Balance the disk usage of the datanodes", AdminCommands::balancer))
+                .add(word("rewrite", "Show, pause or resume the rewriting of blocks", RewriterCommand::group))
                 .add(word("upgrade", "Show the progress of an upgrade, and finalize it", UpgradeCommand::group))
                 .add(word("restore", "Show or confirm a restore from a backup", RestoreCommand::group))
                 .add(word("reload", "Apply changed settings to running daemons", ReloadCommand::new))

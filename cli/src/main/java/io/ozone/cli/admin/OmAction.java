@@ -16,6 +16,11 @@ abstract class OmAction extends Action {
 
     abstract void run(OzoneClient client);
 
+    /** Empty = the configured OM service. */
+    final String service() {
+        return service;
+    }
+
     @Override
     protected final void run() {
         try (OzoneClient client = Connection.open(settings(), service, reason -> note("Waiting: %s", reason))) {

@@ -30,6 +30,8 @@ import io.ozone.wire.om.NotificationTarget;
 import io.ozone.wire.om.OwnerQuota;
 import io.ozone.wire.om.Part;
 import io.ozone.wire.om.Prefix;
+import io.ozone.wire.om.RewriteBacklog;
+import io.ozone.wire.om.RewritePass;
 import io.ozone.wire.om.S3Secret;
 import io.ozone.wire.om.SharedBlock;
 import io.ozone.wire.om.SnapshotRestore;
@@ -119,6 +121,8 @@ final class RowForm {
             Map.entry("snapshotScheduleTable", SnapshotSchedule.getDefaultInstance()),
             Map.entry("savedRowTable", Key.getDefaultInstance()),
             Map.entry("sharedBlockTable", SharedBlock.getDefaultInstance()),
+            Map.entry("rewriteBacklogTable", RewriteBacklog.getDefaultInstance()),
+            Map.entry("rewritePassTable", RewritePass.getDefaultInstance()),
             Map.entry("fences", AppliedIndex.getDefaultInstance()),
             Map.entry("segment_runs", SegmentRunRow.getDefaultInstance()),
             Map.entry("taskTable", TaskProgress.getDefaultInstance()),

@@ -156,6 +156,13 @@ public final class OzoneCommand {
             } catch (OzoneException e) {
                 return failed(e, arguments);
             }
+            if (target instanceof Group inner && !options.contains("--help") && !options.contains("-h")) {
+                Optional<Word> implied = inner.defaultFor(List.of(arguments).subList(i, arguments.length));
+                if (implied.isPresent()) {
+                    path.add(implied.get().name());
+                    target = implied.get().target().get();
+                }
+            }
         }
         if (target instanceof Group group) {
             return groupHelp(group, String.join(" ", path), options, arguments);

@@ -15,6 +15,7 @@ import io.ozone.cli.sh.bucket.DeleteBucket;
 import io.ozone.cli.sh.bucket.InfoBucket;
 import io.ozone.cli.sh.bucket.LinkBucket;
 import io.ozone.cli.sh.bucket.ListBuckets;
+import io.ozone.cli.sh.bucket.RewriteBucket;
 import io.ozone.cli.sh.bucket.SetBucketQuota;
 import io.ozone.cli.sh.bucket.SetBucketReplication;
 import io.ozone.cli.sh.bucket.UpdateBucket;
@@ -84,6 +85,7 @@ public final class ShellCommands {
                 .add(word("list ls", "List the buckets of a volume", ListBuckets::new))
                 .add(word("update", "Change the owner of a bucket", UpdateBucket::new))
                 .add(word("set-replication-config", "Set how new keys are replicated", SetBucketReplication::new))
+                .add(word("rewrite", "Convert the existing keys to another replication", RewriteBucket::new))
                 .add(word("setquota", "Set the quotas of a bucket", SetBucketQuota::new))
                 .add(word("clrquota", "Remove the quotas of a bucket", ClearBucketQuota::new))
                 .add(word("delete", "Delete a bucket; -r also deletes its keys", DeleteBucket::new))

@@ -13,7 +13,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 @Command(
-        description = "Set the replication of a bucket's new keys. Existing keys keep their replication.",
+        description = "Set the replication of a bucket's new keys. Existing keys keep their replication;"
+                + " 'ozone sh bucket rewrite' converts them.",
         footerHeading = "%nExample:%n",
         footer = "  ozone sh bucket set-replication-config vol1/bucket1 --type RATIS --replication THREE")
 public final class SetBucketReplication extends ShellAction {

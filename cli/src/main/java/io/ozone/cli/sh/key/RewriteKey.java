@@ -19,7 +19,8 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         description = "Rewrite a key with a different replication. The command fails if another client writes the key"
-                + " at the same time.",
+                + " at the same time. To convert all keys of a bucket in the background, use"
+                + " 'ozone sh bucket rewrite'.",
         footerHeading = "%nExample:%n",
         footer = "  ozone sh key rewrite --replication 3 vol1/bucket1/key1")
 public final class RewriteKey extends ShellAction {

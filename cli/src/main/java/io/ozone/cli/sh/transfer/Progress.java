@@ -15,6 +15,9 @@ import me.tongfei.progressbar.ProgressBarStyle;
 public interface Progress extends AutoCloseable {
     void add(long bytes);
 
+    /** For work whose size becomes known while it runs. */
+    default void resize(long total) {}
+
     /** Sets a short text behind the bar. */
     default void detail(String text) {}
 
@@ -80,6 +83,11 @@ public interface Progress extends AutoCloseable {
             @Override
             public void add(long bytes) {
                 bar.stepBy(bytes);
+            }
+
+            @Override
+            public void resize(long total) {
+                bar.maxHint(total);
             }
 
             @Override
