@@ -16,6 +16,7 @@ import io.ozone.recon.copy.OmFeed;
 import io.ozone.recon.copy.WriteLoad;
 import io.ozone.recon.problem.Problems;
 import io.ozone.recon.watch.CapacityHistory;
+import io.ozone.recon.watch.RewriteWatch;
 import io.ozone.recon.watch.ScmWatch;
 import io.ozone.recon.watch.VanishedContainers;
 import io.ozone.server.DaemonThreads;
@@ -91,7 +92,8 @@ public final class Recon implements AutoCloseable {
             measure(metrics);
 
             // Whom it tells.
-            Api api = new Api(namespace, load, scm, groups, history, problems, CLOCK);
+            RewriteWatch rewriter = new RewriteWatch(channels, oms, namespace);
+            Api api = new Api(namespace, load, scm, rewriter, groups, history, problems, CLOCK);
             ExecutorService calls = DaemonThreads.pool("recon-calls", 4);
             parts.add(calls::shutdownNow);
             parts.add(GrpcServer.open(

@@ -6,6 +6,7 @@ import io.ozone.recon.copy.NamespaceCopy;
 import io.ozone.recon.copy.WriteLoad;
 import io.ozone.recon.problem.Problems;
 import io.ozone.recon.watch.CapacityHistory;
+import io.ozone.recon.watch.RewriteWatch;
 import io.ozone.recon.watch.ScmWatch;
 import io.ozone.server.status.GroupWatch;
 import java.util.Collection;
@@ -29,6 +30,7 @@ public final class Api {
             NamespaceCopy namespace,
             WriteLoad load,
             ScmWatch scm,
+            RewriteWatch rewriter,
             List<GroupWatch> groups,
             CapacityHistory history,
             Problems problems,
@@ -39,6 +41,7 @@ public final class Api {
                         new ContainerRoutes(namespace, scm).all(),
                         new BucketRoutes(namespace).all(),
                         new UsageRoutes(namespace).all(),
+                        new RewriteRoutes(rewriter).all(),
                         new ActivityRoutes(namespace, load, scm).all())
                 .flatMap(List::stream)
                 .toList();

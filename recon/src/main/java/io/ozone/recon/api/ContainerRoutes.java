@@ -7,6 +7,7 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.common.rpc.Rpc;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Table;
+import io.ozone.om.snapshot.SharedBlocks;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.tree.Directories;
 import io.ozone.recon.copy.NamespaceCopy;
@@ -30,7 +31,6 @@ import io.ozone.wire.scm.InspectContainersRequest;
 import io.ozone.wire.scm.ListContainersRequest;
 import io.ozone.wire.scm.ReplicaInfo;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,8 +40,8 @@ import java.util.stream.IntStream;
 
 /** Containers: SCM's verdicts, beside the keys that have blocks in them. */
 final class ContainerRoutes {
-    private static final int SCAN_PAGE = 1000;
     private static final Parameter<Long> ID = Parameter.number("id", 0, "Of the container");
+    private static final Parameter<Long> BLOCK = Parameter.number("block", 0, "The block's id within the container");
     private static final Parameter<Long> AFTER_ID = Parameter.number("prevKey", 0, "Only containers with a higher id");
     private static final Parameter<Long> MIN_ID = Parameter.number("minContainerId", 0, AFTER_ID.doc());
     private static final Parameter<String> STATE =
@@ -103,6 +103,15 @@ final class ContainerRoutes {
                         request -> LOST.in(request) ? lostKeys(request) : namespace.read(view -> keys(view, request)),
                         ID,
                         LOST,
+                        Parameter.AFTER,
+                        Parameter.LIMIT),
+                Route.of(
+                        "/containers/{id}/blocks/{block}/keys",
+                        "Keys that name a block, also after the rewriter has moved it as a shared block",
+                        Keys.class,
+                        request -> namespace.read(view -> keysOfBlock(view, request)),
+                        ID,
+                        BLOCK,
                         Parameter.AFTER,
                         Parameter.LIMIT));
     }
@@ -255,7 +264,9 @@ final class ContainerRoutes {
         VERSION,
         PART,
         DELETED,
-        SNAPSHOT
+        SNAPSHOT,
+        /** The rewriter's copy of a block that several rows name. Its key is their name for it: container/block. */
+        SHARED_BLOCK
     }
 
     record HeldKey(
@@ -286,40 +297,50 @@ final class ContainerRoutes {
                         .setLocalId(localId)
                         .build())
                 .collect(Collectors.toSet());
-        return namespace.read(view -> {
-            List<NamespaceView.Holder> found = new ArrayList<>();
-            List<NamespaceView.Holder> page = lost.isEmpty() ? List.of() : view.holders(id, "", SCAN_PAGE);
-            while (!page.isEmpty()) {
-                page.stream()
-                        .filter(holder -> blocks(view.rows(), holder).stream()
-                                .flatMap(Segments::of)
-                                .anyMatch(lost::contains))
-                        .forEach(found::add);
-                page = view.holders(id, page.get(page.size() - 1).position(), SCAN_PAGE);
-            }
-            // Past the keys up to prevKey, or at 0 when there is none.
-            int from = 1
-                    + found.stream()
-                            .map(NamespaceView.Holder::position)
-                            .toList()
-                            .indexOf(Parameter.AFTER.in(request));
-            List<NamespaceView.Holder> shown =
-                    found.stream().skip(from).limit(Parameter.LIMIT.in(request)).toList();
-            return new Keys(
-                    found.size(),
-                    Api.lastKey(
-                            shown.stream().map(NamespaceView.Holder::position).toList()),
-                    shown.stream().map(holder -> held(view.rows(), holder)).toList());
-        });
+        if (lost.isEmpty()) {
+            return namespace.read(view -> page(view, List.of(), request));
+        }
+        return namespace.read(view -> page(
+                view,
+                view.holdersOf(
+                        id,
+                        "",
+                        Integer.MAX_VALUE,
+                        block -> Segments.of(SharedBlocks.resolve(view.rows(), block))
+                                .anyMatch(lost::contains)),
+                request));
     }
 
-    private static List<Block> blocks(Reader rows, NamespaceView.Holder holder) {
-        return holder.source() == Source.PARTS
-                ? rows.get(OmTables.PARTS, holder.row()).orElseThrow().getBlocksList()
-                : key(rows, holder).getBlocksList();
+    private static Keys keysOfBlock(NamespaceView view, Map<String, String> request) {
+        long localId = BLOCK.in(request);
+        return page(
+                view,
+                view.holdersOf(
+                        ID.in(request),
+                        "",
+                        Integer.MAX_VALUE,
+                        block -> block.getId().getLocalId() == localId),
+                request);
+    }
+
+    private static Keys page(NamespaceView view, List<NamespaceView.Holder> found, Map<String, String> request) {
+        // Past the keys up to prevKey, or at 0 when there is none.
+        int from =
+                1 + found.stream().map(NamespaceView.Holder::position).toList().indexOf(Parameter.AFTER.in(request));
+        List<NamespaceView.Holder> shown =
+                found.stream().skip(from).limit(Parameter.LIMIT.in(request)).toList();
+        return new Keys(
+                found.size(),
+                Api.lastKey(shown.stream().map(NamespaceView.Holder::position).toList()),
+                shown.stream().map(holder -> held(view.rows(), holder)).toList());
     }
 
     private static HeldKey held(Reader rows, NamespaceView.Holder holder) {
+        if (holder.source() == Source.SHARED_BLOCKS) {
+            Block copy =
+                    rows.get(OmTables.SHARED_BLOCKS, holder.row()).orElseThrow().getForward();
+            return new HeldKey("", "", holder.row(), "", copy.getLength(), "", Holding.SHARED_BLOCK);
+        }
         if (holder.source() == Source.PARTS) {
             Part part = rows.get(OmTables.PARTS, holder.row()).orElseThrow();
             return held(holder, part.getLength(), part.getModifiedMillis(), Holding.PART);

@@ -1,6 +1,9 @@
 package io.ozone.recon.problem;
 
+import io.ozone.common.erasure.Schemes;
 import io.ozone.common.settings.Units;
+import io.ozone.kv.Reader;
+import io.ozone.om.rewrite.RewriteQueue;
 import io.ozone.om.state.DeletionHolds;
 import io.ozone.om.state.OmTables;
 import io.ozone.recon.sums.NamespaceView;
@@ -11,11 +14,13 @@ import io.ozone.server.status.Problem;
 import io.ozone.server.status.Problem.Kind;
 import io.ozone.server.status.SpaceProblems;
 import io.ozone.wire.om.Bucket;
+import io.ozone.wire.om.RewriteBacklog;
 import io.ozone.wire.om.Volume;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -24,6 +29,7 @@ import java.util.stream.Stream;
 /** The problems that only a copy of the namespace shows. */
 final class NamespaceProblems {
     private static final int MOST_QUOTAS = 1000;
+    private static final Duration STALLED_REWRITE = Duration.ofDays(1);
 
     private NamespaceProblems() {}
 
@@ -48,7 +54,42 @@ final class NamespaceProblems {
                         "The oldest has waited for " + Ages.of(age),
                         "Read in the leading OM's log why SCM does not take the blocks",
                         "deletions")));
+        ofRewrites(view.rows(), nowMillis).ifPresent(found::add);
         return found;
+    }
+
+    /** One problem for all backlogs, because they mostly wait for the same reason. */
+    private static Optional<Problem> ofRewrites(Reader rows, long nowMillis) {
+        List<RewriteBacklog> stalled = RewriteQueue.backlogs(rows, null).stream()
+                .filter(backlog -> nowMillis - backlog.getProgressMillis() > STALLED_REWRITE.toMillis())
+                .sorted(Comparator.comparingLong(RewriteBacklog::getProgressMillis))
+                .toList();
+        if (stalled.isEmpty()) {
+            return Optional.empty();
+        }
+        RewriteBacklog oldest = stalled.getFirst();
+        return Optional.of(new Problem(
+                Kind.CONTAINERS_UNSETTLED,
+                "rewrites",
+                "The rewriter makes no progress with %s in %s"
+                        .formatted(
+                                Units.formatSize(stalled.stream()
+                                        .mapToLong(RewriteBacklog::getBytes)
+                                        .sum()),
+                                Problem.count(
+                                        stalled.stream()
+                                                .mapToLong(RewriteBacklog::getRows)
+                                                .sum(),
+                                        "key")),
+                "Keys of %s have waited for %s to be rewritten as %s"
+                        .formatted(
+                                oldest.getBucket(),
+                                Ages.of(Duration.ofMillis(nowMillis - oldest.getProgressMillis())),
+                                Schemes.name(oldest.getReplication())),
+                rows.contains(OmTables.META, OmTables.REWRITES_PAUSED)
+                        ? "An administrator has paused the rewriter. Run 'ozone admin rewrite resume'"
+                        : "Run 'ozone admin rewrite status', which says what the keys wait for",
+                "capacity"));
     }
 
     /** @param keys of each container, by its id */

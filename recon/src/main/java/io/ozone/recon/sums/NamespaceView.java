@@ -4,6 +4,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
 import io.ozone.kv.Table;
+import io.ozone.om.snapshot.SharedBlocks;
 import io.ozone.om.snapshot.Snapshots;
 import io.ozone.om.state.BucketLinks;
 import io.ozone.om.state.OmTables;
@@ -11,9 +12,12 @@ import io.ozone.om.state.Refusal;
 import io.ozone.om.state.Rows;
 import io.ozone.om.tree.Directories;
 import io.ozone.om.tree.TreeReader;
+import io.ozone.wire.Block;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.BucketName;
 import io.ozone.wire.om.Key;
+import io.ozone.wire.om.Part;
+import io.ozone.wire.om.SharedBlock;
 import io.ozone.wire.recon.Amount;
 import io.ozone.wire.recon.CopyProgress;
 import io.ozone.wire.recon.DirectoryRow;
@@ -26,9 +30,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
-/** Reads OM's rows and their sums as of one log entry. No method costs more when there are more keys. */
+/** Reads OM's rows and their sums as of one log entry. No method reads more than one container's keys. */
 public final class NamespaceView {
+    private static final int MOST_COUNTED_HOLDERS = 1000;
+
     private final Reader rows;
 
     /** A directory, prefix, bucket, volume or the root, with all that is below it. */
@@ -49,7 +57,7 @@ public final class NamespaceView {
      * A row with blocks in a container.
      *
      * @param position by which a list goes on after it
-     * @param path empty when it lies in a deleted directory
+     * @param path empty for a shared block, and for a key in a deleted directory
      */
     public record Holder(String position, Source source, String row, Optional<String> path) {}
 
@@ -140,25 +148,79 @@ public final class NamespaceView {
                 .toList();
     }
 
+    /**
+     * The rows with data in a container. Blocks that were forwarded out of the container are subtracted by their
+     * references. That is too much for a row with several such blocks, or with a truncated one. So the rows of a small
+     * container are counted, and the figures of a large one can be too low.
+     */
     public Amount inContainer(long id) {
-        return total(SumTables.container(id));
+        Amount named = total(SumTables.container(id));
+        Amount forwarded = total(SumTables.forwardedFrom(id));
+        if (forwarded.getCount() == 0) {
+            return named;
+        }
+        long bytes = Math.max(0, named.getBytes() - forwarded.getBytes());
+        long count = Math.max(named.getCount() - forwarded.getCount(), Long.signum(bytes));
+        if (count > 0 && named.getCount() <= MOST_COUNTED_HOLDERS) {
+            count = holders(id, "", MOST_COUNTED_HOLDERS).size();
+        }
+        return Amount.newBuilder().setCount(count).setBytes(bytes).build();
     }
 
-    /** @param after a holder's position; empty = from the first */
+    /**
+     * The rows with data in a container. Reads past the rows whose blocks were all forwarded out of it.
+     *
+     * @param after a holder's position; empty = from the first
+     */
     public List<Holder> holders(long container, String after, int limit) {
+        return total(SumTables.forwardedFrom(container)).getCount() == 0
+                ? holders(container, after, limit, (source, row) -> true)
+                : holdersOf(
+                        container,
+                        after,
+                        limit,
+                        block -> SharedBlocks.resolve(rows, block).getId().getContainerId() == container);
+    }
+
+    /** The rows that name a chosen block of a container, forwarded or not. May read all rows of the container. */
+    public List<Holder> holdersOf(long container, String after, int limit, Predicate<Block> chosen) {
+        return holders(
+                container,
+                after,
+                limit,
+                (source, row) -> blocks(source, row).stream()
+                        .anyMatch(block -> block.getId().getContainerId() == container && chosen.test(block)));
+    }
+
+    private List<Holder> holders(long container, String after, int limit, BiPredicate<Source, String> chosen) {
         String prefix = SumTables.container(container);
         List<Holder> holders = new ArrayList<>();
-        for (String entry :
-                page(SumTables.CONTAINER_KEYS, prefix, prefix + after, limit).keySet()) {
-            String position = entry.substring(prefix.length());
-            String row = position.substring(1);
-            Source source = Source.ALL.get(position.charAt(0) - '0');
-            holders.add(new Holder(position, source, row, pathOf(source, row)));
+        try (Cursor<String, Long> entries = rows.scan(SumTables.CONTAINER_KEYS, prefix, prefix + after)) {
+            while (holders.size() < limit && entries.next()) {
+                String position = entries.key().substring(prefix.length());
+                String row = position.substring(1);
+                Source source = Source.withSymbol(position.charAt(0));
+                if (chosen.test(source, row)) {
+                    holders.add(new Holder(position, source, row, pathOf(source, row)));
+                }
+            }
         }
         return holders;
     }
 
+    private List<Block> blocks(Source source, String row) {
+        return switch (rows.get(source.table, row).orElseThrow()) {
+            case Key key -> key.getBlocksList();
+            case Part part -> part.getBlocksList();
+            case SharedBlock shared -> List.of(shared.getForward());
+            default -> throw new IllegalArgumentException(source + " has no blocks");
+        };
+    }
+
     private Optional<String> pathOf(Source source, String row) {
+        if (source == Source.SHARED_BLOCKS) {
+            return Optional.empty();
+        }
         String bucketRow = Rows.bucketOf(row);
         if (source == Source.SAVED_ROWS) {
             return Optional.of(Snapshots.describe(rows, row));

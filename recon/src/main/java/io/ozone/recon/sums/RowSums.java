@@ -13,6 +13,7 @@ import io.ozone.wire.om.DeletedBlocks;
 import io.ozone.wire.om.DeletedDirectory;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.Part;
+import io.ozone.wire.om.SharedBlock;
 import io.ozone.wire.om.Upload;
 import io.ozone.wire.om.Volume;
 import io.ozone.wire.recon.Amount;
@@ -68,6 +69,25 @@ final class RowSums {
         return ONE.toBuilder().setBytes(bytes).setReplicatedBytes(Quotas.replicatedBytes(bytes, replication));
     }
 
+    /** Blocks without their own replication are sized together, because stored totals were added up that way. */
+    private static Amount sized(DeletedBlocks deleted) {
+        long plainBytes = 0;
+        long otherBytes = 0;
+        long otherReplicatedBytes = 0;
+        for (Block block : deleted.getBlocksList()) {
+            if (block.hasReplication()) {
+                otherBytes += block.getLength();
+                otherReplicatedBytes += Quotas.replicatedBytes(block.getLength(), block.getReplication());
+            } else {
+                plainBytes += block.getLength();
+            }
+        }
+        return ONE.toBuilder()
+                .setBytes(plainBytes + otherBytes)
+                .setReplicatedBytes(Quotas.replicatedBytes(plainBytes, deleted.getReplication()) + otherReplicatedBytes)
+                .build();
+    }
+
     private static Amount classified(Key key) {
         Amount.Builder amount =
                 ONE.toBuilder().setBytes(key.getLength()).setReplicatedBytes(Quotas.replicatedBytes(key));
@@ -105,12 +125,10 @@ final class RowSums {
                 case UPLOADS -> pending(source, ONE, ((Upload) value).getCreatedMillis());
                 case PARTS -> part(row, (Part) value);
                 case SAVED_ROWS -> blocks(source, row, ((Key) value).getBlocksList());
+                case SHARED_BLOCKS -> shared(row, (SharedBlock) value);
                 case DELETED_KEYS -> {
                     DeletedBlocks deleted = (DeletedBlocks) value;
-                    long bytes = deleted.getBlocksList().stream()
-                            .mapToLong(Block::getLength)
-                            .sum();
-                    pending(source, sized(bytes, deleted.getReplication()).build(), deleted.getDeletedMillis());
+                    pending(source, sized(deleted), deleted.getDeletedMillis());
                 }
                 case DELETED_DIRECTORIES -> pending(source, ONE, ((DeletedDirectory) value).getDeletedMillis());
             }
@@ -171,6 +189,20 @@ final class RowSums {
             blocks(Source.PARTS, row, part.getBlocksList());
         }
 
+        /** A forward changes no row that names the block, so those rows stay in the sums of the old container. */
+        private void shared(String row, SharedBlock shared) {
+            if (shared.hasForward()) {
+                long references = (long) shared.getLive() + shared.getSaved();
+                total(
+                        SumTables.forwardedFrom(Long.parseLong(row.substring(0, row.indexOf('/')))),
+                        Amount.newBuilder()
+                                .setCount(references)
+                                .setBytes(references * shared.getForward().getLength())
+                                .build());
+                blocks(Source.SHARED_BLOCKS, row, List.of(shared.getForward()));
+            }
+        }
+
         private void blocks(Source source, String row, List<Block> blocks) {
             Map<Long, Long> byContainer = new TreeMap<>();
             blocks.forEach(block -> byContainer.merge(block.getId().getContainerId(), block.getLength(), Long::sum));
@@ -178,9 +210,9 @@ final class RowSums {
                 String container = SumTables.container(id);
                 total(container, ONE.toBuilder().setBytes(bytes).build());
                 if (sign > 0) {
-                    tx.put(SumTables.CONTAINER_KEYS, container + source.number + row, bytes);
+                    tx.put(SumTables.CONTAINER_KEYS, container + source.symbol() + row, bytes);
                 } else {
-                    tx.delete(SumTables.CONTAINER_KEYS, container + source.number + row);
+                    tx.delete(SumTables.CONTAINER_KEYS, container + source.symbol() + row);
                 }
             });
         }

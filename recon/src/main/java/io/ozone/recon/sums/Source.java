@@ -16,6 +16,8 @@ public enum Source {
     PARTS(6, OmTables.PARTS),
     DELETED_KEYS(7, OmTables.DELETED),
     DELETED_DIRECTORIES(8, OmTables.DELETED_DIRECTORIES),
+    /** A store whose count is past this table without it comes from a release that forwards no block. */
+    SHARED_BLOCKS(10, OmTables.SHARED_BLOCKS),
     SAVED_ROWS(9, OmTables.SAVED_ROWS);
 
     static final List<Source> ALL = List.of(values());
@@ -26,6 +28,29 @@ public enum Source {
     Source(int number, Table<String, ?> table) {
         this.number = number;
         this.table = table;
+    }
+
+    static Source numbered(int number) {
+        for (Source source : ALL) {
+            if (source.number == number) {
+                return source;
+            }
+        }
+        throw new IllegalArgumentException("no table has the number " + number);
+    }
+
+    /** The source that is counted next; the last source follows itself. */
+    Source next() {
+        return ALL.get(Math.min(ALL.indexOf(this) + 1, ALL.size() - 1));
+    }
+
+    /** Stands for the source in the rows of {@link SumTables#CONTAINER_KEYS}. */
+    char symbol() {
+        return (char) ('0' + number);
+    }
+
+    static Source withSymbol(char symbol) {
+        return numbered(symbol - '0');
     }
 
     /** Null for a table that is not summed. */

@@ -19,7 +19,7 @@ public final class SumTables {
     /** Id of a directory U+0000 name → id of the directory of that name in it. */
     static final Table<String, String> CHILDREN = new Table<>("childDirectoryTable", Codec.TEXT, Codec.TEXT);
 
-    /** Container, number of a {@link Source}, row there → the row's bytes in the container. */
+    /** Container, symbol of a {@link Source}, row there → the row's bytes in the container. */
     static final Table<String, Long> CONTAINER_KEYS = new Table<>("containerKeyTable", Codec.TEXT, Codec.LONG);
 
     /** Name → a sum: of a {@link Source}, of its rows of one minute, of a container, of a quota that is nearly full. */
@@ -46,6 +46,11 @@ public final class SumTables {
 
     static String container(long id) {
         return HexFormat.of().toHexDigits(id);
+    }
+
+    /** Row of {@link #TOTALS}: the references to the blocks that were forwarded out of a container. */
+    static String forwardedFrom(long id) {
+        return "forwarded/" + container(id);
     }
 
     static String minutesOf(Source source) {

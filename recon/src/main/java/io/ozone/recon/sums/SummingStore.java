@@ -146,7 +146,7 @@ public final class SummingStore implements AppliedStore {
             return false;
         }
         publish();
-        Source source = Source.ALL.get(progress.getCountedTables());
+        Source source = Source.numbered(progress.getCountedTables());
         RowSums sums = new RowSums(batch());
         RowSums.Side side = sums.adding();
         int counted = 0;
@@ -157,8 +157,9 @@ public final class SummingStore implements AppliedStore {
             }
         }
         if (counted < limit) {
-            progress.setCountedTables(Math.min(source.number + 1, LAST_TABLE))
-                    .setCountedRow(source.number + 1 == LAST_TABLE ? BEFORE_ALL_ROWS : "");
+            progress.setCountedTables(source.next().number)
+                    .setCountedRow(
+                            source.number != LAST_TABLE && source.next().number == LAST_TABLE ? BEFORE_ALL_ROWS : "");
         }
         progress.setCountedRows(progress.getCountedRows() + counted);
         sums.write();
@@ -173,7 +174,7 @@ public final class SummingStore implements AppliedStore {
 
     private boolean isCounted(Source source, String row) {
         return isComplete(progress)
-                || source.number < progress.getCountedTables()
+                || source.compareTo(Source.numbered(progress.getCountedTables())) < 0
                 || (source.number == progress.getCountedTables() && Rows.compare(row, progress.getCountedRow()) <= 0);
     }
 

@@ -7,12 +7,12 @@ import io.ozone.kv.Applied;
 import io.ozone.kv.AppliedStore;
 import io.ozone.kv.Cursor;
 import io.ozone.kv.Reader;
-import io.ozone.kv.Snapshot;
 import io.ozone.kv.Table;
 import io.ozone.kv.Tx;
 import io.ozone.om.Commands;
 import io.ozone.om.RandomCommands;
 import io.ozone.om.command.OmStateMachine;
+import io.ozone.om.snapshot.SharedBlocks;
 import io.ozone.om.snapshot.Snapshots;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Quotas;
@@ -229,7 +229,10 @@ class SumsSimulation {
 
     private static void checkContainers(NamespaceView view, Map<String, Key> keys) {
         keys.forEach((name, key) -> key.getBlocksList()
-                .forEach(block -> assertThat(view.holders(block.getId().getContainerId(), "", 1000))
+                .forEach(block -> assertThat(
+                                SharedBlocks.resolve(view.rows(), block).equals(block)
+                                        ? view.holders(block.getId().getContainerId(), "", 1000)
+                                        : view.holdersOf(block.getId().getContainerId(), "", 1000, block::equals))
                         .extracting(NamespaceView.Holder::path)
                         .contains(Optional.of(name.split("\0", -1)[0]))));
     }
@@ -242,47 +245,5 @@ class SumsSimulation {
             }
         }
         return rows;
-    }
-
-    /** Hides a transaction from readers until its commit, as the real store does and {@link MemoryStore} does not. */
-    private static final class Disk implements AppliedStore {
-        private MemoryStore committed;
-        private MemoryStore changed;
-
-        Disk(MemoryStore start) {
-            committed = start.copy();
-        }
-
-        @Override
-        public Applied applied() {
-            return committed.applied();
-        }
-
-        @Override
-        public Reader reader() {
-            return committed.reader();
-        }
-
-        @Override
-        public Snapshot snapshot() {
-            return committed.snapshot();
-        }
-
-        @Override
-        public Tx begin() {
-            changed = committed.copy();
-            return changed.begin();
-        }
-
-        @Override
-        public void commit(Tx tx, Applied at) {
-            changed.commit(tx, at);
-            committed = changed;
-        }
-
-        @Override
-        public void advance(Applied at) {
-            committed.advance(at);
-        }
     }
 }

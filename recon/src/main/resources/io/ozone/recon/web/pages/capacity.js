@@ -1,12 +1,13 @@
 import { day, duration, now, power, size } from '../format.js';
 import { api, contentWidth, h, table, tiles } from '../view.js';
+import { rewrites } from './rewrites.js';
 
 const HEIGHT = 300;
 const MARGIN = { left: 64, right: 20, top: 22, bottom: 26 };
 const DAY_MILLIS = 86_400_000;
 
 export async function capacity() {
-  const { now: space, allReported, forecast, samples } = await api('capacity');
+  const [{ now: space, allReported, forecast, samples }, rewriting] = await Promise.all([api('capacity'), rewrites()]);
   const points = [...samples, { time: now(), ...space }];
   const days = d3.rollups(points, ofDay => ofDay.at(-1).used, point => day(point.time));
   return [
@@ -19,6 +20,7 @@ export async function capacity() {
       ['Full on', ...(allReported ? whenFull(forecast) : ['–'])]),
     h('div.card', chart(points, forecast)),
     h('p.faint', 'Used space is the size of the blocks with all copies. The trend includes other files.'),
+    rewriting,
     h('h2', 'By day (UTC)'),
     table(d3.pairs(days).reverse().slice(0, 14), 'Recon has not seen a whole day yet.', {
       Day: ([, [name]]) => name,

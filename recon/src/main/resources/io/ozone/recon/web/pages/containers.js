@@ -9,6 +9,7 @@ const KINDS = {
   PART: 'part of an upload',
   DELETED: 'being deleted',
   SNAPSHOT: 'in a snapshot',
+  SHARED_BLOCK: 'shared block',
 };
 
 export async function containers(parameters) {
@@ -60,6 +61,9 @@ async function health(path) {
 /** Each half is shown when the other's source is away. */
 export function container(parameters) {
   const path = `containers/${encodeURIComponent(parameters.id ?? '')}`;
+  if (parameters.block) {
+    return keysOfBlock(path, parameters);
+  }
   return Promise.all([
     health(path).then(verdict, failure),
     api(`${path}/keys`, { lost: true }).then(lostKeys, () => []),
@@ -85,9 +89,25 @@ function lostKeys(page) {
   return page.totalCount ? [h('h2', `Keys with lost blocks: ${number(page.totalCount)}`), keyTable(page)] : [];
 }
 
+async function keysOfBlock(path, parameters) {
+  const page = await api(`${path}/blocks/${encodeURIComponent(parameters.block)}/keys`,
+    { prevKey: parameters.after, limit: PAGE_ROWS });
+  return [
+    h('h2', `Keys that share block ${parameters.id}/${parameters.block}: ${number(page.totalCount)}`),
+    keyTable(page), pager('container', parameters, page.keys, page.lastKey)];
+}
+
+function keyName(key) {
+  if (key.kind === 'SHARED_BLOCK') {
+    const [id, block] = key.Key.split('/');
+    return link(`The keys of block ${key.Key}`, 'container', { id, block });
+  }
+  return key.CompletePath || `/${key.Volume}/${key.Bucket}/…/${key.Key}`;
+}
+
 function keyTable(page) {
   return table(page.keys, 'None.', {
-    Key: key => key.CompletePath || `/${key.Volume}/${key.Bucket}/…/${key.Key}`,
+    Key: keyName,
     Kind: key => KINDS[key.kind],
     '#Size': key => size(key.DataSize),
     '#Written': key => ago(Date.parse(key.ModificationTime)),

@@ -197,7 +197,7 @@ final class ReconIT {
         paths.forEachEntry((path, route) -> check(
                 path,
                 route.at("/get/responses/200/content/application~1json/schema"),
-                recon.get(path.replace("{id}", "1").replace("{state}", "missing"))));
+                recon.get(path.replace("{id}", "1").replace("{block}", "1").replace("{state}", "missing"))));
     }
 
     @Test
