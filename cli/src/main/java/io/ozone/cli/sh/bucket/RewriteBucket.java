@@ -120,6 +120,8 @@ public final class RewriteBucket extends ShellAction {
         warnOfLessRedundancy(client, before, wanted);
         if (named != null) {
             useForNewKeys(client, target, named);
+            // A pass skips keys that were begun after it, and those of the last moment have the old replication.
+            rewrites.start(named);
         }
         String started = "Converting the keys of %s to %s.%s"
                 .formatted(target.path(), Schemes.name(wanted), named == null ? "" : " New keys get it too.");

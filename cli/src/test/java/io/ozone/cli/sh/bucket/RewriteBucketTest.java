@@ -26,11 +26,14 @@ class RewriteBucketTest {
 
     private final Shell shell = om.shell;
 
+    /** The second start includes the keys that were begun before the bucket had the new replication. */
     @Test
     void aNamedReplicationIsAlsoSetForNewKeysAndWarnsWhenItSurvivesLess() {
         assertThat(rewrite(" -r rs-2-1")).as(shell.err()).isZero();
 
-        assertThat(om.accepted).map(OmCommand::getCommandCase).containsExactly(REWRITE_BUCKET, SET_BUCKET_PROPERTY);
+        assertThat(om.accepted)
+                .map(OmCommand::getCommandCase)
+                .containsExactly(REWRITE_BUCKET, SET_BUCKET_PROPERTY, REWRITE_BUCKET);
         assertThat(shell.err()).contains("survives the loss of only 1 datanode; RATIS/3 survives the loss of 2");
 
         assertThat(rewrite(" -r rs-4-2")).isZero();
