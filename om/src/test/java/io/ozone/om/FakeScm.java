@@ -26,9 +26,13 @@ import io.ozone.wire.scm.LocateContainersReply;
 import io.ozone.wire.scm.LocateContainersRequest;
 import io.ozone.wire.scm.OmClaim;
 import io.ozone.wire.scm.OmClaimReply;
+import io.ozone.wire.scm.RewriteConditions;
+import io.ozone.wire.scm.RewriteConditionsRequest;
 import io.ozone.wire.scm.ScmBlocksGrpc.ScmBlocksImplBase;
 import io.ozone.wire.scm.ScmInfo;
 import io.ozone.wire.scm.ScmInfoRequest;
+import io.ozone.wire.scm.SparseContainers;
+import io.ozone.wire.scm.SparseContainersRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -63,6 +67,13 @@ public final class FakeScm extends ScmBlocksImplBase implements AutoCloseable {
 
     public volatile Function<OmClaim, OmClaimReply> claims = claim -> OmClaimReply.getDefaultInstance();
 
+    public volatile RewriteConditions conditions = RewriteConditions.newBuilder()
+            .setWritableDatanodes(4)
+            .setExpectedDatanodes(4)
+            .setFreeBytes(1L << 40)
+            .build();
+    public volatile List<Long> sparse = List.of();
+
     public FakeScm() {
         server = GrpcServer.open("fake SCM", "localhost", 0, threads, List.of(this), List.of());
     }
@@ -94,7 +105,15 @@ public final class FakeScm extends ScmBlocksImplBase implements AutoCloseable {
                     .getIdBuilder()
                     .setContainerId(1 + id / BLOCKS_OF_CONTAINER)
                     .setLocalId(id);
-            reply.addBlocks(location.setPipeline(pipeline(pipeline, request.getReplication())));
+            boolean fallsBack = request.getMayFallBack()
+                    && request.getReplication().getFactor() > conditions.getWritableDatanodes()
+                    && request.getReplication().getFactor() <= conditions.getExpectedDatanodes()
+                    && request.getReplication().hasCode();
+            if (fallsBack) {
+                location.getBlockBuilder().setReplication(Commands.THREE);
+            }
+            reply.addBlocks(
+                    location.setPipeline(pipeline(pipeline, fallsBack ? Commands.THREE : request.getReplication())));
         }
         Rpc.reply(observer, reply.build());
     }
@@ -168,6 +187,18 @@ public final class FakeScm extends ScmBlocksImplBase implements AutoCloseable {
     public void close() {
         server.close();
         threads.shutdownNow();
+    }
+
+    @Override
+    public void getRewriteConditions(RewriteConditionsRequest request, StreamObserver<RewriteConditions> observer) {
+        Rpc.reply(observer, conditions);
+    }
+
+    @Override
+    public void listSparseContainers(SparseContainersRequest request, StreamObserver<SparseContainers> observer) {
+        Rpc.reply(
+                observer,
+                SparseContainers.newBuilder().addAllContainerIds(sparse).build());
     }
 
     @Override

@@ -242,7 +242,7 @@ class RightsSimulation {
             case GET_BUCKET_CONFIGURATION, GET_BUCKET_ACCESS -> rows.has(Right.READ_ACL, bucket);
             case LIST_SNAPSHOTS -> rows.has(Right.LIST, bucket);
             case LIST_CHANGES -> rows.has(Right.WRITE_ACL, bucket);
-            case PLAN_RESTORE -> rows.owns(bucket);
+            case PLAN_RESTORE, PLAN_REWRITE, GET_BUCKET_REWRITE -> rows.owns(bucket);
             case INFO_BUCKET -> rows.has(Right.READ, bucket);
             case INFO_VOLUME -> rows.has(Right.READ, "/" + Demand.text(asked, "volume"));
             case LIST_BUCKETS -> rows.has(Right.LIST, "/" + Demand.text(asked, "volume"));
