@@ -111,6 +111,9 @@ final class RunNode extends DaemonCommand {
     private Optional<String> backupTo = Optional.empty();
 
     @Mixin
+    private ReplicationOption replication = new ReplicationOption();
+
+    @Mixin
     private ApplyOption apply = new ApplyOption();
 
     @Mixin
@@ -159,6 +162,11 @@ final class RunNode extends DaemonCommand {
         node.diskWarnings().forEach(this::warn);
         return new Running(node, addresses.s3().get(0), () -> {
             greet(addresses, shared, options, node.groups());
+            ReplicationOption.describe(
+                            addresses.settings(),
+                            options.peers().hosts().size(),
+                            options.peers().has(addresses.host()))
+                    .forEach(this::report);
             node.peersWarning().ifPresent(this::warn);
             node.startRecon(addresses);
             backup.ifPresent(name -> node.startBackup(addresses, name, () -> RunBackup.open(settings, false)));
@@ -189,6 +197,7 @@ final class RunNode extends DaemonCommand {
         if (backupTo.isPresent()) {
             settings = settings.with(BackupSettings.DESTINATION, backupTo.get());
         }
+        settings = replication.addTo(settings);
         return tlsOnly ? settings.with(ServerSettings.HTTP_POLICY, HttpPolicy.HTTPS_ONLY) : settings;
     }
 

@@ -1,6 +1,7 @@
 package io.ozone.om;
 
 import io.ozone.common.erasure.InfrequentAccess;
+import io.ozone.common.erasure.Schemes;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.TokenSettings;
 import io.ozone.common.time.Clock;
@@ -32,12 +33,15 @@ import io.ozone.raft.RaftNode;
 import io.ozone.raft.admin.GroupCalls;
 import io.ozone.server.Metrics;
 import io.ozone.server.PeriodicTasks;
+import io.ozone.wire.Replication;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** OM's periodic background tasks and their intervals. Every OM schedules them; most do nothing unless it leads. */
 final class OmTasks {
@@ -165,14 +169,17 @@ final class OmTasks {
                     runs -> new TrashEmptier(proposals, time, minutes(trashMinutes), runs));
         }
         if (settings.get(OmSettings.LIFECYCLE_ENABLED)) {
+            Supplier<Replication> code = InfrequentAccess.code(
+                    settings, () -> scm.rewriteConditions().join().getExpectedDatanodes());
             add(
                     new TaskRuns(proposals, time, LIFECYCLE_EXPIRY, settings.get(OmSettings.LIFECYCLE_INTERVAL)),
-                    runs -> new LifecycleExpiry(
-                            proposals,
-                            time,
-                            settings.get(OmSettings.LIFECYCLE_BATCH),
-                            runs,
-                            new Conversion(InfrequentAccess.code(settings), leastStriped)));
+                    runs -> () -> new LifecycleExpiry(
+                                    proposals,
+                                    time,
+                                    settings.get(OmSettings.LIFECYCLE_BATCH),
+                                    runs,
+                                    toInfrequentAccess(code, leastStriped))
+                            .run());
         }
         tasks.add(DUE_TASKS, TaskRuns.CHECK_INTERVAL, this::triggerDue);
     }
@@ -184,6 +191,15 @@ final class OmTasks {
         } else {
             tasks.add(runs.name(), runs.interval(), () -> runs.run(task));
             remembered.add(runs);
+        }
+    }
+
+    /** While SCM can't say which code fits, no key is long enough to move. Expirations must not wait for SCM. */
+    private static Conversion toInfrequentAccess(Supplier<Replication> code, long leastStriped) {
+        try {
+            return new Conversion(code.get(), leastStriped);
+        } catch (CompletionException e) {
+            return new Conversion(Schemes.THREE_COPIES, Long.MAX_VALUE);
         }
     }
 

@@ -31,6 +31,7 @@ import io.ozone.s3.operation.Operations;
 import io.ozone.s3.operation.Permissions;
 import io.ozone.s3.operation.Routes;
 import io.ozone.s3.operation.minio.MinioHealth;
+import io.ozone.s3.store.DatanodeCount;
 import io.ozone.s3.store.ObjectStore;
 import io.ozone.s3.store.OzoneObjectStore;
 import io.ozone.s3.telemetry.RequestJournal;
@@ -199,13 +200,24 @@ public final class S3Gateway implements AutoCloseable {
                 settings.get(S3Settings.OLD_SIGNATURES),
                 clock);
         WebIdentities webIdentities = orClose(() -> new WebIdentities(settings, authenticator, clock), store, metrics);
-        List<Operation> operations = new ArrayList<>(
-                Operations.all(settings, authorizer, encryption, tokens, authenticator, webIdentities, clock));
+        Channels channels = security.newChannels();
+        DatanodeCount datanodes = DatanodeCount.ofScm(settings, channels, clock);
+        List<Operation> operations = new ArrayList<>(orClose(
+                () -> Operations.all(
+                        settings,
+                        authorizer,
+                        encryption,
+                        tokens,
+                        authenticator,
+                        webIdentities,
+                        datanodes::require,
+                        clock),
+                store,
+                metrics));
         Traffic traffic = new Traffic(clock);
-        Channels toRecon = security.newChannels();
         List<String> urls = new CopyOnWriteArrayList<>();
         operations.addAll(orClose(
-                () -> new ConsoleActions(settings, authorizer, tokens, toRecon, traffic, urls, clock).all(),
+                () -> new ConsoleActions(settings, authorizer, tokens, channels, traffic, urls, clock).all(datanodes),
                 store,
                 metrics));
         RequestLogs logs = new RequestLogs(settings, authorizer, store, encryption, metrics, clock);
@@ -228,7 +240,7 @@ public final class S3Gateway implements AutoCloseable {
         AuditLog audit = new AuditLog(AuditLog.S3_GATEWAY, settings.get(S3Settings.QUIET_AUDITS), metrics);
         server.setRequestLog(new RequestLog.Collection(
                 new RequestJournal(metrics, settings.get(S3Settings.ACCESS_LOG), logs, audit, clock), traffic));
-        S3HttpServer.afterStop(server, toRecon::close);
+        S3HttpServer.afterStop(server, channels::close);
         HttpConsole console = new HttpConsole("S3 Gateway", settings, shownSettings(), metrics)
                 .auditTo(audit)
                 .readiness(obstacle);

@@ -1,5 +1,6 @@
 package io.ozone.s3;
 
+import io.ozone.common.erasure.InfrequentAccess;
 import io.ozone.common.settings.Setting;
 import io.ozone.server.HttpListeners;
 import io.ozone.wire.om.BucketLayout;
@@ -326,6 +327,7 @@ public final class S3Settings {
             SMALL_OBJECT_SIZE,
             BLOCK_CACHE_SIZE,
             REWRITE_BANDWIDTH,
+            InfrequentAccess.CODE,
             SECRET_CACHE_TIME,
             ACL_ENABLED,
             ACCESS_CACHE_TIME,

@@ -83,7 +83,7 @@ class AwsModelsTest {
 
     private static Map<String, Match> served() {
         // The operations only keep their collaborators, and this test serves no request.
-        return Operations.all(Settings.of(Map.of()), null, null, null, null, null, Clock.SYSTEM).stream()
+        return Operations.all(Settings.of(Map.of()), null, null, null, null, null, () -> 3, Clock.SYSTEM).stream()
                 .map(Operation::match)
                 .filter(match -> match.api() != Api.MINIO)
                 .collect(Collectors.toMap(match -> match.api().service() + ":" + match.name(), match -> match));

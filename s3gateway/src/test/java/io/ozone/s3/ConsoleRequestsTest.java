@@ -51,6 +51,14 @@ final class ConsoleRequestsTest extends GatewayTest {
     }
 
     @Test
+    void aGatewayThatCantCountTheDatanodesOffersAllCodes() {
+        JsonNode info = owner.json("GET", "api?/" + bucket + "?Action=GetBucketInfo&Offers=true");
+
+        assertThat(info.has("datanodes")).isFalse();
+        assertThat(info.get("offers").toString()).contains("EC/rs-10-4-1024k", "survives 4 lost datanodes");
+    }
+
+    @Test
     void theConsoleSeesTheErasureCodeThatARestoreMustKeep() {
         owner.send("PUT", "s3?/striped", "");
         owner.headers.put("x-amz-storage-class", "STANDARD_IA");

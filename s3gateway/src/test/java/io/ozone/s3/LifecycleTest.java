@@ -2,6 +2,8 @@ package io.ozone.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
+import io.ozone.s3.configuration.StoredConfiguration;
 import io.ozone.wire.om.BucketConfigurationKind;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -51,15 +53,50 @@ class LifecycleTest extends GatewayTest {
                 .rules();
     }
 
-    @Test
-    void theMinimumSizeOfTransitionsIsAcceptedAndReturned() {
-        s3.putBucketLifecycleConfiguration(request -> request.bucket(bucket)
-                .transitionDefaultMinimumObjectSize("all_storage_classes_128K")
-                .lifecycleConfiguration(lifecycle -> lifecycle.rules(expiring("all", "", 1))));
+    @ParameterizedTest
+    @CsvSource({
+        ",all_storage_classes_128K",
+        "all_storage_classes_128K,all_storage_classes_128K",
+        "varies_by_storage_class,varies_by_storage_class"
+    })
+    void transitionsAndTheirMinimumSizeAreReturned(String sent, String returned) {
+        LifecycleRule rule = rule(
+                "cool",
+                more -> more.filter(filter -> filter.prefix("logs/"))
+                        .transitions(transition -> transition.days(30).storageClass("STANDARD_IA"))
+                        .noncurrentVersionTransitions(transition -> transition
+                                .noncurrentDays(40)
+                                .newerNoncurrentVersions(2)
+                                .storageClass("STANDARD_IA")));
 
-        assertThat(s3.getBucketLifecycleConfiguration(request -> request.bucket(bucket))
-                        .transitionDefaultMinimumObjectSizeAsString())
-                .isEqualTo("all_storage_classes_128K");
+        var put = s3.putBucketLifecycleConfiguration(request -> request.bucket(bucket)
+                .transitionDefaultMinimumObjectSize(sent)
+                .lifecycleConfiguration(lifecycle -> lifecycle.rules(rule)));
+
+        var got = s3.getBucketLifecycleConfiguration(request -> request.bucket(bucket));
+        assertThat(put.transitionDefaultMinimumObjectSizeAsString()).isEqualTo(returned);
+        assertThat(got.transitionDefaultMinimumObjectSizeAsString()).isEqualTo(returned);
+        assertThat(got.rules()).containsExactly(rule);
+        // As 'ozone apply' reads it.
+        ByteString stored = gateway.store
+                .configuration(bucket, BucketConfigurationKind.LIFECYCLE)
+                .getDocument();
+        assertThat(StoredConfiguration.LIFECYCLE
+                        .read(stored.asReadOnlyByteBuffer())
+                        .getLifecycle()
+                        .getRules(0)
+                        .getTransitionDays())
+                .isEqualTo(30);
+    }
+
+    @Test
+    void anUnknownMinimumSizeIsRefused() {
+        assertError(
+                400,
+                "InvalidRequest",
+                () -> s3.putBucketLifecycleConfiguration(request -> request.bucket(bucket)
+                        .transitionDefaultMinimumObjectSize("small")
+                        .lifecycleConfiguration(lifecycle -> lifecycle.rules(expiring("all", "", 1)))));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.ozone.cluster.node;
 
+import io.ozone.common.erasure.InfrequentAccess;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.settings.ReconEndpoint;
 import io.ozone.common.settings.SecuritySettings;
@@ -74,6 +75,8 @@ public final class NodeSettings {
         // Many systems resolve their own name to a loopback address.
         settings = orElse(settings, ServerSettings.BIND_HOST, "0.0.0.0");
         settings = orElse(settings, OmSettings.DEFAULT_REPLICATION, count == 1 ? 1 : 3);
+        // The peers don't tell the size of the cluster, because any number of other nodes can join.
+        settings = orElse(settings, InfrequentAccess.CODE, InfrequentAccess.AUTO);
         // A majority of the nodes must be able to start the cluster.
         return orElse(settings, ScmSettings.SAFE_MODE_DATANODES, count == 1 ? 1 : 2);
     }

@@ -3,6 +3,7 @@ package io.ozone.cluster.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ozone.common.erasure.InfrequentAccess;
 import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.Settings;
 import io.ozone.om.OmSettings;
@@ -39,6 +40,16 @@ class NodeSettingsTest {
         assertThat(settings.isSet(ServerSettings.HTTP_POLICY)).isFalse();
         assertThat(OmSettings.defaultReplication(settings).getFactor()).isEqualTo(1);
         assertThat(settings.get(ScmSettings.SAFE_MODE_DATANODES)).isEqualTo(1);
+    }
+
+    @Test
+    void infrequentAccessFitsTheClusterUnlessTheOperatorHasSetACode() {
+        Settings given = Settings.defaults().with(InfrequentAccess.CODE, "rs-3-2");
+
+        assertThat(NodeSettings.withDefaults(Settings.defaults(), THREE).get(InfrequentAccess.CODE))
+                .isEqualTo("auto");
+        assertThat(NodeSettings.withDefaults(given, THREE).get(InfrequentAccess.CODE))
+                .isEqualTo("rs-3-2");
     }
 
     @ParameterizedTest

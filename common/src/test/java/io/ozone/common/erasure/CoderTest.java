@@ -36,7 +36,10 @@ class CoderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"xor-2-1", "rs-3-2", "rs-6-3", "rs-10-4"})
+    @ValueSource(
+            strings = {
+                "xor-2-1", "rs-2-1", "rs-2-2", "rs-3-1", "rs-3-2", "rs-3-3", "rs-4-2", "rs-4-4", "rs-6-3", "rs-10-4"
+            })
     void anyCellsCanBeLostUpToTheParity(String scheme) {
         ErasureCode code = Schemes.parse(scheme).getCode();
         int data = code.getData();
@@ -46,7 +49,7 @@ class CoderTest {
                 .compute(stripe.subList(0, data), stripe.subList(data, all));
 
         IntStream.range(0, 1 << all)
-                .filter(bits -> Integer.bitCount(bits) == code.getParity())
+                .filter(bits -> bits != 0 && Integer.bitCount(bits) <= code.getParity())
                 .forEach(bits -> {
                     List<Integer> lost = indexes(1, all).stream()
                             .filter(index -> (bits & (1 << (index - 1))) != 0)
@@ -54,6 +57,7 @@ class CoderTest {
                     List<Integer> left = new ArrayList<>(indexes(1, all));
                     left.removeAll(lost);
                     Collections.shuffle(left, random);
+                    left.subList(data, left.size()).clear();
                     List<ByteBuffer> computed = cells(lost.size(), 2049);
 
                     Coder.ofJava(code, left, lost)

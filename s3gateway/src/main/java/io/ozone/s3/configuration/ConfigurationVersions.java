@@ -20,6 +20,9 @@ public final class ConfigurationVersions {
         if (kind == BucketConfigurationKind.POLICY) {
             PolicyErrors.check(() -> NewerNames.requireReadable(document, active));
         }
+        if (configuration.getLifecycle().getRulesList().stream().anyMatch(LifecycleTransitions::areIn)) {
+            ClusterVersion.requireActive("A transition", ClusterVersion.REWRITING, active.getAsInt());
+        }
         if (kind == BucketConfigurationKind.ENCRYPTION && document.contains(DefaultEncryption.BLOCKED)) {
             ClusterVersion.requireActive(DefaultEncryption.BLOCKED, ClusterVersion.PROVISIONING, active.getAsInt());
         }

@@ -79,7 +79,7 @@ final class EventNames {
         }
         if (NEVER.contains(name)) {
             throw S3Error.NOT_IMPLEMENTED.failure(
-                    "The event %s is not implemented, as it can't happen here; nothing was changed", name);
+                    "The event %s is not implemented, as Ozone never sends it; nothing was changed", name);
         }
         throw S3Error.INVALID_ARGUMENT
                 .failure("A specified event is not supported for notifications.")

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Parses a lifecycle configuration into the rules that OM applies. Rules that OM can't apply are refused, so that no
@@ -30,19 +31,16 @@ final class LifecycleDocument {
     private static final String FILTER = "Filter";
     private static final String STATUS = "Status";
     private static final String EXPIRATION = "Expiration";
-    private static final String DAYS = "Days";
-    private static final String DATE = "Date";
+    static final String DAYS = "Days";
+    static final String DATE = "Date";
     private static final String ABORT = "AbortIncompleteMultipartUpload";
     private static final String ABORT_DAYS = "DaysAfterInitiation";
     private static final String DELETE_MARKER = "ExpiredObjectDeleteMarker";
 
     private static final String NONCURRENT = "NoncurrentVersionExpiration";
-    private static final String NONCURRENT_DAYS = "NoncurrentDays";
-    private static final String NEWER = "NewerNoncurrentVersions";
+    static final String NONCURRENT_DAYS = "NoncurrentDays";
+    static final String NEWER = "NewerNoncurrentVersions";
     private static final int MAX_NEWER = 100;
-
-    /** Transitions of S3, not implemented since there are no other storage classes. */
-    private static final List<String> NOT_SERVED = List.of("Transition", "NoncurrentVersionTransition");
 
     private LifecycleDocument() {}
 
@@ -84,8 +82,16 @@ final class LifecycleDocument {
     }
 
     private static LifecycleRule rule(XmlElement rule) {
-        NOT_SERVED.stream().flatMap(action -> rule.all(action).stream()).forEach(LifecycleDocument::refuse);
-        rule.holding(ID, PREFIX, FILTER, STATUS, EXPIRATION, NONCURRENT, ABORT);
+        rule.holding(
+                ID,
+                PREFIX,
+                FILTER,
+                STATUS,
+                EXPIRATION,
+                NONCURRENT,
+                ABORT,
+                LifecycleTransitions.CURRENT,
+                LifecycleTransitions.NONCURRENT);
         LifecycleRule.Builder parsed =
                 LifecycleRule.newBuilder().setId(rule.needed(ID)).setEnabled(isEnabled(rule.needed(STATUS)));
         if (rule.has(FILTER) == rule.has(PREFIX)) {
@@ -93,22 +99,15 @@ final class LifecycleDocument {
         }
         rule.textOf(PREFIX).ifPresent(prefix -> LifecycleFilter.setPrefix(parsed, prefix));
         rule.find(FILTER).ifPresent(filter -> LifecycleFilter.read(filter, parsed));
-        if (!rule.has(EXPIRATION) && !rule.has(NONCURRENT) && !rule.has(ABORT)) {
+        if (Stream.of(EXPIRATION, NONCURRENT, ABORT, LifecycleTransitions.CURRENT, LifecycleTransitions.NONCURRENT)
+                .noneMatch(rule::has)) {
             throw S3Error.INVALID_REQUEST.failure("At least one action needs to be specified in a rule");
         }
         rule.find(EXPIRATION).ifPresent(expiration -> readExpiration(expiration, parsed));
-        rule.find(NONCURRENT).ifPresent(noncurrent -> readNoncurrent(noncurrent, rule.has(FILTER), parsed));
+        rule.find(NONCURRENT).ifPresent(noncurrent -> readNoncurrent(noncurrent, rule, parsed));
         rule.find(ABORT).ifPresent(abort -> readAbort(abort, parsed));
+        LifecycleTransitions.read(rule, parsed);
         return parsed.build();
-    }
-
-    /** An invalid element gets its own error, not NotImplemented. */
-    private static void refuse(XmlElement transition) {
-        transition.textOf(DATE).ifPresent(LifecycleDocument::midnight);
-        throw S3Error.NOT_IMPLEMENTED.failure(
-                "%s of a lifecycle is not implemented, as there is no storage class to move objects to; nothing was"
-                        + " changed",
-                transition.name());
     }
 
     private static boolean isEnabled(String status) {
@@ -144,20 +143,18 @@ final class LifecycleDocument {
         requirePrefixOnly(DELETE_MARKER, rule);
     }
 
-    private static void readNoncurrent(XmlElement noncurrent, boolean filtered, LifecycleRule.Builder rule) {
+    private static void readNoncurrent(XmlElement noncurrent, XmlElement parent, LifecycleRule.Builder rule) {
         noncurrent.holding(NONCURRENT_DAYS, NEWER);
         rule.setNoncurrentDays(days(
                 noncurrent.textOf(NONCURRENT_DAYS).orElse("0"),
                 "'NoncurrentDays' for NoncurrentVersionExpiration action"));
-        noncurrent.textOf(NEWER).ifPresent(newer -> {
-            if (!filtered) {
-                throw S3Error.INVALID_REQUEST.failure("%s can only be specified in a rule with a Filter", NEWER);
-            }
-            rule.setNewerNoncurrentVersions(newerVersions(newer));
-        });
+        noncurrent.textOf(NEWER).ifPresent(newer -> rule.setNewerNoncurrentVersions(newerVersions(newer, parent)));
     }
 
-    private static int newerVersions(String text) {
+    static int newerVersions(String text, XmlElement rule) {
+        if (!rule.has(FILTER)) {
+            throw S3Error.INVALID_REQUEST.failure("%s can only be specified in a rule with a Filter", NEWER);
+        }
         int newer = number(text, "'NewerNoncurrentVersions'", "versions");
         if (newer < 1 || newer > MAX_NEWER) {
             throw S3Error.INVALID_ARGUMENT
@@ -183,7 +180,7 @@ final class LifecycleDocument {
         }
     }
 
-    private static int number(String text, String what, String unit) {
+    static int number(String text, String what, String unit) {
         try {
             return Integer.parseInt(text.strip());
         } catch (NumberFormatException e) {
@@ -201,7 +198,7 @@ final class LifecycleDocument {
         return days;
     }
 
-    private static long midnight(String text) {
+    static long midnight(String text) {
         long millis;
         try {
             millis = text.indexOf('T') < 0

@@ -9,24 +9,29 @@ import io.ozone.client.BucketInfo;
 import io.ozone.client.BucketSnapshots;
 import io.ozone.client.Page;
 import io.ozone.client.SnapshotInfo;
+import io.ozone.common.erasure.Offer;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.s3.access.AccessRequest;
 import io.ozone.s3.access.BucketAuthorizer;
 import io.ozone.s3.auth.Identity;
 import io.ozone.s3.http.Exchange;
 import io.ozone.s3.http.Level;
+import io.ozone.s3.store.DatanodeCount;
 import io.ozone.wire.om.SnapshotSchedule;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 
 /** Quotas, replication and snapshots. Each call needs the action {@code ozone:NAME} on the bucket. */
-record BucketActions(BucketAuthorizer authorizer) {
+record BucketActions(BucketAuthorizer authorizer, DatanodeCount datanodes) {
     private static final String SNAPSHOT = "Snapshot";
+    private static final String OFFERS = "Offers";
     private static final int PAGE = 200;
 
     List<ConsoleAction> all() {
         return List.of(
-                action("GET", "GetBucketInfo", BucketActions::info),
+                action("GET", "GetBucketInfo", this::info, OFFERS),
                 action("POST", "PutBucketQuota", BucketActions::putQuota, "Bytes", "Keys"),
                 action("POST", "PutBucketReplication", BucketActions::putReplication, "Replication"),
                 action("GET", "ListSnapshots", BucketActions::listSnapshots, "After"),
@@ -49,8 +54,20 @@ record BucketActions(BucketAuthorizer authorizer) {
                 work);
     }
 
-    private static Map<String, ?> info(Exchange exchange, Identity caller) {
-        return describe(caller.store().bucket(bucket(exchange)));
+    /** Only the page of settings asks for the offers, because they can wait for SCM. */
+    private Map<String, ?> info(Exchange exchange, Identity caller) {
+        Map<String, Object> info = new HashMap<>(describe(caller.store().bucket(bucket(exchange))));
+        if (exchange.target().parameter(OFFERS, "").equals("true")) {
+            OptionalInt count = datanodes.find();
+            count.ifPresent(known -> info.put("datanodes", known));
+            info.put(
+                    "offers",
+                    Offer.forDatanodes(count.orElse(Integer.MAX_VALUE)).stream()
+                            .map(offer -> Map.of(
+                                    "replication", Schemes.name(offer.replication()), "summary", offer.summary()))
+                            .toList());
+        }
+        return info;
     }
 
     static Map<String, ?> describe(BucketInfo bucket) {

@@ -23,6 +23,7 @@ import io.ozone.s3.http.Level;
 import io.ozone.s3.iam.Kind;
 import io.ozone.s3.iam.Policies;
 import io.ozone.s3.operation.Operation;
+import io.ozone.s3.store.DatanodeCount;
 import io.ozone.wire.om.ExplainAccessQuery;
 import io.ozone.wire.om.ExplainedAccess;
 import java.io.IOException;
@@ -67,8 +68,8 @@ public final class ConsoleActions {
         this.clock = clock;
     }
 
-    public List<Operation> all() {
-        List<Operation> all = new ArrayList<>(new BucketActions(authorizer).all());
+    public List<Operation> all(DatanodeCount datanodes) {
+        List<Operation> all = new ArrayList<>(new BucketActions(authorizer, datanodes).all());
         all.addAll(new UsableBuckets(authorizer, clock).all());
         all.add(new ShareLinks(authorizer, presigner, address).action());
         all.add(queryRecon);

@@ -50,7 +50,7 @@ public final class HeaderRules {
     private static final Set<String> WITHOUT_PROPERTIES =
             Set.of("UploadPart", "CompleteMultipartUpload", "DeleteObjects");
 
-    /** It concerns only the transitions of a lifecycle, and these are refused. */
+    /** Only a lifecycle stores it. Other operations ignore it. */
     public static final String TRANSITION_MINIMUM = "x-amz-transition-default-minimum-object-size";
 
     private static final String AMAZON = "x-amz-";

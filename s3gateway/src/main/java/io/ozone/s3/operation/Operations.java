@@ -1,5 +1,6 @@
 package io.ozone.s3.operation;
 
+import io.ozone.common.erasure.InfrequentAccess;
 import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.time.Clock;
@@ -58,8 +59,11 @@ import io.ozone.s3.operation.tagging.DeleteObjectTagging;
 import io.ozone.s3.operation.tagging.GetObjectTagging;
 import io.ozone.s3.operation.tagging.PutObjectTagging;
 import io.ozone.s3.operation.transfer.UploadMemory;
+import io.ozone.wire.Replication;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 
 /** Creates all operations of the gateway. */
 public final class Operations {
@@ -78,13 +82,16 @@ public final class Operations {
             SessionTokens tokens,
             Authenticator authenticator,
             WebIdentities webIdentities,
+            IntSupplier datanodes,
             Clock clock) {
         String region = settings.get(S3Settings.REGION);
         int pageLimit = settings.get(S3Settings.LIST_MAX_KEYS);
         UploadMemory memory = new UploadMemory(
                 Math.min(MAX_SMALL_BYTES, settings.get(S3Settings.SMALL_OBJECT_SIZE)),
                 Runtime.getRuntime().maxMemory() / UPLOADS_PART_OF_HEAP);
-        ObjectStoring storing = new ObjectStoring(memory, settings.get(S3Settings.SHARE_MULTIPART_COPIES));
+        Supplier<Replication> infrequentAccess = InfrequentAccess.code(settings, datanodes);
+        ObjectStoring storing =
+                new ObjectStoring(memory, settings.get(S3Settings.SHARE_MULTIPART_COPIES), infrequentAccess);
         List<Operation> all = new ArrayList<>(BucketConfigurations.all(authorizer, new LogNames(region), clock));
         all.addAll(List.of(
                 new GetObject(HeapShare.ofHeap(DOWNLOADS_PART_OF_HEAP), authorizer, encryption),
@@ -103,7 +110,7 @@ public final class Operations {
                 new PutObjectLegalHold(authorizer),
                 new GetObjectLegalHold(),
                 new UploadPart(new PartStoring(memory), encryption, clock),
-                new CreateMultipartUpload(authorizer, encryption),
+                new CreateMultipartUpload(authorizer, encryption, infrequentAccess),
                 new CompleteMultipartUpload(encryption),
                 new AbortMultipartUpload(),
                 new ListParts(pageLimit, encryption, authorizer),

@@ -55,6 +55,7 @@ class RoutesTest {
             TOKENS,
             AUTHENTICATOR,
             new WebIdentities(Settings.defaults(), AUTHENTICATOR, Clock.SYSTEM),
+            () -> 3,
             Clock.SYSTEM);
     private static final Routes ROUTES = new Routes(OPERATIONS);
 

@@ -1,12 +1,12 @@
 package io.ozone.s3.operation.configuration;
 
+import com.google.protobuf.ByteString;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.s3.auth.Identity;
 import io.ozone.s3.configuration.StoredConfiguration;
 import io.ozone.s3.http.Exchange;
 import io.ozone.s3.http.Level;
-import io.ozone.s3.operation.HeaderRules;
 import io.ozone.s3.operation.Match;
 import io.ozone.s3.operation.Operation;
 import io.ozone.wire.om.BucketConfigurationKind;
@@ -45,11 +45,11 @@ final class GetConfiguration implements Operation {
 
     @Override
     public void serve(Exchange exchange, Identity caller) {
+        byte[] document = document(exchange.target().bucket(), caller);
         if (kind == StoredConfiguration.LIFECYCLE.kind()) {
-            // Terraform waits until it reads this default of AWS.
-            exchange.setHeader(HeaderRules.TRANSITION_MINIMUM, "all_storage_classes_128K");
+            TransitionMinimum.announce(exchange, ByteString.copyFrom(document));
         }
-        exchange.answer(200, document(exchange.target().bucket(), caller));
+        exchange.answer(200, document);
     }
 
     private byte[] document(String bucket, Identity caller) {

@@ -7,6 +7,7 @@ import io.ozone.s3.configuration.StoredConfiguration;
 import io.ozone.s3.error.S3Error;
 import io.ozone.s3.http.Exchange;
 import io.ozone.s3.http.Level;
+import io.ozone.s3.operation.HeaderRules;
 import io.ozone.s3.operation.Match;
 import io.ozone.s3.operation.Operation;
 import io.ozone.wire.om.BucketConfiguration;
@@ -23,7 +24,9 @@ public final class PutConfiguration implements Operation {
     private final int status;
 
     PutConfiguration(String name, String subresource, StoredConfiguration configuration, int status) {
-        this.match = Match.plain(name, "PUT", Level.BUCKET).subresource(subresource);
+        Match plain = Match.plain(name, "PUT", Level.BUCKET).subresource(subresource);
+        this.match =
+                configuration == StoredConfiguration.LIFECYCLE ? plain.headers(HeaderRules.TRANSITION_MINIMUM) : plain;
         this.configuration = configuration;
         this.status = status;
     }
@@ -37,7 +40,14 @@ public final class PutConfiguration implements Operation {
     public void serve(Exchange exchange, Identity caller) throws IOException {
         String bucket = exchange.target().bucket();
         ByteBuffer document = document(exchange, caller);
-        store(caller, bucket, configuration.read(document));
+        BucketConfiguration parsed = configuration.read(document);
+        if (configuration == StoredConfiguration.LIFECYCLE) {
+            BucketConfiguration lifecycle = TransitionMinimum.add(exchange, parsed);
+            store(caller, bucket, lifecycle);
+            TransitionMinimum.announce(exchange, lifecycle.getDocument());
+        } else {
+            store(caller, bucket, parsed);
+        }
         exchange.answer(status);
     }
 

@@ -18,6 +18,8 @@ import io.ozone.s3.operation.object.ObjectHeaders;
 import io.ozone.s3.operation.object.StorageClass;
 import io.ozone.s3.operation.tagging.ObjectTags;
 import io.ozone.s3.xml.XmlWriter;
+import io.ozone.wire.Replication;
+import java.util.function.Supplier;
 
 /** Begins a multipart upload and stores its object's metadata. */
 public final class CreateMultipartUpload implements Operation {
@@ -39,8 +41,11 @@ public final class CreateMultipartUpload implements Operation {
 
     private final BucketAuthorizer authorizer;
     private final ObjectEncryption encryption;
+    private final Supplier<Replication> infrequentAccess;
 
-    public CreateMultipartUpload(BucketAuthorizer authorizer, ObjectEncryption encryption) {
+    public CreateMultipartUpload(
+            BucketAuthorizer authorizer, ObjectEncryption encryption, Supplier<Replication> infrequentAccess) {
+        this.infrequentAccess = infrequentAccess;
         this.authorizer = authorizer;
         this.encryption = encryption;
     }
@@ -55,7 +60,7 @@ public final class CreateMultipartUpload implements Operation {
         RequestTarget target = exchange.target();
         UploadChecksum checksum = UploadChecksum.requested(exchange);
         UploadOptions options = UploadOptions.DEFAULT
-                .withReplication(StorageClass.replication(exchange::header))
+                .withReplication(StorageClass.replication(exchange::header, infrequentAccess))
                 .withMetadata(ObjectRights.ofHeaders(exchange, caller, authorizer)
                         .in(ObjectHeaders.toStore(exchange.headers())))
                 .withTags(ObjectTags.ofHeader(exchange))

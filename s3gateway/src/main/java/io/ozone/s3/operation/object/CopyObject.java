@@ -78,7 +78,7 @@ public final class CopyObject {
         boolean newTags = replaces(exchange, TAGGING_DIRECTIVE);
         Kind requested = UploadChecksum.requestedKind(exchange);
         PutOptions options = PutOptions.DEFAULT
-                .withReplication(StorageClass.replication(exchange::header))
+                .withReplication(storing.replication(exchange::header))
                 .withLock(ObjectLocks.requested(exchange.headers()))
                 .withCondition(WriteConditions.toStore(exchange));
         Map<String, String> metadata = ObjectHeaders.toStore(exchange.headers());

@@ -9,12 +9,14 @@ import io.ozone.s3.http.Exchange;
 import io.ozone.s3.operation.transfer.Upload;
 import io.ozone.s3.operation.transfer.UploadMemory;
 import io.ozone.s3.store.ObjectStore;
+import io.ozone.wire.Replication;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** Stores an object for PutObject, CopyObject and PostObject. */
@@ -23,11 +25,18 @@ public final class ObjectStoring {
 
     private final UploadMemory memory;
     private final boolean sharesParts;
+    private final Supplier<Replication> infrequentAccess;
 
     /** @param sharesParts whether the copy of a multipart upload may keep its parts and their ETag */
-    public ObjectStoring(UploadMemory memory, boolean sharesParts) {
+    public ObjectStoring(UploadMemory memory, boolean sharesParts, Supplier<Replication> infrequentAccess) {
         this.memory = memory;
         this.sharesParts = sharesParts;
+        this.infrequentAccess = infrequentAccess;
+    }
+
+    /** Returns the replication of the storage class in the headers; null = the bucket decides. */
+    Replication replication(UnaryOperator<String> headers) {
+        return StorageClass.replication(headers, infrequentAccess);
     }
 
     /**

@@ -97,7 +97,7 @@ public final class PostObject implements Operation {
         HeaderRules.check(FIELDS, headers);
         FormFile file = new FormFile(exchange, headers, policy.minBytes(), policy.maxBytes());
         PutOptions options = PutOptions.DEFAULT
-                .withReplication(StorageClass.replication(form::field))
+                .withReplication(storing.replication(form::field))
                 .withMetadata(ObjectRights.ofForm(exchange, caller, authorizer).in(ObjectHeaders.toStore(headers)))
                 .withTags(tags(form))
                 .withCondition(WriteConditions.permitted(exchange, Condition.getDefaultInstance()))

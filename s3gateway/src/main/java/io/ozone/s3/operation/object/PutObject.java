@@ -85,7 +85,7 @@ public final class PutObject implements Operation {
         RequestTarget target = exchange.target();
         KeyLock lock = ObjectLocks.requested(exchange.headers());
         PutOptions options = PutOptions.DEFAULT
-                .withReplication(StorageClass.replication(exchange::header))
+                .withReplication(storing.replication(exchange::header))
                 .withMetadata(ObjectRights.ofHeaders(exchange, caller, authorizer)
                         .in(ObjectHeaders.toStore(exchange.headers())))
                 .withTags(ObjectTags.ofHeader(exchange))

@@ -5,13 +5,14 @@ import io.ozone.common.error.OzoneException;
 import io.ozone.s3.error.S3Error;
 import io.ozone.wire.Replication;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** S3's storage classes, as replications. */
 public enum StorageClass {
-    STANDARD(Schemes.THREE_COPIES),
-    REDUCED_REDUNDANCY(Schemes.ONE_COPY),
-    STANDARD_IA(Schemes.parse("rs-3-2"));
+    STANDARD,
+    REDUCED_REDUNDANCY,
+    STANDARD_IA;
 
     public static final String HEADER = "x-amz-storage-class";
 
@@ -30,14 +31,11 @@ public enum StorageClass {
             "FSX_OPENZFS",
             "FSX_ONTAP");
 
-    private final Replication replication;
-
-    StorageClass(Replication replication) {
-        this.replication = replication;
-    }
-
-    /** @param headers by name; without a class the bucket decides, and this is null */
-    public static Replication replication(UnaryOperator<String> headers) {
+    /**
+     * @param headers by name; without a class the bucket decides, and this is null
+     * @param infrequentAccess the code of STANDARD_IA, unless the headers name one
+     */
+    public static Replication replication(UnaryOperator<String> headers, Supplier<Replication> infrequentAccess) {
         String header = headers.apply(HEADER);
         if (header == null) {
             return null;
@@ -52,7 +50,11 @@ public enum StorageClass {
 
         for (StorageClass storageClass : values()) {
             if (storageClass.name().equals(header)) {
-                return storageClass.replication;
+                return switch (storageClass) {
+                    case STANDARD -> Schemes.THREE_COPIES;
+                    case REDUCED_REDUNDANCY -> Schemes.ONE_COPY;
+                    case STANDARD_IA -> infrequentAccess.get();
+                };
             }
         }
         if (NOT_SERVED.contains(header)) {

@@ -466,21 +466,23 @@ final class ConsoleIT {
         user.type("space", "2");
         user.click("Save quota");
         user.sees("Saved the quota");
-        user.type("replication", "Erasure code 6");
+        user.sees("These fit the cluster, which has 1 datanode.");
+        user.type("replication", "One copy");
         user.click("Save replication");
         user.sees("Saved the replication");
         for (String prefix : List.of("logs & <tmp>/", "drafts/")) {
             user.click("Add rule");
             user.type("id", "Clean " + prefix);
             user.type("prefix", prefix);
-            user.type("Expiration", "30");
+            user.type("Transition", "30");
+            user.type("Expiration", "60");
             user.submit("Add rule");
         }
-        user.sees("drafts/", "Delete objects after 30 days");
+        user.sees("drafts/", "Erasure-code objects after 30 days", "Delete objects after 60 days");
         user.photograph("settings");
         BucketInfo bucket = ozone.client.bucketInfo("s3v", "website");
         assertThat(bucket.spaceQuota()).isEqualTo(2L << 30);
-        assertThat(bucket.replication().getCode().getData()).isEqualTo(6);
+        assertThat(bucket.replication().getFactor()).isEqualTo(1);
         assertThat(ozone.s3
                         .getBucketLifecycleConfiguration(request -> request.bucket("website"))
                         .rules())

@@ -1,10 +1,10 @@
 import { h } from '../lib/dom.js';
-import { number, size, UNITS } from '../lib/format.js';
+import { count, number, size, UNITS } from '../lib/format.js';
 import { call } from '../lib/http.js';
 import { go, refresh } from '../lib/routes.js';
 import { bucketPath, getVersioning, onBucket, setVersioning } from '../lib/s3.js';
 import { requireUnchanged } from '../lib/unchanged.js';
-import { bucketFrame, bucketInfo, bucketSummary, REPLICATIONS } from '../parts/bucket-frame.js';
+import { bucketFrame, bucketInfo, bucketSummary, replicationName } from '../parts/bucket-frame.js';
 import { badge, button, field, form, guardedSection, input, note, row, section, select, submitButton, toast } from '../parts/controls.js';
 import { ask, typedName } from '../parts/dialogs.js';
 import { lifecycleSection } from '../parts/lifecycle.js';
@@ -12,7 +12,8 @@ import { lifecycleSection } from '../parts/lifecycle.js';
 const QUOTA_POWERS = [2, 3, 4, 5];
 
 export async function settings({ bucket }) {
-  const [info, versioning, lifecycle] = await Promise.all([bucketInfo(bucket), versioningSection(bucket), lifecycleSection(bucket)]);
+  const [info, versioning, lifecycle] = await Promise.all([
+    bucketInfo(bucket, { Offers: 'true' }), versioningSection(bucket), lifecycleSection(bucket)]);
   return [
     bucketFrame(bucket, 'settings', bucketSummary(info)),
     versioning,
@@ -62,16 +63,21 @@ function quotaSection(bucket, { quotaBytes, quotaKeys, usedBytes, usedKeys }) {
     row(submitButton('Save quota', ''))));
 }
 
-function replicationSection(bucket, { replication }) {
-  const known = new Map(REPLICATIONS).has(replication);
-  const options = known ? REPLICATIONS : [[replication, replication || 'The default of the cluster'], ...REPLICATIONS];
+function replicationSection(bucket, { replication, offers = [], datanodes }) {
+  const offered = offers.map(offer => [offer.replication, `${replicationName(offer.replication)}: ${offer.summary}`]);
+  const options = new Map(offered).has(replication)
+    ? offered
+    : [[replication, replicationName(replication) || 'The default of the cluster'], ...offered];
+  const hint = datanodes === undefined
+    ? 'The size of the cluster is not known. Three copies need 3 datanodes, and the code 6+3 needs 9.'
+    : `These fit the cluster, which has ${count(datanodes, 'datanode')}.`;
   const save = async data => {
     await call('POST', bucketPath(bucket), 'PutBucketReplication', { Replication: data.get('replication') });
     saved('Saved the replication');
   };
-  return section({ title: 'Replication', remark: 'Applies to new objects. Existing objects keep theirs.' }, form(save,
-    field('Store new objects as', Object.assign(select('replication', options, replication), { required: true }),
-      'Three copies need 3 datanodes, and the code 6+3 needs 9.'),
+  const remark = "Applies to new objects. The command 'ozone sh bucket rewrite' converts the existing ones.";
+  return section({ title: 'Replication', remark }, form(save,
+    field('Store new objects as', Object.assign(select('replication', options, replication), { required: true }), hint),
     row(submitButton('Save replication', ''))));
 }
 

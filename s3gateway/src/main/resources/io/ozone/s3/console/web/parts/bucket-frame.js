@@ -12,17 +12,14 @@ const TABS = [
   ['objects', 'Objects', 'folder'], ['snapshots', 'Snapshots', 'camera'],
   ['settings', 'Settings', 'settings'], ['access', 'Access', 'shield']];
 
-export const REPLICATIONS = [
-  ['RATIS/3', 'Three copies'],
-  ['RATIS/1', 'One copy'],
-  ['EC/rs-3-2-1024k', 'Erasure code 3+2'],
-  ['EC/rs-6-3-1024k', 'Erasure code 6+3'],
-  ['EC/rs-10-4-1024k', 'Erasure code 10+4']];
+const COPIES = new Map([['RATIS/3', 'Three copies'], ['RATIS/1', 'One copy']]);
 
-export const replicationName = scheme => new Map(REPLICATIONS).get(scheme) ?? scheme;
+export const replicationName = scheme =>
+  COPIES.get(scheme) ?? scheme.replace(/^EC\/rs-(\d+)-(\d+)-1024k$/, 'Erasure code $1+$2');
 
 /** Usage, quotas and replication; undefined for a user who may not see them. */
-export const bucketInfo = bucket => call('GET', bucketPath(bucket), 'GetBucketInfo').catch(when('AccessDenied'));
+export const bucketInfo = (bucket, parameters) =>
+  call('GET', bucketPath(bucket), 'GetBucketInfo', parameters).catch(when('AccessDenied'));
 
 export const bucketSummary = info => info && [
   count(info.usedKeys, 'object'),

@@ -10,9 +10,12 @@ import { ask, confirm } from './dialogs.js';
 import { table } from './table.js';
 
 const LIFECYCLE = { lifecycle: '' };
+const LEAST_TRANSITION_DAYS = 30;
 
-/** Each is the element of an action, that of its days, and its label. */
+/** Each is the element of an action, that of its days, its label, and the storage class of a transition. */
 const ACTIONS = [
+  ['Transition', 'Days', 'Erasure-code objects', 'STANDARD_IA'],
+  ['NoncurrentVersionTransition', 'NoncurrentDays', 'Erasure-code old versions', 'STANDARD_IA'],
   ['Expiration', 'Days', 'Delete objects'],
   ['NoncurrentVersionExpiration', 'NoncurrentDays', 'Delete old versions'],
   ['AbortIncompleteMultipartUpload', 'DaysAfterInitiation', 'Delete unfinished uploads']];
@@ -54,19 +57,22 @@ function askToAdd(bucket) {
   const action = data => {
     const chosen = ACTIONS.filter(([name]) => data.get(name));
     if (chosen.length === 0) {
-      throw new Error('Give the days for at least one of the three actions.');
+      throw new Error('Give the days for at least one action.');
     }
     const rule = element('Rule',
       element('ID', escaped(data.get('id'))),
       element('Filter', element('Prefix', escaped(data.get('prefix')))),
       element('Status', 'Enabled'),
-      chosen.map(([name, days]) => element(name, element(days, Number(data.get(name))))));
+      chosen.map(([name, days, , target]) =>
+        element(name, element(days, Number(data.get(name))), target ? element('StorageClass', target) : '')));
     return update(bucket, rules => [...rules.map(serialize), rule]);
   };
   ask({ title: 'Add a lifecycle rule', submit: 'Add rule', action },
     field('Name', input('id', { required: true, maxlength: 255 })),
     field('Prefix', input('prefix', { placeholder: 'logs/' }), 'If empty, the rule applies to all objects, also to existing ones.'),
-    ACTIONS.map(([name, , label]) => field(`${label} after this many days`, input(name, { type: 'number', min: 1, placeholder: 'Never' }))));
+    ACTIONS.map(([name, , label, target]) => field(`${label} after this many days`,
+      input(name, { type: 'number', min: target ? LEAST_TRANSITION_DAYS : 1, placeholder: 'Never' }),
+      target && `At least ${LEAST_TRANSITION_DAYS}. They get the storage class ${target}, unless they are small.`)));
 }
 
 function actionsOf(bucket, rule) {
@@ -86,7 +92,8 @@ function actionsOf(bucket, rule) {
 export const lifecycleSection = bucket => guardedSection('Lifecycle', async () => {
   const rules = await load(bucket);
   const actions = button('Add rule', () => askToAdd(bucket), { picture: 'plus' });
-  return section({ title: 'Lifecycle', remark: 'Rules delete objects, old versions and unfinished uploads by their age.', actions },
+  const remark = 'Rules erasure-code or delete objects and old versions by their age, and delete unfinished uploads.';
+  return section({ title: 'Lifecycle', remark, actions },
     rules.length === 0 ? empty('restore', 'No rules', 'Objects stay until somebody deletes them.') : table(rules, [
       ['Rule', rule => text(rule, 'ID'), 'title'],
       ['Applies to', scope],
