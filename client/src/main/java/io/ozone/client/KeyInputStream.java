@@ -17,9 +17,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * Reads a range of a key's bytes and verifies their checksums. The stream reads only the blocks and checksum windows
@@ -37,6 +38,10 @@ public final class KeyInputStream extends InputStream {
     /** Not a monitor, because a virtual thread that waits for a datanode in one blocks its carrier before Java 24. */
     private final Lock lock = new ReentrantLock();
 
+    /** The key as it was looked up. These lengths determine the offsets, even if a copy of a block is longer. */
+    private final List<BlockLocation> opened;
+
+    /** Where each of those blocks is now. */
     private List<BlockLocation> locations;
     /** Index of the block to read after the current one, and its offset in the key. */
     private int nextBlock;
@@ -56,7 +61,8 @@ public final class KeyInputStream extends InputStream {
         this.datanodes = datanodes;
         this.key = key.name();
         this.length = length;
-        this.locations = key.locations();
+        this.opened = key.locations();
+        this.locations = opened;
         this.position = offset;
         this.end = offset + length;
     }
@@ -211,7 +217,7 @@ public final class KeyInputStream extends InputStream {
         while (nextBlock < locations.size()) {
             BlockLocation location = locations.get(nextBlock);
             long start = nextBlockStart;
-            long blockLength = location.getBlock().getLength();
+            long blockLength = opened.get(nextBlock).getBlock().getLength();
             nextBlock++;
             nextBlockStart += blockLength;
             if (start <= position
@@ -228,43 +234,38 @@ public final class KeyInputStream extends InputStream {
                 position, locations.size());
     }
 
-    /** Looks the key up again, and uses the new locations for the later blocks too. A block may have been rewritten. */
+    /** Looks the key up again, and uses the new locations for the later blocks too. */
     BlockLocation relocate(BlockLocation stale) {
         BlockId origin = Origins.of(stale.getBlock());
-        long start = locations.stream()
+        List<Block> before = opened.stream()
                 .map(BlockLocation::getBlock)
-                .takeWhile(before -> !Origins.of(before).equals(origin))
-                .mapToLong(Block::getLength)
-                .sum();
+                .takeWhile(block -> !Origins.of(block).equals(origin))
+                .toList();
+        long start = before.stream().mapToLong(Block::getLength).sum();
         Map<BlockId, BlockLocation> fresh = new HashMap<>();
         lookup.refresh(
                         ReadRange.of(start, Math.max(1, end - start)),
                         stale.getBlock().getId().getContainerId())
                 .forEach(location -> fresh.put(Origins.of(location.getBlock()), location));
-        UnaryOperator<BlockLocation> moved = old -> moved(old, fresh.get(Origins.of(old.getBlock())));
-        BlockLocation found = moved.apply(stale);
-        if (found == null) {
-            throw ErrorCode.BLOCK_NOT_FOUND.failure("the key was replaced while it was read");
-        }
-        locations = locations.stream()
-                .map(old -> Objects.requireNonNullElse(moved.apply(old), old))
+        BlockLocation found = find(before.size(), fresh)
+                .orElseThrow(() -> ErrorCode.BLOCK_NOT_FOUND.failure("the key was replaced while it was read"));
+        List<BlockLocation> known = locations;
+        locations = IntStream.range(0, known.size())
+                .mapToObj(index -> find(index, fresh).orElse(known.get(index)))
                 .toList();
         return found;
     }
 
-    /**
-     * Where the bytes of a block are now; null = in no block of the key. The last block of a synced file may have grown,
-     * and this stream reads the file as it was.
-     */
-    private static BlockLocation moved(BlockLocation old, BlockLocation fresh) {
-        if (fresh == null) {
-            return null;
+    /** Where the bytes of one of the stream's blocks are, which the rewriter may have copied into another. */
+    private Optional<BlockLocation> find(int index, Map<BlockId, BlockLocation> byOrigin) {
+        Block wanted = opened.get(index).getBlock();
+        BlockLocation now = byOrigin.get(Origins.of(wanted));
+        if (now != null && now.getBlock().getId().equals(wanted.getId())) {
+            // The last block of a synced file may have grown, and this stream reads the file as it was.
+            return Optional.of(now.toBuilder().setBlock(wanted).build());
         }
-        if (fresh.getBlock().getId().equals(old.getBlock().getId())) {
-            return fresh.toBuilder().setBlock(old.getBlock()).build();
-        }
-        // A copy keeps its own length, which determines its stripes. Only a key's last block can be longer.
-        return fresh.getBlock().getLength() < old.getBlock().getLength() ? null : fresh;
+        // A copy keeps its own length, which determines its stripes.
+        return Optional.ofNullable(now).filter(copy -> copy.getBlock().getLength() >= wanted.getLength());
     }
 
     private void closeBlock() {

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +42,9 @@ import org.slf4j.LoggerFactory;
  */
 final class KeySession implements BlockSupply {
     private static final Logger LOG = LoggerFactory.getLogger(KeySession.class);
+
+    /** A long write would otherwise fall back to three replicas for hours after a datanode has returned. */
+    private static final long SUSPICION_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final OmCalls om;
     private final String volume;
@@ -54,6 +58,7 @@ final class KeySession implements BlockSupply {
 
     private final Set<String> failedPipelines = new LinkedHashSet<>();
     private final Set<String> failedDatanodes = new LinkedHashSet<>();
+    private long datanodeFailedNanos;
     private final Set<Long> failedContainers = new LinkedHashSet<>();
 
     private String checksum = "";
@@ -334,6 +339,9 @@ final class KeySession implements BlockSupply {
                 return block;
             }
         }
+        if (System.nanoTime() - datanodeFailedNanos > SUSPICION_NANOS) {
+            failedDatanodes.clear();
+        }
         if (failedPipelines.isEmpty() && failedDatanodes.isEmpty() && failedContainers.isEmpty()) {
             return om.submit(allocate()).getBlock();
         }
@@ -359,6 +367,7 @@ final class KeySession implements BlockSupply {
     @Override
     public void excludeDatanode(String uuid) {
         failedDatanodes.add(uuid);
+        datanodeFailedNanos = System.nanoTime();
     }
 
     @Override

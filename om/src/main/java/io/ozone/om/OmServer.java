@@ -297,9 +297,14 @@ public final class OmServer implements AutoCloseable {
             parts.add(readers::shutdownNow);
             CallThreads callThreads = new CallThreads(() -> node.store().exceedsCache(), readers);
             service.beginCallsOn(callThreads);
-            RewriteSearch rewrites = new RewriteSearch(Clock.SYSTEM, settings.get(OmSettings.REWRITE_LEASE));
-            RewriteWork work =
-                    new RewriteWork(proposals, rewrites, scm, blocks, locations, tokens, service::countKeyCalls);
+            RewriteWork work = new RewriteWork(
+                    proposals,
+                    new RewriteSearch(Clock.SYSTEM, settings.get(OmSettings.REWRITE_LEASE)),
+                    scm,
+                    blocks,
+                    locations,
+                    tokens,
+                    service::countKeyCalls);
             work.describe(metrics);
             ExecutorService rewriteThreads = DaemonThreads.pool("om-rewrites", REWRITE_THREADS);
             parts.add(rewriteThreads::shutdownNow);
@@ -334,7 +339,7 @@ public final class OmServer implements AutoCloseable {
             // Background work, which the leader does.
             tasks = parts.add(new PeriodicTasks("om", TASK_THREADS, Clock.SYSTEM, metrics));
             new OmTasks(tasks, node, group, clock, scm, proposals, notifier.everConfigured())
-                    .schedule(settings, recovery, rewrites, listThreads, metrics);
+                    .schedule(settings, recovery, listThreads, metrics);
             service.onSnapshotWork(() -> {
                 tasks.trigger(OmTasks.SNAPSHOT_RESTORE);
                 tasks.trigger(OmTasks.SNAPSHOT_SCHEDULE);

@@ -1,7 +1,6 @@
 package io.ozone.om;
 
 import io.ozone.common.erasure.InfrequentAccess;
-import io.ozone.common.erasure.Schemes;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.settings.TokenSettings;
 import io.ozone.common.time.Clock;
@@ -14,7 +13,6 @@ import io.ozone.om.background.LifecycleExpiry;
 import io.ozone.om.background.OpenKeyCleanup;
 import io.ozone.om.background.Proposals;
 import io.ozone.om.background.RewritePasses;
-import io.ozone.om.background.RewriteSearch;
 import io.ozone.om.background.ScheduledSnapshots;
 import io.ozone.om.background.SnapshotDeletion;
 import io.ozone.om.background.SnapshotRestores;
@@ -37,10 +35,12 @@ import io.ozone.wire.Replication;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /** OM's periodic background tasks and their intervals. Every OM schedules them; most do nothing unless it leads. */
@@ -99,8 +99,7 @@ final class OmTasks {
         this.keptTargets = keptTargets;
     }
 
-    void schedule(
-            Settings settings, FileRecovery recovery, RewriteSearch rewrites, Executor listThreads, Metrics metrics) {
+    void schedule(Settings settings, FileRecovery recovery, Executor listThreads, Metrics metrics) {
         GroupTime time = new GroupTime(
                 Clock.SYSTEM, () -> group.majorityConfirmsTime(Clock.SYSTEM, node.peers(), CLOCK_TOLERANCE));
         KeyDeletion deletion = new KeyDeletion(
@@ -123,8 +122,7 @@ final class OmTasks {
         tasks.add(
                 REWRITE_PASSES,
                 DIRECTORY_DELETION_INTERVAL,
-                new RewritePasses(
-                        proposals, rewrites, clock::millis, OmSettings.defaultReplication(settings), leastStriped));
+                new RewritePasses(proposals, clock::millis, OmSettings.defaultReplication(settings), leastStriped));
         add(
                 new TaskRuns(proposals, time, SPARSE_SWEEP, settings.get(OmSettings.SWEEP_INTERVAL)),
                 runs -> new SparseSweep(proposals, scm));
@@ -169,17 +167,16 @@ final class OmTasks {
                     runs -> new TrashEmptier(proposals, time, minutes(trashMinutes), runs));
         }
         if (settings.get(OmSettings.LIFECYCLE_ENABLED)) {
-            Supplier<Replication> code = InfrequentAccess.code(
-                    settings, () -> scm.rewriteConditions().join().getExpectedDatanodes());
+            IntSupplier datanodes = () -> scm.rewriteConditions().join().getExpectedDatanodes();
+            Supplier<Replication> code = InfrequentAccess.code(settings, datanodes);
             add(
                     new TaskRuns(proposals, time, LIFECYCLE_EXPIRY, settings.get(OmSettings.LIFECYCLE_INTERVAL)),
-                    runs -> () -> new LifecycleExpiry(
-                                    proposals,
-                                    time,
-                                    settings.get(OmSettings.LIFECYCLE_BATCH),
-                                    runs,
-                                    toInfrequentAccess(code, leastStriped))
-                            .run());
+                    runs -> new LifecycleExpiry(
+                            proposals,
+                            time,
+                            settings.get(OmSettings.LIFECYCLE_BATCH),
+                            runs,
+                            () -> toInfrequentAccess(code, datanodes, leastStriped)));
         }
         tasks.add(DUE_TASKS, TaskRuns.CHECK_INTERVAL, this::triggerDue);
     }
@@ -194,12 +191,14 @@ final class OmTasks {
         }
     }
 
-    /** While SCM can't say which code fits, no key is long enough to move. Expirations must not wait for SCM. */
-    private static Conversion toInfrequentAccess(Supplier<Replication> code, long leastStriped) {
+    /** Empty while the cluster is too small for the code, or SCM can't tell. Quotas would count a false saving. */
+    private static Optional<Conversion> toInfrequentAccess(
+            Supplier<Replication> code, IntSupplier datanodes, long leastStriped) {
         try {
-            return new Conversion(code.get(), leastStriped);
+            return Optional.of(new Conversion(code.get(), leastStriped))
+                    .filter(conversion -> conversion.target().getFactor() <= datanodes.getAsInt());
         } catch (CompletionException e) {
-            return new Conversion(Schemes.THREE_COPIES, Long.MAX_VALUE);
+            return Optional.empty();
         }
     }
 

@@ -53,6 +53,9 @@ final class BlockModel {
             for (Block named : row.getBlocksList()) {
                 Block block = SharedBlocks.resolve(rows, named);
                 Stored found = require(block, BlockMarks.storedAs(row, block));
+                assertThat(BlockMarks.storedAs(row, named))
+                        .as("without the forward")
+                        .isEqualTo(stored.get(named.getId()).replication);
                 assertThat(List.of(Origins.of(named), Origins.of(block))).containsOnly(found.origin);
             }
             return true;

@@ -66,11 +66,14 @@ import io.ozone.wire.om.SnapshotSchedule;
 import io.ozone.wire.om.SyncFileCommand;
 import io.ozone.wire.om.Versioning;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Builds commands as they are in the Raft log, with the fields that the leader fills. */
 public final class Commands {
     public static final Replication CODE = Schemes.parse("rs-2-1");
-    public static final Conversion TO_INFREQUENT_ACCESS = new Conversion(CODE, 256 << 10);
+    public static final Supplier<Optional<Conversion>> TO_INFREQUENT_ACCESS =
+            () -> Optional.of(new Conversion(CODE, 256 << 10));
     public static final Replication THREE = ratis(3);
     public static final Replication ONE = ratis(1);
     public static final int MANY = 1_000_000;

@@ -73,6 +73,7 @@ public final class FakeScm extends ScmBlocksImplBase implements AutoCloseable {
             .setFreeBytes(1L << 40)
             .build();
     public volatile List<Long> sparse = List.of();
+    public volatile List<Long> smallCopies = List.of();
 
     public FakeScm() {
         server = GrpcServer.open("fake SCM", "localhost", 0, threads, List.of(this), List.of());
@@ -110,7 +111,7 @@ public final class FakeScm extends ScmBlocksImplBase implements AutoCloseable {
                     && request.getReplication().getFactor() <= conditions.getExpectedDatanodes()
                     && request.getReplication().hasCode();
             if (fallsBack) {
-                location.getBlockBuilder().setReplication(Commands.THREE);
+                location.getBlockBuilder().setReplication(Commands.THREE).setConverting(true);
             }
             reply.addBlocks(
                     location.setPipeline(pipeline(pipeline, fallsBack ? Commands.THREE : request.getReplication())));
@@ -198,7 +199,10 @@ public final class FakeScm extends ScmBlocksImplBase implements AutoCloseable {
     public void listSparseContainers(SparseContainersRequest request, StreamObserver<SparseContainers> observer) {
         Rpc.reply(
                 observer,
-                SparseContainers.newBuilder().addAllContainerIds(sparse).build());
+                SparseContainers.newBuilder()
+                        .addAllContainerIds(sparse)
+                        .addAllSmallCopies(smallCopies)
+                        .build());
     }
 
     @Override

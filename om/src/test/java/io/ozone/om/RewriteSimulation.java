@@ -212,8 +212,12 @@ class RewriteSimulation {
             Block block =
                     Commands.block(localId += 30, 10).toBuilder().setBcsid(1).build();
             boolean fallsBack = Schemes.isStriped(opened.getReplication()) && random.nextBoolean();
-            Block given =
-                    fallsBack ? block.toBuilder().setReplication(Commands.THREE).build() : block;
+            Block given = fallsBack
+                    ? block.toBuilder()
+                            .setReplication(Commands.THREE)
+                            .setConverting(true)
+                            .build()
+                    : block;
             if (apply(Commands.allocate(V, B, name, opened.getSession(), given)).hasBlock()) {
                 blocks.written(block.getId(), fallsBack ? Commands.THREE : opened.getReplication());
             }
@@ -221,6 +225,7 @@ class RewriteSimulation {
                     ? block
                     : block.toBuilder()
                             .setReplication(any(TARGETS))
+                            .setConverting(true)
                             .setOrigin(Commands.block(1, 0).getId())
                             .build();
         }

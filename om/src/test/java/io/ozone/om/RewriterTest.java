@@ -189,6 +189,28 @@ class RewriterTest extends OneOmTest {
     }
 
     @Test
+    void aLeaseThatHasJustTakenItsSourcesDoesNotEndByItsEarlierAge() throws Exception {
+        client.put(V, B, "key", LONG);
+        convert(Commands.CODE);
+        RewriteBatch batch = take(1);
+        long leased = om.node()
+                .store()
+                .reader()
+                .get(OmTables.BLOCK_LEASES, batch.getLease())
+                .orElseThrow()
+                .getCreatedMillis();
+        om.node().advanceStamp();
+        finish(batch);
+
+        OmCommand.Builder end = Commands.endLease(batch.getLease()).toBuilder();
+        end.getEndBlockLeasesBuilder().setRewriterBeforeMillis(leased);
+        om.node().submit(end.build()).join();
+        om.runTask(OmTasks.KEY_DELETION);
+
+        assertThat(scm.deleted).isEmpty();
+    }
+
+    @Test
     void aFallbackBlockWaitsForTheDatanodeForRepairAndForSpace() {
         setBucket(bucket -> bucket.setReplication(Schemes.parse("rs-2-2")));
         RewriteConditions whole = scm.conditions;
@@ -198,7 +220,8 @@ class RewriterTest extends OneOmTest {
         assertThat(usage()).isLessThan(3 * LONG);
 
         assertThat(take(1).getJobsList()).isEmpty();
-        assertThat(status().getBacklogs(0).getObstacle()).contains("needs 4 datanodes that take writes, and has 3");
+        assertThat(status().getBacklogs(0).getObstacle())
+                .contains("needs 4 datanodes that take writes and are not nearly full, and has 3");
         scm.conditions = whole.toBuilder().setRepairing(true).build();
         assertThat(take(1).getJobsList()).isEmpty();
         assertThat(status().getObstacle()).contains("repairing");
@@ -243,8 +266,8 @@ class RewriterTest extends OneOmTest {
     void aGrownDefaultProtectsTheOlderKeysOfTheBucketsThatUseIt() throws Exception {
         settings = settings.with(OmSettings.DEFAULT_REPLICATION, "ONE");
         restartAfter(om::close);
-        om.runTask(OmTasks.REWRITE_PASSES);
         client.submit(Commands.of(Commands.bucket(V, "scratch").setReplication(Commands.ONE)).toBuilder());
+        om.runTask(OmTasks.REWRITE_PASSES);
         setBucket(bucket -> bucket.setSpaceQuota(150));
         client.put(V, B, "old", 100);
         client.put(V, "scratch", "old", 100);
@@ -252,6 +275,7 @@ class RewriterTest extends OneOmTest {
 
         settings = settings.with(OmSettings.DEFAULT_REPLICATION, "THREE");
         restartAfter(om::close);
+        client.put(V, "scratch", "new", 100);
         om.runTask(OmTasks.REWRITE_PASSES);
         om.runTask(OmTasks.REWRITE_PASSES);
 
@@ -262,6 +286,8 @@ class RewriterTest extends OneOmTest {
         assertThat(status().getPasses(0).getLeft().getOpen())
                 .as("session %d", open)
                 .isOne();
+        assertThat(usage()).isEqualTo(300);
+        setBucket(bucket -> bucket.setSpaceQuota(0));
     }
 
     @Test
@@ -271,6 +297,9 @@ class RewriterTest extends OneOmTest {
         assertThat(sweep()).isZero();
 
         scm.sparse = LongStream.rangeClosed(1, 10).boxed().toList();
+        scm.smallCopies = List.of(10L);
+        assertThat(sweep()).isZero();
+        scm.smallCopies = List.of();
         assertThat(sweep()).isEqualTo(100);
         finish(take(1));
         assertThat(key("key").getReplication()).isEqualTo(Commands.THREE);

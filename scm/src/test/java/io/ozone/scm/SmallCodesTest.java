@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -112,6 +113,34 @@ class SmallCodesTest {
         scm.live(LONG);
         write(10);
         assertThat(allocate().getPipeline().getReplication()).isEqualTo(code);
+    }
+
+    @Test
+    void aClientThatKeepsNamingARunningDatanodeMakesNoOtherFallBack() {
+        start("rs-2-1", 3);
+        write(10);
+        String blamed = scm.datanode(0).uuid();
+        assertFallsBack(allocate(blamed));
+        scm.live(Duration.ofSeconds(40));
+
+        assertThat(allocate(blamed).getPipeline().getReplication()).isEqualTo(Schemes.THREE_COPIES);
+        assertThat(allocate().getPipeline().getReplication()).isEqualTo(code);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rs-2-1", "3"})
+    void copiesLeaveTheLastSpaceOfADatanodeToClients(String name) {
+        start(name, 3);
+        scm.datanode(0).capacity = 10_400;
+        IntStream.range(0, 10).forEach(any -> write(1000));
+        scm.live(LONG);
+
+        assertThat(allocate().getPipeline().getReplication()).isEqualTo(code);
+        assertThatThrownBy(() -> scm.allocate(AllocateBlocksRequest.newBuilder()
+                        .setCount(1)
+                        .setReplication(code)
+                        .setLeavesRoom(true)))
+                .hasMessageContaining("no pipeline");
     }
 
     @Test

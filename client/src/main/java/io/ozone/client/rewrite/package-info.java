@@ -1,4 +1,4 @@
-/** The part of the rewriter that runs in gateways: it copies blocks, and proves the copies. See docs/design/rewriting.md. */
+/** The part of the rewriter that runs in gateways: it copies blocks and proves the copies. */
 @NullMarked
 package io.ozone.client.rewrite;
 

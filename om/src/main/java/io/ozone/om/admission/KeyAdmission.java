@@ -121,6 +121,7 @@ public final class KeyAdmission {
     private void checkCopy(CreateKeyCommand request) {
         names.checkKey(request.getSourceKey());
         if (!request.hasCommit()
+                || request.getCommit().getAppend()
                 || request.hasFile()
                 || request.getLease() != 0
                 || request.getPartNumber() != 0

@@ -52,6 +52,9 @@ public final class BlockLeaseCleanup implements PeriodicTasks.Task {
                 BlockLease lease = leases.value();
                 if (now - lease.getCreatedMillis() > (lease.getOfRewriter() ? ofRewriter : lifetime).toMillis()) {
                     batch.addLeases(leases.key());
+                    if (lease.getOfRewriter()) {
+                        batch.setRewriterBeforeMillis(now - ofRewriter.toMillis());
+                    }
                 }
             }
         }

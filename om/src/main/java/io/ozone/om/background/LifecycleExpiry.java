@@ -1,5 +1,7 @@
 package io.ozone.om.background;
 
+import com.google.common.base.Suppliers;
+import io.ozone.common.erasure.InfrequentAccess;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.kv.Cursor;
@@ -31,6 +33,7 @@ import io.ozone.wire.om.Upload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,12 +75,16 @@ public final class LifecycleExpiry implements PeriodicTasks.Task {
     private final GroupTime time;
     private final int batchSize;
     private final TaskRuns runs;
-    private final Conversion toInfrequentAccess;
+    private final Supplier<Optional<Conversion>> toInfrequentAccess;
     private GroupTime.Round round;
 
     /** @param batchSize most keys or versions deleted by one command */
     public LifecycleExpiry(
-            Proposals proposals, GroupTime time, int batchSize, TaskRuns runs, Conversion toInfrequentAccess) {
+            Proposals proposals,
+            GroupTime time,
+            int batchSize,
+            TaskRuns runs,
+            Supplier<Optional<Conversion>> toInfrequentAccess) {
         this.toInfrequentAccess = toInfrequentAccess;
         this.runs = runs;
         this.proposals = proposals;
@@ -107,12 +114,13 @@ public final class LifecycleExpiry implements PeriodicTasks.Task {
         long uploads = 0;
         int buckets = 0;
         OzoneException failure = null;
+        Supplier<Optional<Conversion>> conversion = Suppliers.memoize(this::findConversion);
         for (String row = first; row != null; row = nextLifecycle(row)) {
             String[] parts = row.split("/", -1);
             Place place = new Place(parts[1], parts[2]);
             LifecycleCursor cursor = new LifecycleCursor(runs, row);
             try {
-                Transitions transitions = new Transitions(proposals, toInfrequentAccess);
+                Transitions transitions = new Transitions(proposals, conversion);
                 keys += expireKeys(place, cursor, transitions);
                 versions += new VersionExpiry(proposals, place.volume, place.bucket, batchSize, transitions)
                         .expire(round.now(), cursor);
@@ -136,6 +144,16 @@ public final class LifecycleExpiry implements PeriodicTasks.Task {
         if (failure != null) {
             throw failure;
         }
+    }
+
+    private Optional<Conversion> findConversion() {
+        Optional<Conversion> found = toInfrequentAccess.get();
+        if (found.isEmpty()) {
+            LOG.warn(
+                    "Due transitions wait for the next run: SCM does not answer, or the cluster has too few datanodes for the code in {}",
+                    InfrequentAccess.CODE.name());
+        }
+        return found;
     }
 
     /** The row of the next lifecycle; null when there is none, or when this OM no longer leads. */

@@ -21,32 +21,28 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 
-/** Continues the passes that mark blocks, a page of each in turn. Begins the one that protects keys with one replica. */
+/** Continues the passes that mark blocks, and begins the one that protects keys with one replica. */
 @NullMarked
 public final class RewritePasses implements PeriodicTasks.Task {
-    /** Quotas follow a conversion at once, so the marks should not run far ahead of the disks. */
-    private static final long MOST_QUEUED = 100_000;
+    /** Pages of each pass in one run. The pauses between runs are for clients. */
+    private static final int PAGES_OF_RUN = 250;
 
     /** Rows and blocks that one page reads. */
     private static final int PAGE_WORK = 20_000;
 
     /** Rows and blocks that one command changes. Other commands wait for it. */
-    private static final int COMMAND_WORK = 500;
+    private static final int COMMAND_WORK = 300;
 
     private final Proposals proposals;
-    private final RewriteSearch search;
+
     private final LongSupplier millis;
     private final NoteDefaultReplicationCommand defaults;
 
     /** @param millis the time with which rows are stamped */
-    public RewritePasses(
-            Proposals proposals,
-            RewriteSearch search,
-            LongSupplier millis,
-            Replication serverDefault,
-            long leastStriped) {
+    public RewritePasses(Proposals proposals, LongSupplier millis, Replication serverDefault, long leastStriped) {
+
         this.proposals = proposals;
-        this.search = search;
+
         this.millis = millis;
         this.defaults = NoteDefaultReplicationCommand.newBuilder()
                 .setReplication(serverDefault)
@@ -57,7 +53,7 @@ public final class RewritePasses implements PeriodicTasks.Task {
     @Override
     public void run() throws InterruptedException {
         boolean more = proposals.version() >= ClusterVersion.REWRITING;
-        while (more && proposals.isLeader()) {
+        for (int pages = 0; more && pages < PAGES_OF_RUN && proposals.isLeader(); pages++) {
             more = false;
             for (String name : due()) {
                 Optional<ContinueRewritePassCommand> page = page(name);
@@ -79,7 +75,7 @@ public final class RewritePasses implements PeriodicTasks.Task {
                 return List.of();
             }
             wasOne = rows.contains(OmTables.META, OmTables.DEFAULT_IS_ONE);
-            passes = search.countWorkable(rows) < MOST_QUEUED ? Passes.running(rows) : List.of();
+            passes = Passes.running(rows);
         }
         if (wasOne != defaults.getReplication().equals(Schemes.ONE_COPY)) {
             proposals.propose(

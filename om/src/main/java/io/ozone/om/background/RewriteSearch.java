@@ -8,7 +8,6 @@ import io.ozone.om.rewrite.Rewrite;
 import io.ozone.om.rewrite.RewriteQueue;
 import io.ozone.om.state.BlockMarks;
 import io.ozone.om.state.OmTables;
-import io.ozone.om.state.Rows;
 import io.ozone.wire.Block;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.Replication;
@@ -18,13 +17,11 @@ import io.ozone.wire.om.KeyRow;
 import io.ozone.wire.om.RewriteBacklog;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +60,10 @@ public final class RewriteSearch {
         private long bytesLeft;
         private int work;
 
+        private int size() {
+            return copies.size() + settled.size();
+        }
+
         /** Whether another call could find more at once. */
         public boolean mayBeMore() {
             return work >= CALL_WORK || !settled.isEmpty();
@@ -88,12 +89,16 @@ public final class RewriteSearch {
     private final Clock clock;
     private final WorkLeases<BlockId> leases;
     private final Map<String, Round> rounds = new HashMap<>();
-    private String lastBacklog = "";
-    private int writableDatanodes = Integer.MAX_VALUE;
+    private final Set<String> seenInTurn = new HashSet<>();
+    private @Nullable String lastBacklog;
+    private boolean turnHasFound;
+    private long restsUntilNanos;
+    private int writableDatanodes;
 
     /** @param lease how long the blocks for copies are kept */
     public RewriteSearch(Clock clock, Duration lease) {
         this.clock = clock;
+        this.restsUntilNanos = clock.nanos();
         this.leases = new WorkLeases<>(clock, lease.compareTo(LONGEST_CLAIM) < 0 ? lease : LONGEST_CLAIM);
     }
 
@@ -102,16 +107,18 @@ public final class RewriteSearch {
         writableDatanodes = writable;
         release(worker, List.of());
         leases.expire();
-        List<RewriteBacklog> backlogs = RewriteQueue.backlogs(stored, null);
-        rounds.keySet().retainAll(backlogs.stream().map(RewriteQueue::nameOf).collect(Collectors.toSet()));
-        backlogs.sort(Comparator.comparing(backlog -> Rows.compare(RewriteQueue.nameOf(backlog), lastBacklog) <= 0));
         Found found = new Found();
         found.bytesLeft = bytes;
-        for (RewriteBacklog backlog : backlogs) {
-            if (found.copies.isEmpty() && !found.mayBeMore() && fits(backlog.getReplication())) {
-                lastBacklog = RewriteQueue.nameOf(backlog);
-                read(stored, backlog, rounds.computeIfAbsent(lastBacklog, any -> newRound()), found);
-            }
+        // At most the rest of one turn of the backlogs, and the next turn.
+        for (int turns = lastBacklog == null ? 1 : 2;
+                turns > 0 && clock.nanos() - restsUntilNanos >= 0 && continueTurn(stored, found);
+                turns--) {
+            rounds.keySet().retainAll(seenInTurn);
+            // Many backlogs that all have to wait must not keep the leader busy.
+            restsUntilNanos = clock.nanos() + (turnHasFound ? 0 : seenInTurn.size() / 10 * REST_NANOS_OF_WAITING_ROW);
+            seenInTurn.clear();
+            lastBacklog = null;
+            turnHasFound = false;
         }
         leases.assign(worker, found.sources);
         return found;
@@ -133,12 +140,29 @@ public final class RewriteSearch {
         return round == null ? 0 : Math.min(backlog.getRows(), round.waitedLast);
     }
 
-    /** The rows that only wait for their turn, as far as the last calls have shown. */
-    synchronized long countWorkable(Reader stored) {
-        return RewriteQueue.backlogs(stored, null).stream()
-                .filter(backlog -> fits(backlog.getReplication()))
-                .mapToLong(backlog -> backlog.getRows() - waitingIn(backlog))
-                .sum();
+    /** Returns whether the turn has reached its end. */
+    private boolean continueTurn(Reader stored, Found found) {
+        try (Cursor<String, RewriteBacklog> backlogs = stored.scan(OmTables.REWRITE_BACKLOGS, null, lastBacklog)) {
+            while (backlogs.next()) {
+                int before = found.size();
+                boolean hasRoom = !fits(backlogs.value().getReplication())
+                        || read(
+                                stored,
+                                backlogs.value(),
+                                rounds.computeIfAbsent(backlogs.key(), any -> newRound()),
+                                found);
+                // A backlog keeps its turn if the batch had no room for it.
+                if (hasRoom || before == 0 || found.size() > before) {
+                    lastBacklog = backlogs.key();
+                }
+                seenInTurn.add(backlogs.key());
+                turnHasFound |= found.size() > before;
+                if (!hasRoom || ++found.work >= CALL_WORK) {
+                    return false;
+                }
+            }
+        }
+        return true;
     }
 
     private Round newRound() {
@@ -151,9 +175,10 @@ public final class RewriteSearch {
         return replication.getFactor() <= writableDatanodes;
     }
 
-    private void read(Reader stored, RewriteBacklog backlog, Round round, Found found) {
+    /** Returns whether the call can go on with another backlog. */
+    private boolean read(Reader stored, RewriteBacklog backlog, Round round, Found found) {
         if (clock.nanos() - round.restsUntilNanos < 0) {
-            return;
+            return true;
         }
         try (Cursor<String, String> entries =
                 stored.scan(OmTables.REWRITES, RewriteQueue.entriesOf(backlog), round.after)) {
@@ -161,12 +186,12 @@ public final class RewriteSearch {
                 KeyRow name = RewriteQueue.rowOf(backlog, entries.key());
                 Outcome outcome = read(stored, name, KeyRows.get(stored, name).orElseThrow(), found);
                 if (outcome == Outcome.BATCH_IS_FULL) {
-                    return;
+                    return false;
                 }
                 round.after = entries.key();
                 round.waiting += outcome == Outcome.WAITS ? 1 : 0;
                 if (++found.work >= CALL_WORK) {
-                    return;
+                    return false;
                 }
             }
         }
@@ -174,6 +199,7 @@ public final class RewriteSearch {
         round.waitedLast = round.waiting;
         round.waiting = 0;
         round.after = null;
+        return true;
     }
 
     private Outcome read(Reader stored, KeyRow name, Key row, Found found) {
@@ -182,7 +208,7 @@ public final class RewriteSearch {
             if (!BlockMarks.isMarked(block)) {
                 continue;
             }
-            if (found.copies.size() + found.settled.size() >= BATCH_BLOCKS) {
+            if (found.size() >= BATCH_BLOCKS) {
                 return Outcome.BATCH_IS_FULL;
             }
             found.work++;

@@ -9,6 +9,7 @@ import io.ozone.server.PeriodicTasks;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.RewritePass;
 import io.ozone.wire.om.SweepContainersCommand;
+import io.ozone.wire.scm.SparseContainers;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,10 @@ public record SparseSweep(Proposals proposals, ScmCalls scm) implements Periodic
             return;
         }
         Set<Long> swept = new HashSet<>(last.map(RewritePass::getContainersList).orElse(List.of()));
-        List<Long> sparse = scm.sparseContainers();
+        SparseContainers found = scm.sparseContainers();
+        // Restarts close the rewriter's own containers early. If those began a sweep, it would chase its copies.
+        swept.addAll(found.getSmallCopiesList());
+        List<Long> sparse = found.getContainerIdsList();
         if (sparse.stream().filter(id -> !swept.contains(id)).count() >= LEAST_NEW) {
             proposals.propose(OmCommand.newBuilder()
                     .setSweepContainers(SweepContainersCommand.newBuilder().addAllContainers(sparse))

@@ -8,6 +8,8 @@ import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.TransitionKeysCommand;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /** Collects the due transitions on one page of a bucket, and proposes them. */
@@ -20,29 +22,33 @@ final class Transitions {
     private static final int COMMAND_WORK = 500;
 
     private final Proposals proposals;
-    private final Conversion conversion;
+    private final Supplier<Optional<Conversion>> conversion;
     private final List<TransitionKeysCommand.Builder> commands = new ArrayList<>();
     private int work;
 
-    Transitions(Proposals proposals, Conversion conversion) {
+    /** @param conversion asked only when a transition is due; empty = none can begin now */
+    Transitions(Proposals proposals, Supplier<Optional<Conversion>> conversion) {
         this.proposals = proposals;
         this.conversion = conversion;
     }
 
-    /** Whether a transition would change the key. Any erasure code counts as STANDARD_IA. */
+    /** Whether a transition could change the key. Any erasure code counts as STANDARD_IA. */
     boolean concern(Key key) {
-        return !Schemes.isStriped(key.getReplication())
-                && key.getLength() >= Math.max(LEAST_LENGTH, conversion.leastStriped());
+        return !Schemes.isStriped(key.getReplication()) && key.getLength() >= LEAST_LENGTH;
     }
 
     void add(String volume, String bucket, long lifecycleId, KeyRow name, Key key) {
+        Conversion wanted = conversion.get().orElse(null);
+        if (wanted == null || key.getLength() < wanted.leastStriped()) {
+            return;
+        }
         if (commands.isEmpty() || work >= COMMAND_WORK) {
             work = 0;
             commands.add(TransitionKeysCommand.newBuilder()
                     .setVolume(volume)
                     .setBucket(bucket)
                     .setLifecycleId(lifecycleId)
-                    .setReplication(conversion.target()));
+                    .setReplication(wanted.target()));
         }
         work += 1 + key.getBlocksCount();
         commands.getLast().addRowsBuilder().setRow(name).setUpdateId(key.getUpdateId());

@@ -1,5 +1,6 @@
 package io.ozone.om.block;
 
+import io.ozone.common.block.ContainerOwners;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.time.Clock;
@@ -25,10 +26,6 @@ import java.util.function.IntSupplier;
  * <p>Threads: any; no call blocks.
  */
 public final class BlockSource {
-    private static final String OWNER = "OZONE";
-
-    /** Clients never fill its containers, so data that has lasted stays apart from data that may soon be deleted. */
-    private static final String REWRITER = "REWRITER";
 
     private final ScmCalls scm;
     private final ContainerLocations locations;
@@ -70,8 +67,8 @@ public final class BlockSource {
 
     /**
      * @param ownDatanode the UUID of the datanode on the writer's host, or empty
-     * @return {@code count} blocks. Those of a code have three replicas, and say so, while datanodes are away. Fails with
-     *     SCM's error, for example NO_PIPELINE or SCM_IN_SAFE_MODE, and soon with NOT_READY when SCM does not answer
+     * @return {@code count} blocks. Those of a code have three replicas, and say so, while datanodes are away. Fails
+     *     with SCM's error, such as NO_PIPELINE or SCM_IN_SAFE_MODE, and soon with NOT_READY when SCM does not answer
      */
     public CompletableFuture<List<BlockLocation>> take(
             Replication replication, int count, Exclusions exclusions, String ownDatanode) {
@@ -91,8 +88,9 @@ public final class BlockSource {
     public CompletableFuture<List<BlockLocation>> takeForCopies(
             Replication replication, int count, Exclusions exclusions) {
         return scm.soon(scm.allocate(request(replication, count, exclusions).toBuilder()
-                        .setOwner(REWRITER)
+                        .setOwner(ContainerOwners.REWRITER)
                         .clearMayFallBack()
+                        .setLeavesRoom(true)
                         .build()))
                 .thenApply(this::remember);
     }
@@ -128,7 +126,7 @@ public final class BlockSource {
                 .setCount(count)
                 .setBlockSize(blockSize)
                 .setReplication(replication)
-                .setOwner(OWNER)
+                .setOwner(ContainerOwners.CLIENTS)
                 .setMayFallBack(version.getAsInt() >= ClusterVersion.REWRITING)
                 .addAllExcludePipelines(exclusions.pipelines())
                 .addAllExcludeDatanodes(exclusions.datanodes())

@@ -29,6 +29,7 @@ import io.ozone.wire.scm.ScmBlocksGrpc;
 import io.ozone.wire.scm.ScmBlocksGrpc.ScmBlocksBlockingStub;
 import io.ozone.wire.scm.ScmInfo;
 import io.ozone.wire.scm.ScmInfoRequest;
+import io.ozone.wire.scm.SparseContainers;
 import io.ozone.wire.scm.SparseContainersRequest;
 import java.time.Duration;
 import java.util.Collection;
@@ -158,9 +159,8 @@ public final class ScmCalls implements AutoCloseable {
     }
 
     /** Blocks until SCM answers. */
-    public List<Long> sparseContainers() {
-        return call(stub -> stub.listSparseContainers(SparseContainersRequest.getDefaultInstance()))
-                .getContainerIdsList();
+    public SparseContainers sparseContainers() {
+        return call(stub -> stub.listSparseContainers(SparseContainersRequest.getDefaultInstance()));
     }
 
     /** Fails the future with NOT_READY when it is not complete within {@link #SOON}. */

@@ -5,6 +5,7 @@ import io.ozone.om.rewrite.Conversion;
 import io.ozone.om.rewrite.KeyRows;
 import io.ozone.om.rewrite.RewriteQueue;
 import io.ozone.om.snapshot.SharedBlocks;
+import io.ozone.om.state.BlockMarks;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.OmTables;
 import io.ozone.om.state.Quotas;
@@ -69,14 +70,14 @@ final class BucketRewrites {
 
     private static void add(RewritePlan.Builder plan, Reader stored, KeyRow name, Key row, Key converted) {
         List<Block> marked =
-                converted.getBlocksList().stream().filter(Block::hasReplication).toList();
+                converted.getBlocksList().stream().filter(Block::getConverting).toList();
         plan.setReadRows(plan.getReadRows() + 1)
                 .setRows(plan.getRows() + Integer.signum(marked.size()))
                 .setUsageChange(plan.getUsageChange() + Conversion.growth(name, row, converted));
         for (Block block : marked) {
             SharedBlock shared = SharedBlocks.find(stored, block).orElse(SharedBlocks.ONLY_LIVE);
             int rows = shared.getLive() + shared.getSaved();
-            Replication now = SharedBlocks.resolve(stored, block).getReplication();
+            Replication now = BlockMarks.storedAs(converted, SharedBlocks.resolve(stored, block));
             plan.setBytes(plan.getBytes() + block.getLength())
                     .setStoredBefore(plan.getStoredBefore() + Quotas.replicatedBytes(block.getLength(), now) / rows)
                     .setStoredAfter(plan.getStoredAfter()

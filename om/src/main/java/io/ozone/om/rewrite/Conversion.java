@@ -42,11 +42,10 @@ public record Conversion(Replication target, long leastStriped) {
         Key resolved = SharedBlocks.resolve(stored, bucket, row);
         Key.Builder converted = row.toBuilder().setReplication(wanted).clearBlocks();
         for (int i = 0; i < row.getBlocksCount(); i++) {
-            Block.Builder block = row.getBlocks(i).toBuilder();
-            converted.addBlocks(
-                    BlockMarks.storedAs(row, resolved.getBlocks(i)).equals(wanted)
-                            ? block.clearReplication()
-                            : block.setReplication(BlockMarks.storedAs(row, row.getBlocks(i))));
+            Block block = row.getBlocks(i);
+            converted.addBlocks(BlockMarks.inRow(wanted, block, BlockMarks.storedAs(row, block))
+                    .setConverting(
+                            !BlockMarks.storedAs(row, resolved.getBlocks(i)).equals(wanted)));
         }
         return converted.build();
     }

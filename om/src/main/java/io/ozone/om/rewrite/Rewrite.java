@@ -27,6 +27,7 @@ public record Rewrite(Block source, Optional<Replication> target, Block settled)
         Block source = resolved.toBuilder()
                 .setReplication(BlockMarks.storedAs(row, resolved))
                 .clearLeaving()
+                .clearConverting()
                 .build();
         Optional<Bucket> bucket = KeyRows.bucket(stored, name).filter(found -> !KeyRows.isInUse(found, name, row));
         if (bucket.isEmpty()) {
@@ -35,37 +36,46 @@ public record Rewrite(Block source, Optional<Replication> target, Block settled)
         SharedBlock shared = SharedBlocks.find(stored, block).orElse(SharedBlocks.ONLY_LIVE);
         // The redundancy of live keys is not for a snapshot to choose.
         boolean chooses = KeyRows.isLive(name) || shared.getLive() == 0;
-        boolean converts = block.hasReplication()
+        boolean converts = block.getConverting()
                 && block.getLength() > 0
                 && !source.getReplication().equals(row.getReplication())
                 && (chooses || !shared.hasForward());
         boolean moves =
                 block.getLength() > 0 && block.getLeaving() == source.getId().getContainerId();
-        Block.Builder settled = block.toBuilder();
-        if (!converts) {
-            settled.clearReplication();
-        }
-        if (!moves) {
-            settled.clearLeaving();
-        }
+        Block settled = block.toBuilder()
+                .setConverting(converts)
+                .setLeaving(moves ? block.getLeaving() : 0)
+                .build();
         // Files are truncated and grow, so their rows can name different lengths of one block.
         boolean lengthsDiffer = Directories.areIn(bucket.get()) && shared.getLive() + shared.getSaved() > 1;
-        Optional<Replication> target = Optional.empty();
-        if (!lengthsDiffer || isLongest(name, source, shared)) {
-            // The length determines where the bytes of the last stripe lie, so a shorter row would misread them.
-            if (converts && chooses && !(lengthsDiffer && Schemes.isStriped(row.getReplication()))) {
-                target = Optional.of(row.getReplication());
-            } else if (moves) {
-                target = Optional.of(source.getReplication());
-            }
-        }
-        return new Rewrite(source, target, settled.build());
+        Optional<Block> whole = lengthsDiffer ? findLongest(name, source, shared) : Optional.of(source);
+        // The length determines where the bytes of the last stripe lie, so a shorter row would misread a new code.
+        boolean mayConvert = converts && chooses && !(lengthsDiffer && Schemes.isStriped(row.getReplication()));
+        return new Rewrite(
+                whole.orElse(source),
+                whole.filter(any -> mayConvert || moves)
+                        .map(any -> mayConvert ? row.getReplication() : source.getReplication()),
+                settled);
     }
 
-    /** The count knows the lengths in all rows but one: the first live row may have grown until it was forwarded. */
-    private static boolean isLongest(KeyRow name, Block source, SharedBlock shared) {
-        boolean knowsAll = shared.hasForward() || shared.getLive() == (KeyRows.isLive(name) ? 1 : 0);
-        return knowsAll
-                && Quotas.replicatedBytes(source.getLength(), source.getReplication()) >= shared.getReplicatedBytes();
+    /** The source with the most bytes that any row has of it; empty = this row can't tell. */
+    private static Optional<Block> findLongest(KeyRow name, Block source, SharedBlock shared) {
+        if (shared.hasForward()) {
+            return Optional.of(shared.getForward());
+        }
+        // The count knows the lengths in all rows but the first live one, which may have grown since.
+        if (shared.getLive() != (KeyRows.isLive(name) ? 1 : 0)) {
+            return Optional.empty();
+        }
+        if (Quotas.replicatedBytes(source.getLength(), source.getReplication()) >= shared.getReplicatedBytes()) {
+            return Optional.of(source);
+        }
+        return Schemes.isStriped(source.getReplication())
+                ? Optional.empty()
+                : Optional.of(source.toBuilder()
+                        .setLength(shared.getReplicatedBytes()
+                                / source.getReplication().getFactor())
+                        .setLaterSegments(Math.max(source.getLaterSegments(), shared.getLaterSegments()))
+                        .build());
     }
 }

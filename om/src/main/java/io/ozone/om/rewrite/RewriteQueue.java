@@ -68,6 +68,12 @@ public record RewriteQueue(Tx tx, Stamp stamp) implements Tx {
                 .build();
     }
 
+    public static boolean isEmpty(Reader stored) {
+        try (Cursor<String, RewriteBacklog> rows = stored.scan(OmTables.REWRITE_BACKLOGS, null, null)) {
+            return !rows.next();
+        }
+    }
+
     /** @param prefix null = those of all buckets */
     public static List<RewriteBacklog> backlogs(Reader stored, @Nullable String prefix) {
         List<RewriteBacklog> found = new ArrayList<>();

@@ -117,6 +117,7 @@ public final class OmService extends OzoneManagerImplBase {
     public long countKeyCalls() {
         return queryMeters.succeeded(QueryCase.LOOKUP_KEY)
                 + commandMeters.succeeded(CommandCase.CREATE_KEY)
+                + commandMeters.succeeded(CommandCase.ALLOCATE_BLOCK)
                 + commandMeters.succeeded(CommandCase.SYNC_FILE);
     }
 

@@ -11,6 +11,7 @@ import io.ozone.om.state.Counters;
 import io.ozone.om.state.DeletionHolds;
 import io.ozone.om.state.OmTables;
 import io.ozone.wire.om.RewriteBacklog;
+import io.ozone.wire.om.RewritePass;
 import io.ozone.wire.om.RewriteStatus;
 import io.ozone.wire.scm.RewriteConditions;
 import java.util.Comparator;
@@ -49,19 +50,21 @@ record RewriteReport(Reader rows, RewriteSearch search, RewriteProgress progress
         long bytes = backlogs.stream().mapToLong(RewriteBacklog::getBytes).sum();
         long rewritten = Counters.get(rows, OmTables.REWRITTEN_BYTES);
         long rate = progress.rate(rewritten, !backlogs.isEmpty());
+        List<RewritePass> passes = Passes.running(rows);
+        boolean stillMarks = passes.stream().anyMatch(pass -> !pass.hasLeft());
         RewriteStatus.Builder status = RewriteStatus.newBuilder()
                 .setPaused(rows.contains(OmTables.META, OmTables.REWRITES_PAUSED))
                 .setRows(backlogs.stream().mapToLong(RewriteBacklog::getRows).sum())
                 .setBytes(bytes)
                 .setWorkers(search.workers())
                 .setBytesPerSecond(rate)
-                .setEstimatedMillis(rate == 0 ? 0 : (long) Math.ceil(1000.0 * bytes / rate))
+                .setEstimatedMillis(rate == 0 || stillMarks ? 0 : (long) Math.ceil(1000.0 * bytes / rate))
                 .setFailedCopies(progress.failures())
                 .setLastFailure(progress.lastFailure())
                 .setUnfreedBytes(Counters.get(rows, OmTables.UNFREED_BYTES))
                 .setRewrittenBytes(rewritten)
                 .setTimeMillis(nowMillis);
-        Passes.running(rows).stream()
+        passes.stream()
                 .limit(MOST_LISTED)
                 .forEach(pass ->
                         status.addPasses(pass.toBuilder().clearPosition().clearContainers()));
@@ -90,7 +93,7 @@ record RewriteReport(Reader rows, RewriteSearch search, RewriteProgress progress
     private String obstacleOf(RewriteBacklog backlog, int writable) {
         int needed = backlog.getReplication().getFactor();
         if (needed > writable) {
-            return "%s needs %d datanodes that take writes, and has %d. Start those that are away, or add datanodes"
+            return "%s needs %d datanodes that take writes and are not nearly full, and has %d. Start those that are away, free space, or add datanodes"
                     .formatted(Schemes.name(backlog.getReplication()), needed, writable);
         }
         long waiting = search.waitingIn(backlog);

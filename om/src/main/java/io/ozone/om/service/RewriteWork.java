@@ -93,7 +93,7 @@ public final class RewriteWork {
         try {
             RewriteSearch.Found found;
             try (Snapshot rows = proposals.rows()) {
-                boolean hasWork = !RewriteQueue.backlogs(rows, null).isEmpty();
+                boolean hasWork = !RewriteQueue.isEmpty(rows);
                 progress.rate(Counters.get(rows, OmTables.REWRITTEN_BYTES), hasWork);
                 if (!hasWork) {
                     return batch.setWaitMillis(Passes.running(rows).isEmpty() ? IDLE_MILLIS : WAITING_MILLIS)

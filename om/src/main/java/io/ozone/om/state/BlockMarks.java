@@ -10,16 +10,15 @@ import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The marks by which a row asks the rewriter for work: a block that names its own replication waits for the row's, and
- * one with {@code leaving} waits for another container. Marks move with their row, so no command has to tell the
- * rewriter of a rename.
+ * The marks by which a row asks the rewriter for work: a block waits for the row's replication, or for another
+ * container. Marks move with their row, so no command has to tell the rewriter of a rename.
  */
 @NullMarked
 public final class BlockMarks {
     private BlockMarks() {}
 
     public static boolean isMarked(Block block) {
-        return block.hasReplication() || block.getLeaving() != 0;
+        return block.getConverting() || block.getLeaving() != 0;
     }
 
     /** How a block of this row is stored. Resolve a block that may be forwarded first. */
@@ -27,15 +26,14 @@ public final class BlockMarks {
         return block.hasReplication() ? block.getReplication() : row.getReplication();
     }
 
-    /** The blocks of a row, for a row that wants this replication. */
-    public static List<Block> movedTo(Replication wanted, Key row) {
-        return wanted.equals(row.getReplication())
-                ? row.getBlocksList()
-                : row.getBlocksList().stream()
-                        .map(block -> block.toBuilder()
-                                .setReplication(storedAs(row, block))
-                                .build())
-                        .toList();
+    /**
+     * A block of a row that wants this replication. It names its own otherwise, also once it is forwarded: a lookup may
+     * read the row and miss the forward.
+     */
+    public static Block.Builder inRow(Replication wanted, Block block, Replication own) {
+        return own.equals(wanted)
+                ? block.toBuilder().clearReplication()
+                : block.toBuilder().setReplication(own);
     }
 
     /**
@@ -46,7 +44,7 @@ public final class BlockMarks {
     public static List<Block> asWritten(List<Block> named, List<Block> known) {
         Map<BlockId, Block> special = new HashMap<>();
         known.stream()
-                .filter(block -> isMarked(block) || block.hasOrigin())
+                .filter(block -> isMarked(block) || block.hasReplication() || block.hasOrigin())
                 .forEach(block -> special.put(block.getId(), block));
         return named.stream()
                 .map(block -> asWritten(block, special.getOrDefault(block.getId(), Block.getDefaultInstance())))
@@ -58,7 +56,8 @@ public final class BlockMarks {
                 .clearOpenEnded()
                 .clearReplication()
                 .clearOrigin()
-                .setLeaving(known.getLeaving());
+                .setLeaving(known.getLeaving())
+                .setConverting(known.getConverting());
         if (known.hasReplication()) {
             block.setReplication(known.getReplication());
         }

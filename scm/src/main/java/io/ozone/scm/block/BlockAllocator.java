@@ -19,6 +19,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
 
 /**
  * Allocates blocks, spread over the writable pipelines and their open containers. It works in memory, except when it
@@ -62,12 +63,14 @@ public final class BlockAllocator {
         if (count < 1 || count > MAX_BLOCKS) {
             throw ErrorCode.INVALID_ARGUMENT.failure("%d blocks can't be allocated; 1 to %d can", count, MAX_BLOCKS);
         }
-        List<Pipeline> candidates =
-                Schemes.isStriped(replication) ? striped.candidates(request) : candidates(request, replication);
+        Set<String> barred = request.getLeavesRoom() ? nearlyFull() : Set.of();
+        List<Pipeline> candidates = Schemes.isStriped(replication)
+                ? striped.candidates(request, barred)
+                : candidates(request, replication, barred);
         boolean fallsBack = candidates.isEmpty();
         if (fallsBack) {
             replication = Schemes.THREE_COPIES;
-            candidates = candidates(request, replication);
+            candidates = candidates(request, replication, barred);
         }
         Set<Long> excluded =
                 request.getExcludeContainersCount() == 0 ? Set.of() : new HashSet<>(request.getExcludeContainersList());
@@ -81,7 +84,7 @@ public final class BlockAllocator {
             localId = i == 0 ? ids.take(Sequences.LOCAL_ID, count) : localId + 1;
             block.getBlockBuilder().getIdBuilder().setLocalId(localId);
             if (fallsBack) {
-                block.getBlockBuilder().setReplication(replication);
+                block.getBlockBuilder().setReplication(replication).setConverting(true);
             }
             blocks.add(block.build());
         }
@@ -103,7 +106,13 @@ public final class BlockAllocator {
         return null;
     }
 
-    private List<Pipeline> candidates(AllocateBlocksRequest request, Replication replication) {
+    private Set<String> nearlyFull() {
+        return nodes.uuids().stream()
+                .filter(uuid -> nodes.disks(uuid).areNearlyFull())
+                .collect(Collectors.toSet());
+    }
+
+    private List<Pipeline> candidates(AllocateBlocksRequest request, Replication replication, Set<String> barred) {
         List<Pipeline> all = pipelines.of(replication);
         if (all.isEmpty()) {
             throw noPipeline(
@@ -112,12 +121,12 @@ public final class BlockAllocator {
                             ? "'ozone admin pipeline activate --all' opens those that were deactivated"
                             : "none is open yet");
         }
-        if (request.getExcludePipelinesCount() == 0 && request.getExcludeDatanodesCount() == 0) {
+        if (request.getExcludePipelinesCount() == 0 && request.getExcludeDatanodesCount() == 0 && barred.isEmpty()) {
             return all;
         }
         Set<String> excluded = new HashSet<>(request.getExcludePipelinesList());
         List<Pipeline> rest = all.stream()
-                .filter(pipeline -> !excluded.contains(pipeline.getId()))
+                .filter(pipeline -> !excluded.contains(pipeline.getId()) && members(pipeline, barred) == 0)
                 .toList();
         Set<String> avoided = new HashSet<>(request.getExcludeDatanodesList());
         List<Pipeline> best = rest.stream()
@@ -131,7 +140,10 @@ public final class BlockAllocator {
                         .toList()
                 : best;
         if (usable.isEmpty()) {
-            throw noPipeline(replication, all.size() + " are open, all excluded by the request");
+            throw noPipeline(
+                    replication,
+                    all.size() + " are open, all excluded by the request"
+                            + (barred.isEmpty() ? "" : " or nearly full"));
         }
         return usable;
     }

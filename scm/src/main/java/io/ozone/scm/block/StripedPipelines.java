@@ -21,7 +21,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
@@ -48,8 +47,7 @@ public final class StripedPipelines {
     private final RandomGenerator random;
     private final Runnable runSoon;
 
-    /** By UUID: the datanode's last heartbeat before a client failed at it. */
-    private final Map<String, OptionalLong> suspects = new ConcurrentHashMap<>();
+    private final Suspects suspects;
 
     /** For each code in use since the last run, what a request has excluded: the latest one that found no pipeline. */
     private final Map<Replication, Set<String>> demand = new ConcurrentHashMap<>();
@@ -65,6 +63,7 @@ public final class StripedPipelines {
             Runnable runSoon) {
         this.space = space;
         this.nodes = nodes;
+        this.suspects = new Suspects(nodes);
         this.writable = writable;
         this.placement = placement;
         this.minimum = minimum;
@@ -72,21 +71,22 @@ public final class StripedPipelines {
         this.runSoon = runSoon;
     }
 
-    /** For any thread. Empty = the request may fall back, and has to. */
-    List<Pipeline> candidates(AllocateBlocksRequest request) {
+    /**
+     * For any thread. Empty = the request may fall back, and has to.
+     *
+     * @param barred datanodes that are well, and that this request must not use
+     */
+    List<Pipeline> candidates(AllocateBlocksRequest request, Set<String> barred) {
         Replication code = request.getReplication();
-        forgetHeardSuspects();
-        request.getExcludeDatanodesList().stream()
-                .filter(nodes::healthy)
-                .forEach(uuid -> suspects.put(uuid, nodes.heardNanos(uuid)));
         Set<String> excluded = new HashSet<>(request.getExcludeDatanodesList());
         excluded.addAll(request.getExcludePipelinesList());
-        Set<String> avoided = new HashSet<>(suspects.keySet());
+        excluded.addAll(barred);
+        Set<String> avoided = new HashSet<>(suspects.with(request.getExcludeDatanodesList()));
         avoided.addAll(excluded);
         if (request.getMayFallBack() && countFit(avoided) < code.getFactor() && countExpected() >= code.getFactor()) {
             return List.of();
         }
-        Set<String> without = suspects.isEmpty() || countFit(avoided) >= code.getFactor() ? avoided : excluded;
+        Set<String> without = countFit(avoided) >= code.getFactor() ? avoided : excluded;
         List<Pipeline> found = writable.of(code).stream()
                 .filter(pipeline -> avoids(pipeline.getId(), pipeline.getMembersList(), without))
                 .toList();
@@ -105,27 +105,27 @@ public final class StripedPipelines {
                 Schemes.name(code), code.getFactor(), countFit(without));
     }
 
-    private void forgetHeardSuspects() {
-        suspects.entrySet()
-                .removeIf(suspect -> !nodes.heardNanos(suspect.getKey()).equals(suspect.getValue()));
-    }
-
-    /** The datanodes that take writes now. */
+    /** The datanodes that take the rewriter's writes now. */
     public int countWritable() {
-        forgetHeardSuspects();
-        return (int) countFit(suspects.keySet());
+        return (int) fit(suspects.with(List.of()))
+                .filter(datanode -> !nodes.disks(datanode.getUuid()).areNearlyFull())
+                .count();
     }
 
-    /** Those, and the ones that are only away. A full cluster must not fall back, which takes even more space. */
+    /** Those that take writes or are only away. A full cluster must not fall back, which takes even more space. */
     public int countExpected() {
         Set<String> full = nodes.usable().stream()
                 .map(Datanode::getUuid)
                 .filter(uuid -> !nodes.disks(uuid).haveRoom(0))
+                .map(nodes::name)
                 .collect(Collectors.toSet());
+        // A machine with new disks has a new UUID at its old address.
         return (int) space.datanodes().keySet().stream()
                 .filter(uuid ->
                         nodes.operationalState(uuid) == OperationalState.IN_SERVICE || nodes.isInMaintenance(uuid))
-                .filter(uuid -> !full.contains(uuid))
+                .map(nodes::name)
+                .distinct()
+                .filter(name -> !full.contains(name))
                 .count();
     }
 
@@ -163,7 +163,7 @@ public final class StripedPipelines {
         }
         Placement racks = placement.of(row.getReplication());
         boolean replaced = !racks.isSpread(members, members.size())
-                && suspects.isEmpty()
+                && suspects.with(List.of()).isEmpty()
                 && writable.of(row.getReplication()).stream()
                         .anyMatch(other -> racks.isSpread(other.getMembersList(), members.size()));
         return replaced ? Optional.of("has too many members on one rack") : Optional.empty();

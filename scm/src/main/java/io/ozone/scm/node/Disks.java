@@ -23,6 +23,15 @@ public record Disks(boolean registered, List<VolumeReport> volumes) {
                                         && volume.getRemaining() - bytes >= volume.getReserve()));
     }
 
+    /** Whether less than a twentieth of the working disks is free above their reserves. */
+    public boolean areNearlyFull() {
+        return volumes.stream()
+                        .filter(volume -> !volume.getFailed())
+                        .mapToLong(volume -> volume.getRemaining() - volume.getReserve() - volume.getCapacity() / 20)
+                        .sum()
+                < 0;
+    }
+
     public int working() {
         return (int) volumes.stream().filter(volume -> !volume.getFailed()).count();
     }

@@ -231,7 +231,7 @@ public final class Nodes {
     }
 
     /** Changes with each restart of the datanode; 0 = it has not registered. */
-    long process(String uuid) {
+    public long process(String uuid) {
         Node node = nodes.get(uuid);
         return node == null ? 0 : node.process;
     }

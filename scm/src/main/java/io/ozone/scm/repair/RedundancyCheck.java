@@ -2,6 +2,7 @@ package io.ozone.scm.repair;
 
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.version.ClusterVersion;
 import io.ozone.scm.health.HealthCheck;
 import io.ozone.scm.health.Replica;
 import io.ozone.scm.node.Nodes;
@@ -151,7 +152,8 @@ public final class RedundancyCheck {
             int width = space.containers().highestFactor();
             boolean hasStripes = !space.containers().striped().isEmpty()
                     || pipelines().anyMatch(row -> Schemes.isStriped(row.getReplication()));
-            if (hasStripes) {
+            // At later versions, such writes fall back to three replicas.
+            if (hasStripes && space.version() < ClusterVersion.REWRITING) {
                 long left = count(usable, this::stays);
                 lower(left - width, "the writes with an erasure code");
                 if (left < width && count(usable, this::runs) >= width && leavingOf(usable) > 0) {

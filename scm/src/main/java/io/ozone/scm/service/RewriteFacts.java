@@ -1,6 +1,7 @@
 package io.ozone.scm.service;
 
 import com.google.common.collect.Comparators;
+import io.ozone.common.block.ContainerOwners;
 import io.ozone.common.storage.Space;
 import io.ozone.common.time.Clock;
 import io.ozone.scm.block.StripedPipelines;
@@ -38,7 +39,7 @@ public record RewriteFacts(
         Duration sparseAge) {
     private static final int MOST_SPARSE = 20_000;
 
-    private record Sparse(long id, long bytes) {}
+    private record Sparse(long id, long bytes, boolean isSmallCopy) {}
 
     RewriteConditions conditions() {
         ReplicationManagerReply repairs = repair.get();
@@ -60,14 +61,20 @@ public record RewriteFacts(
                 .filter(row -> row.getState() == ContainerState.CONTAINER_CLOSED
                         && row.getStateChangedMillis() <= closedBefore)
                 .filter(row -> usedBytes(row) < sparseBytes && health.check(row).isHealthy())
-                .map(row -> new Sparse(row.getId(), usedBytes(row)));
-        return SparseContainers.newBuilder()
-                .addAllContainerIds(
-                        sparse.collect(Comparators.least(MOST_SPARSE, Comparator.comparingLong(Sparse::bytes))).stream()
-                                .map(Sparse::id)
-                                .sorted()
-                                .toList())
-                .build();
+                .map(row -> new Sparse(
+                        row.getId(),
+                        usedBytes(row),
+                        row.getOwner().equals(ContainerOwners.REWRITER) && 2 * usedBytes(row) > row.getUsedBytes()));
+        SparseContainers.Builder reply = SparseContainers.newBuilder();
+        sparse.collect(Comparators.least(MOST_SPARSE, Comparator.comparingLong(Sparse::bytes))).stream()
+                .sorted(Comparator.comparingLong(Sparse::id))
+                .forEach(one -> {
+                    reply.addContainerIds(one.id);
+                    if (one.isSmallCopy) {
+                        reply.addSmallCopies(one.id);
+                    }
+                });
+        return reply.build();
     }
 
     private long usedBytes(ContainerRow row) {

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import io.ozone.common.acl.GatewayMetadata;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Tx;
-import io.ozone.om.state.BlockMarks;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.SessionKind;
 import io.ozone.om.state.Versions;
@@ -45,10 +44,11 @@ final class Appending {
 
     /** @return the key as stored, without its blocks and parts */
     static Key apply(Tx tx, Stamp stamp, Bucket bucket, String name, Key old, Key added, List<Block> unused) {
-        check(stamp, bucket, name, old, added);
+        check(bucket, name, old, added);
         Key reopened = ClosedFiles.reopen(bucket, old, stamp).build();
         Key.Builder joined = reopened.toBuilder()
-                .addAllBlocks(BlockMarks.movedTo(old.getReplication(), added))
+                .setReplication(added.getReplication())
+                .addAllBlocks(added.getBlocksList())
                 .setLength(old.getLength() + added.getLength());
         // An append is a PutObject, so not even the bucket owner's tags cover its bytes.
         joined.clearMetadata()
@@ -81,7 +81,7 @@ final class Appending {
                 .build();
     }
 
-    private static void check(Stamp stamp, Bucket bucket, String name, Key old, Key added) {
+    private static void check(Bucket bucket, String name, Key old, Key added) {
         if (Versions.areIn(bucket)) {
             throw new Refusal(
                     ErrorCode.NOT_IMPLEMENTED,
@@ -92,7 +92,7 @@ final class Appending {
                     ErrorCode.ATOMIC_WRITE_CONFLICT, "'" + name + "' is a directory, or a file that is being written");
         }
         if (added.getLength() == 0
-                || !ClosedFiles.canJoin(stamp, old.getReplication(), added.getReplication())
+                || !old.getReplication().equals(added.getReplication())
                 || !withoutNonce(old).equals(withoutNonce(added))
                 || !Collections.disjoint(ids(old), ids(added))) {
             throw new Refusal(

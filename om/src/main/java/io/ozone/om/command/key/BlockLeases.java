@@ -81,11 +81,19 @@ public final class BlockLeases {
 
     public static OmReply end(Tx tx, Stamp stamp, EndBlockLeasesCommand command) {
         for (long number : command.getLeasesList()) {
-            tx.get(OmTables.BLOCK_LEASES, number).ifPresent(lease -> {
-                tx.delete(OmTables.BLOCK_LEASES, number);
-                FreedBlocks.add(tx, stamp, number, lease);
-            });
+            tx.get(OmTables.BLOCK_LEASES, number)
+                    .filter(lease -> !hasBegunAgain(lease, command))
+                    .ifPresent(lease -> {
+                        tx.delete(OmTables.BLOCK_LEASES, number);
+                        FreedBlocks.add(tx, stamp, number, lease);
+                    });
         }
         return OmReply.getDefaultInstance();
+    }
+
+    private static boolean hasBegunAgain(BlockLease lease, EndBlockLeasesCommand command) {
+        return lease.getOfRewriter()
+                && command.getRewriterBeforeMillis() != 0
+                && lease.getCreatedMillis() > command.getRewriterBeforeMillis();
     }
 }

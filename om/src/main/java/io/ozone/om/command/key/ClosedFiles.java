@@ -1,9 +1,7 @@
 package io.ozone.om.command.key;
 
 import io.ozone.common.acl.GatewayMetadata;
-import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
-import io.ozone.common.version.ClusterVersion;
 import io.ozone.kv.Tx;
 import io.ozone.om.owner.KeyOwners;
 import io.ozone.om.state.Notifications;
@@ -14,7 +12,6 @@ import io.ozone.om.tree.TreeTx;
 import io.ozone.raft.state.Stamp;
 import io.ozone.wire.Block;
 import io.ozone.wire.Caller;
-import io.ozone.wire.Replication;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.OmReply;
@@ -59,11 +56,6 @@ final class ClosedFiles {
                 .setUpdateId(stamp.index())
                 .setModifiedMillis(stamp.timeMillis())
                 .setWriterOrder(WriterOrder.ofEntry(stamp.index()));
-    }
-
-    /** Whether bytes of another replication can be added to a key. A conversion may have reached only one of the two. */
-    static boolean canJoin(Stamp stamp, Replication key, Replication added) {
-        return key.equals(added) || (stamp.version() >= ClusterVersion.REWRITING && !key.equals(Schemes.ONE_COPY));
     }
 
     static OmReply store(

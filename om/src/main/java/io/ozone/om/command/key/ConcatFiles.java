@@ -3,7 +3,6 @@ package io.ozone.om.command.key;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Tx;
-import io.ozone.om.state.BlockMarks;
 import io.ozone.om.state.Namespace;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.tree.TreeTx;
@@ -42,7 +41,7 @@ public final class ConcatFiles {
                 throw new Refusal(ErrorCode.INVALID_ARGUMENT, "File '" + path + "' is named twice");
             }
             Key source = ClosedFiles.require(tx, bucket, path);
-            add(stamp, joined, blocks, path, source);
+            add(joined, blocks, path, source);
             // Its blocks stay.
             removal.delete(path, source.toBuilder().clearBlocks().build());
             VacatedNames.add(tx, stamp, whole, bucket, path);
@@ -52,12 +51,11 @@ public final class ConcatFiles {
         return ClosedFiles.store(tx, stamp, whole.getCaller(), bucket, command.getPath(), joined.build(), List.of());
     }
 
-    private static void add(Stamp stamp, Key.Builder joined, Set<BlockId> blocks, String path, Key source) {
+    private static void add(Key.Builder joined, Set<BlockId> blocks, String path, Key source) {
         if (joined.getBlocksCount() == 0) {
             joined.setReplication(source.getReplication());
         }
-        if (source.getBlocksCount() > 0
-                && !ClosedFiles.canJoin(stamp, joined.getReplication(), source.getReplication())) {
+        if (source.getBlocksCount() > 0 && !source.getReplication().equals(joined.getReplication())) {
             throw new Refusal(
                     ErrorCode.INVALID_ARGUMENT,
                     "File '" + path + "' has the replication " + Schemes.name(source.getReplication())
@@ -75,7 +73,7 @@ public final class ConcatFiles {
                             + "' shares blocks with the bytes before it, after the restore of a snapshot. Append"
                             + " its bytes instead");
         }
-        joined.addAllBlocks(BlockMarks.movedTo(joined.getReplication(), source))
+        joined.addAllBlocks(source.getBlocksList())
                 .addAllCutEnds(source.getCutEndsList())
                 .setLength(joined.getLength() + source.getLength());
     }

@@ -113,7 +113,9 @@ public final class ReplaceBlocks {
                         .setOrigin(Origins.of(source))
                         .build());
         if (!SharedBlocks.isHeld(tx, block.getId())) {
-            return copy;
+            return BlockMarks.inRow(row.getReplication(), copy, copy.getReplication())
+                    .setConverting(block.getConverting())
+                    .build();
         }
         SharedBlocks.forward(tx, Rows.bucketOf(name.getRow()), block, copy);
         return block;
