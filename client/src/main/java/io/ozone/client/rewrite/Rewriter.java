@@ -48,6 +48,9 @@ public final class Rewriter implements AutoCloseable {
     private static final long BATCH_BYTES = 256 << 20;
     private static final long AFTER_FAILURE_MILLIS = 5_000;
 
+    /** A batch that yields to clients is about so many times slower. A pause takes effect only after the batch. */
+    private static final int YIELDING_SLOWDOWN = 20;
+
     private final long id = new SecureRandom().nextLong();
     private final long batchBytes;
     private final Channels channels;
@@ -59,6 +62,7 @@ public final class Rewriter implements AutoCloseable {
             .setDaemon(true)
             .build());
     private BlockCopy.Failures failures = new BlockCopy.Failures();
+    private boolean yielded;
 
     /** One job of a batch, with what has become of it. */
     private static final class Task {
@@ -125,12 +129,13 @@ public final class Rewriter implements AutoCloseable {
     private long runBatch() {
         TakeRewritesRequest request = TakeRewritesRequest.newBuilder()
                 .setWorker(id)
-                .setBytes(batchBytes)
+                .setBytes(yielded ? batchBytes / YIELDING_SLOWDOWN : batchBytes)
                 .addAllExcludeDatanodes(failures.datanodes())
                 .addAllExcludePipelines(failures.pipelines())
                 .build();
         failures = new BlockCopy.Failures();
         RewriteBatch batch = call(stub -> stub.takeRewrites(request));
+        yielded = batch.getYields();
         if (batch.getJobsCount() == 0) {
             return batch.getWaitMillis();
         }
