@@ -25,6 +25,8 @@ final class Load implements AutoCloseable {
 
     private record Call(long start, long end) {}
 
+    record Span(long from, long to) {}
+
     /** What is called, with a number of its own. */
     interface Work {
         void run(long number) throws Exception;
@@ -79,8 +81,12 @@ final class Load implements AutoCloseable {
 
     /** What so large a share of the calls that ended between two moments took at most. */
     Duration percentile(double share, long from, long to) {
+        return percentile(share, List.of(new Span(from, to)));
+    }
+
+    Duration percentile(double share, List<Span> spans) {
         List<Duration> sorted = calls.stream()
-                .filter(call -> call.end >= from && call.end < to)
+                .filter(call -> spans.stream().anyMatch(span -> call.end >= span.from && call.end < span.to))
                 .map(call -> Duration.ofNanos(call.end - call.start))
                 .sorted()
                 .toList();

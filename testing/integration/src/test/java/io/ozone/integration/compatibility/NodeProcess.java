@@ -12,12 +12,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
 
 /** A secure {@code ozone node} at a loopback address. It needs no root, and clients in this JVM can reach it. */
-final class NodeProcess {
+public final class NodeProcess {
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(4);
     private static final int PROBE_MILLIS = 5_000;
     private static final Map<String, String> ENVIRONMENT = Map.ofEntries(
@@ -30,10 +31,22 @@ final class NodeProcess {
     private final List<String> peers;
     private final Path disk;
     private final Path output;
+    private final Map<String, String> environment = new HashMap<>(ENVIRONMENT);
     private Process process;
 
     /** @param ozone the command of a release, without arguments */
     NodeProcess(List<String> ozone, String address, List<String> peers, Path disks, Path logs) {
+        this(ozone, address, peers, disks, logs, Map.of());
+    }
+
+    public NodeProcess(
+            List<String> ozone,
+            String address,
+            List<String> peers,
+            Path disks,
+            Path logs,
+            Map<String, String> settings) {
+        settings.forEach((name, value) -> environment.put("OZONE-SITE.XML_" + name, value));
         this.address = address;
         this.peers = peers;
         disk = disks.resolve(address);
@@ -45,18 +58,22 @@ final class NodeProcess {
         List<String> command = new ArrayList<>(ozone);
         command.addAll(List.of("node", "--peers", String.join(",", peers), "--data-dir", disk.toString()));
         command.addAll(List.of("--host", address, "--bind-host", address));
-        return Spawner.start(command, ENVIRONMENT, output);
+        return Spawner.start(command, environment, output);
     }
 
     void restart(List<String> ozone) {
         requireRunning();
         process.destroy();
         Awaitility.await(address + " stops; see " + output).atMost(LONGEST_WAIT).until(() -> !process.isAlive());
+        startAgain(ozone);
+    }
+
+    public void startAgain(List<String> ozone) {
         process = start(ozone);
         awaitReady();
     }
 
-    void awaitReady() {
+    public void awaitReady() {
         Awaitility.await(address + " is ready; see " + output)
                 .atMost(LONGEST_WAIT)
                 .ignoreExceptionsInstanceOf(IOException.class)
@@ -74,7 +91,7 @@ final class NodeProcess {
     }
 
     /** Waits until the node's SCM knows that many datanodes, and so can lead without a pause of writes. */
-    void awaitDatanodes(int count) {
+    public void awaitDatanodes(int count) {
         Awaitility.await(address + " knows the datanodes; see " + output)
                 .atMost(LONGEST_WAIT)
                 .ignoreExceptionsInstanceOf(IOException.class)
@@ -102,20 +119,20 @@ final class NodeProcess {
     }
 
     /** The node id of its OM and its SCM. */
-    String id() {
+    public String id() {
         return address.replace('.', '-');
     }
 
-    URI s3Endpoint() {
+    public URI s3Endpoint() {
         return URI.create("http://" + address + ":9878");
     }
 
     /** Those with which the node's user administers the cluster. */
-    Settings settings() {
+    public Settings settings() {
         return Settings.load(disk.resolve("metadata/conf"), Map.of());
     }
 
-    void kill() {
+    public void kill() {
         process.destroyForcibly().onExit().join();
     }
 }

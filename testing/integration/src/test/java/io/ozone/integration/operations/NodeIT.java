@@ -95,6 +95,17 @@ final class NodeIT {
     }
 
     private static boolean hasEntriesFromLane(NamedHost node) {
+        return omMetrics(node).stream().anyMatch(line -> line.matches("ozone_om_lane_entries_total [1-9].*"));
+    }
+
+    /** One command marks all keys of so small a bucket, so nothing follows an empty backlog. */
+    private static boolean hasRewrittenAll(NamedHost node) {
+        List<String> metrics = omMetrics(node);
+        return metrics.contains("ozone_om_rewrite_waiting_bytes 0.0")
+                && metrics.stream().anyMatch(line -> line.matches("ozone_om_rewrite_done_bytes [1-9].*"));
+    }
+
+    private static List<String> omMetrics(NamedHost node) {
         try (InputStream page = node.url(9874)
                 .resolve("/prom")
                 .toURL()
@@ -102,7 +113,7 @@ final class NodeIT {
                 .getInputStream()) {
             return new String(page.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
-                    .anyMatch(line -> line.matches("ozone_om_lane_entries_total [1-9].*"));
+                    .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -294,7 +305,11 @@ final class NodeIT {
             load.readBack(a);
             load.writeAgain(c);
 
+            hosts.await(
+                    "the old keys have three replicas", () -> Stream.of(a, b, c).anyMatch(NodeIT::hasRewrittenAll));
             b.stop();
+            load.readBack(a);
+
             peers = "b";
             start(b);
             b.awaitEnd();

@@ -18,10 +18,10 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** AWS' client for the S3 gateway of a secure cluster: it trusts the cluster's root. */
-final class SecureS3 {
+public final class SecureS3 {
     private SecureS3() {}
 
-    static S3Client client(EmbeddedCluster cluster, String accessId, String secret) throws Exception {
+    public static S3Client client(EmbeddedCluster cluster, String accessId, String secret) throws Exception {
         Path pem = ClientCredentials.file(cluster.directory().resolve("s3g"), Role.S3_GATEWAY);
         List<X509Certificate> chain = Pem.parse(Files.readString(pem)).certificates();
         KeyStore roots = KeyStore.getInstance(KeyStore.getDefaultType());
