@@ -3,7 +3,6 @@ package io.ozone.client.rewrite;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.ozone.client.ClientSettings;
 import io.ozone.client.datanode.Datanodes;
-import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.peers.KnownPeers;
 import io.ozone.common.rpc.Channels;
@@ -71,6 +70,9 @@ public final class Rewriter implements AutoCloseable {
 
         @Nullable
         RuntimeException failure;
+
+        /** It was given up for another task's failure. OM must not postpone it, since nothing is wrong with it. */
+        boolean skipped;
 
         Task(RewriteJob job) {
             this.job = job;
@@ -155,6 +157,9 @@ public final class Rewriter implements AutoCloseable {
                 FinishRewritesRequest.newBuilder().setWorker(id);
         results.getCommandBuilder().setLease(lease);
         for (Task task : tasks) {
+            if (task.skipped) {
+                continue;
+            }
             if (task.failure == null) {
                 results.getCommandBuilder()
                         .addReplacements(task.job.getReplacement().toBuilder()
@@ -174,16 +179,18 @@ public final class Rewriter implements AutoCloseable {
         return results.build();
     }
 
-    /** Returns only when the step has succeeded or failed for each task that had not failed before. */
+    /** Returns only when the step has ended for each task that is still under way. */
     private void forEach(List<Task> tasks, int width, Consumer<Task> step) {
         Queue<Task> left = tasks.stream()
-                .filter(task -> task.failure == null)
+                .filter(task -> task.failure == null && !task.skipped)
                 .collect(Collectors.toCollection(ConcurrentLinkedQueue::new));
         Runnable work = () -> {
             for (Task task = left.poll(); task != null; task = left.poll()) {
                 try {
-                    requireNoFailureAt(task.job.getTarget().getPipeline());
-                    step.accept(task);
+                    task.skipped = hasFailed(task.job.getTarget().getPipeline());
+                    if (!task.skipped) {
+                        step.accept(task);
+                    }
                 } catch (RuntimeException e) {
                     task.failure = e;
                 }
@@ -196,12 +203,10 @@ public final class Rewriter implements AutoCloseable {
     }
 
     /** The batch must not wait for the same timeout again and again. */
-    private void requireNoFailureAt(Pipeline target) {
-        if (failures.pipelines().contains(target.getId())
+    private boolean hasFailed(Pipeline target) {
+        return failures.pipelines().contains(target.getId())
                 || target.getMembersList().stream()
-                        .anyMatch(member -> failures.datanodes().contains(member.getUuid()))) {
-            throw ErrorCode.NO_PIPELINE.failure("Another copy has just failed in pipeline %s", target.getId());
-        }
+                        .anyMatch(member -> failures.datanodes().contains(member.getUuid()));
     }
 
     private <T> T call(Function<OmRewritesBlockingStub, T> call) {
