@@ -68,6 +68,9 @@ final class NodeOutageIT {
     /** Just below two stripes. The parity of a stripe is as long as its first cell, so short keys take more. */
     private static final int LENGTH = (4 << 20) - 1000;
 
+    /** The store of a volume takes about 5 MB even when it is empty, which must not decide the ratio. */
+    private static final int LEAST_KEYS = 80;
+
     private static final int MOST_KEYS = 300;
     private static final int STEP = 12;
 
@@ -154,6 +157,9 @@ final class NodeOutageIT {
             lost.startAgain(ozone);
             rewrites.awaitStatus("the rewriter begins", status -> status.getRewrittenBytes() > 0);
             awaitProgress();
+            while (written.size() < LEAST_KEYS) {
+                awaitProgress();
+            }
             load.shutdown();
             assertThat(load.awaitTermination(LONGEST_WAIT.toSeconds(), TimeUnit.SECONDS))
                     .isTrue();
