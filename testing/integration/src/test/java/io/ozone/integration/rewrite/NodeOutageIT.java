@@ -176,7 +176,9 @@ final class NodeOutageIT {
                                 assertThat(DiskUse.allocated(volumes) / data).isLessThanOrEqualTo(mostSpace));
             } finally {
                 System.out.printf(
-                        "%s: %.0f MB of data, %.0f MB rewritten, %d failed copies, longest request %.1f s. The volumes take %.3f times the data, their containers %.3f, and the nodes with all logs %.3f%n%s%n",
+                        "%s: %.0f MB of data, %.0f MB rewritten, %d failed copies, longest request %.1f s."
+                                + " The volumes take %.3f times the data, their containers %.3f,"
+                                + " and the nodes with all logs %.3f%n%s%n",
                         Schemes.name(code),
                         data / 1e6,
                         done.getRewrittenBytes() / 1e6,

@@ -102,7 +102,8 @@ final class SparseContainersIT {
                 });
             } finally {
                 System.out.printf(
-                        "%.1f MB live, %.1f MB rewritten. Containers: %s; SCM's report counts %d. They take %.1f MB, %.1f MB with their holes, and the volumes %.1f MB%n",
+                        "%.1f MB live, %.1f MB rewritten. Containers: %s; SCM's report counts %d."
+                                + " They take %.1f MB, %.1f MB with their holes, and the volumes %.1f MB%n",
                         LIVE_BYTES / 1e6,
                         rewrites.status().getRewrittenBytes() / 1e6,
                         states(scm).stream().collect(Collectors.groupingBy(state -> state, Collectors.counting())),
