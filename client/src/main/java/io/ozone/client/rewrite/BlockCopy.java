@@ -15,6 +15,7 @@ import io.ozone.common.error.ErrorCode;
 import io.ozone.common.lane.SharedBuffer;
 import io.ozone.wire.Block;
 import io.ozone.wire.BlockLocation;
+import io.ozone.wire.ChecksumType;
 import io.ozone.wire.datanode.WriteRequest;
 import io.ozone.wire.om.RewriteJob;
 import java.nio.ByteBuffer;
@@ -32,7 +33,7 @@ final class BlockCopy implements BlockSupply {
     private static final long LEAST_BYTES = 64 << 10;
 
     /** @param location of the whole, committed copy */
-    record Written(BlockLocation location, HashCode sha256) {}
+    record Written(BlockLocation location, HashCode sha256, boolean sourceHasChecksums) {}
 
     /** Where the writes of a batch have failed. Thread-safe. */
     record Failures(Set<String> datanodes, Set<String> pipelines) {
@@ -82,7 +83,10 @@ final class BlockCopy implements BlockSupply {
                                 () -> ErrorCode.INVALID_STATE.failure("Block %s can't grow", Datanodes.name(target)));
                 copy = write(segment, Math.min(segmentBytes, length - segment.start()), options);
             }
-            return new Written(target.toBuilder().setBlock(copy).build(), hash.hash());
+            return new Written(
+                    target.toBuilder().setBlock(copy).build(),
+                    hash.hash(),
+                    options.checksumType() != ChecksumType.CHECKSUM_NONE);
         } finally {
             reader.close();
         }

@@ -26,20 +26,26 @@ record CopyProof(Datanodes datanodes, Pace pace) {
     private static final int STEP_BYTES = 1 << 20;
 
     /** @throws OzoneException unless the copy is proved */
-    void require(BlockCopy.Written copy) {
-        Pipeline pipeline = copy.location().getPipeline();
-        if (pipeline.getMembersCount() != pipeline.getReplication().getFactor()) {
-            throw ErrorCode.NO_PIPELINE.failure(
-                    "The pipeline of block %s lacks members", Datanodes.name(copy.location()));
+    void require(BlockLocation source, BlockCopy.Written copy) {
+        // Without checksums, only the other replicas can show that the one that was read has rotted.
+        if (!copy.sourceHasChecksums()) {
+            require(source, copy.sha256());
+        }
+        require(copy.location(), copy.sha256());
+    }
+
+    private void require(BlockLocation block, HashCode sha256) {
+        Pipeline pipeline = block.getPipeline();
+        if (pipeline.getMembersCount() < pipeline.getReplication().getFactor()) {
+            throw ErrorCode.NO_PIPELINE.failure("Block %s lacks replicas", Datanodes.name(block));
         }
         for (List<Integer> members :
-                readings(pipeline.getReplication(), copy.location().getBlock().getLength())) {
-            BlockLocation part = copy.location().toBuilder()
-                    .setPipeline(only(pipeline, members))
-                    .build();
-            if (!read(part).equals(copy.sha256())) {
+                readings(pipeline.getReplication(), block.getBlock().getLength())) {
+            BlockLocation part =
+                    block.toBuilder().setPipeline(only(pipeline, members)).build();
+            if (!read(part).equals(sha256)) {
                 throw ErrorCode.CHECKSUM_MISMATCH.failure(
-                        "The copy %s has other bytes than its source, as read from %s",
+                        "Block %s at %s differs from the bytes that were copied",
                         Datanodes.name(part),
                         part.getPipeline().getMembersList().stream()
                                 .map(Datanodes::address)

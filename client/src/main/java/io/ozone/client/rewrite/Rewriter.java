@@ -3,6 +3,7 @@ package io.ozone.client.rewrite;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.ozone.client.ClientSettings;
 import io.ozone.client.datanode.Datanodes;
+import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.peers.KnownPeers;
 import io.ozone.common.rpc.Channels;
@@ -36,7 +37,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /** Takes batches of blocks from OM, copies and proves them, and has OM put the copies in their place. */
 public final class Rewriter implements AutoCloseable {
@@ -119,9 +119,9 @@ public final class Rewriter implements AutoCloseable {
                 // waits.
                 LOG.debug("The rewriter tries again: {}", e.getMessage());
             } catch (RuntimeException e) {
-                LOG.atLevel(threads.isShutdown() ? Level.DEBUG : Level.ERROR)
-                        .setCause(e)
-                        .log("A batch of the rewriter has failed");
+                if (!threads.isShutdown()) {
+                    LOG.error("A batch of the rewriter has failed", e);
+                }
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(restMillis));
         }
@@ -146,10 +146,22 @@ public final class Rewriter implements AutoCloseable {
         int width = batch.getYields() ? 1 : THREADS;
         forEach(tasks, width, task -> task.written = new BlockCopy(datanodes, pace, failures, task.job).write());
         // Afterwards, so that followers have caught up.
-        forEach(tasks, width, task -> new CopyProof(datanodes, pace).require(Objects.requireNonNull(task.written)));
+        forEach(tasks, width, this::prove);
         FinishRewritesRequest results = results(batch.getLease(), tasks);
         call(stub -> stub.finishRewrites(results));
         return results.getCommand().getReplacementsCount() == 0 ? AFTER_FAILURE_MILLIS : 0;
+    }
+
+    private void prove(Task task) {
+        try {
+            new CopyProof(datanodes, pace).require(task.job.getSource(), Objects.requireNonNull(task.written));
+        } catch (OzoneException e) {
+            if (e.code() != ErrorCode.CHECKSUM_MISMATCH) {
+                // A member that lags or is away would cost each further proof its timeout.
+                failures.pipelines().add(task.job.getTarget().getPipeline().getId());
+            }
+            throw e;
+        }
     }
 
     private FinishRewritesRequest results(long lease, List<Task> tasks) {
