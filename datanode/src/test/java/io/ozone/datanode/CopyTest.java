@@ -137,6 +137,28 @@ class CopyTest {
         }
     }
 
+    /** SCM asks a target only for the room that the source reports, although the source's file may be much larger. */
+    @Test
+    void aCopyTakesOnlyTheBytesThatItsSourceReports() throws Exception {
+        try (Datanodes nodes = new Datanodes(directory, 2, Map.of())) {
+            Pipeline pipeline = nodes.pipeline(0);
+            fill(nodes, pipeline);
+            close(nodes, pipeline, 0);
+            long written = report(nodes, 0).orElseThrow().getUsedBytes();
+            nodes.scm.send(nodes.server(0).uuid(), deleteBlock(31, 0, 4));
+            long left = written - 3_000_000;
+            Datanodes.await().until(() -> report(nodes, 0).orElseThrow().getUsedBytes() == left);
+
+            nodes.scm.send(nodes.server(1).uuid(), copy(nodes, 0));
+            ContainerLifeTest.awaitState(nodes, 1, CONTAINER, ContainerState.CONTAINER_CLOSED);
+
+            assertThat(Files.size(ContainerLifeTest.find(nodes.homes.get(0), CONTAINER + ".data")))
+                    .isGreaterThanOrEqualTo(written);
+            assertThat(Files.size(ContainerLifeTest.find(nodes.homes.get(1), CONTAINER + ".data")))
+                    .isBetween(left, left + left / 100);
+        }
+    }
+
     @Test
     void aSlowCopyAndOneThatWaitsForItBothReportProgress() {
         Map<String, String> slow = Map.of(

@@ -293,8 +293,9 @@ public final class ContainerRepair {
 
     /** In a cluster of three datanodes, the copy that replaces a damaged replica can only be where that one is. */
     private void makeRoom(ContainerRow row, Verdict verdict, List<Replica> replicas) {
+        long bytes = CopyCommands.neededBytes(row, verdict, replicas);
         boolean everywhere = nodes.usable().stream()
-                .filter(datanode -> nodes.disks(datanode.getUuid()).haveRoom(row.getUsedBytes()))
+                .filter(datanode -> nodes.disks(datanode.getUuid()).haveRoom(bytes))
                 .allMatch(datanode ->
                         replicas.stream().anyMatch(replica -> replica.datanode().equals(datanode)));
         if (everywhere && !copies.isRunning(row.getId())) {

@@ -188,17 +188,18 @@ final class Copies {
         List<Datanode> existing = new ArrayList<>();
         verdict.whole().forEach(replica -> existing.add(replica.datanode()));
         own.values().forEach(copy -> existing.add(copy.target));
-        Set<String> unfit = unfit(row, replicas, own);
+        long bytes = CopyCommands.neededBytes(row, verdict, replicas);
+        Set<String> unfit = unfit(row, replicas, own, bytes);
         Set<String> unavailable = new HashSet<>(unfit);
         load.elementSet().stream().filter(uuid -> !isFree(uuid)).forEach(unavailable::add);
-        List<Datanode> targets = placement.choose(wanted, existing, unavailable, row.getUsedBytes());
+        List<Datanode> targets = placement.choose(wanted, existing, unavailable, bytes);
         if (!isSpread(row, existing, targets)
                 && (verdict.health() == ContainerHealth.CONTAINER_MIS_REPLICATED
                         || existing.size() > 1
                                 && isSpread(
                                         row,
                                         existing,
-                                        placement.choose(wanted, existing, unfit, row.getUsedBytes())))) {
+                                        placement.choose(wanted, existing, unfit, bytes)))) {
             // A copy on the same rack would soon be replaced by one on another.
             return "the copy waits for a datanode on another rack that has room and is not busy with others";
         }
@@ -259,12 +260,13 @@ final class Copies {
                 .filter(replica -> replica.index() != index)
                 .forEach(replica -> others.add(replica.datanode()));
         own.values().forEach(copy -> others.add(copy.target));
-        Set<String> unavailable = unfit(row, replicas, own);
+        long bytes = CopyCommands.neededBytes(row, verdict, replicas);
+        Set<String> unavailable = unfit(row, replicas, own, bytes);
         load.elementSet().stream().filter(uuid -> !isFree(uuid)).forEach(unavailable::add);
         Placement racks = placement.of(row.getReplication());
         int factor = row.getReplication().getFactor();
         long crowding = racks.crowding(others, factor);
-        List<Datanode> target = racks.choose(1, others, unavailable, row.getUsedBytes());
+        List<Datanode> target = racks.choose(1, others, unavailable, bytes);
         others.addAll(target);
         if (target.isEmpty()
                 || verdict.health() == ContainerHealth.CONTAINER_MIS_REPLICATED
@@ -295,11 +297,11 @@ final class Copies {
     }
 
     /** Datanodes that can't receive the copy, however busy they are. */
-    private Set<String> unfit(ContainerRow row, List<Replica> replicas, Map<String, Copy> own) {
+    private Set<String> unfit(ContainerRow row, List<Replica> replicas, Map<String, Copy> own, long bytes) {
         Set<String> unfit = new HashSet<>(own.keySet());
         replicas.forEach(replica -> unfit.add(replica.uuid()));
-        incomingBytes.forEach((uuid, bytes) -> {
-            if (!nodes.disks(uuid).haveRoom(bytes + row.getUsedBytes())) {
+        incomingBytes.forEach((uuid, incoming) -> {
+            if (!nodes.disks(uuid).haveRoom(incoming + bytes)) {
                 unfit.add(uuid);
             }
         });

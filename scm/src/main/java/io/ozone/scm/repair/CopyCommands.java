@@ -12,10 +12,29 @@ import java.util.stream.Stream;
 final class CopyCommands {
     private CopyCommands() {}
 
+    /**
+     * The room that one more replica needs. The container's row has its size from before any deletion. A replica
+     * reports only the blocks that it still has, and a copy stores these without gaps, whether or not the source could
+     * free the deleted ones. The largest report applies: the target may use any source, and indexes differ in size.
+     */
+    static long neededBytes(ContainerRow row, Verdict verdict, List<Replica> all) {
+        // Too few intact indexes may all be small ones.
+        int enough = Math.max(1, row.getReplication().getCode().getData());
+        return largest(
+                Replica.count(row.getReplication(), verdict.sources().stream()) >= enough ? verdict.sources() : all);
+    }
+
+    private static long largest(List<Replica> replicas) {
+        return replicas.stream()
+                .mapToLong(replica -> replica.report().getUsedBytes())
+                .max()
+                .orElse(0);
+    }
+
     /** @param sources of one replica index, the preferred one first */
     static CopyContainerCommand copy(ContainerRow row, List<Replica> sources, boolean urgent) {
         int index = sources.get(0).index();
-        return of(row, index, urgent)
+        return of(row, index, largest(sources), urgent)
                 .setBcsid(
                         index == 0
                                 ? Math.min(
@@ -31,7 +50,7 @@ final class CopyCommands {
      */
     static CopyContainerCommand compute(
             ContainerRow row, int index, List<Replica> preferred, Verdict verdict, List<Replica> all) {
-        CopyContainerCommand.Builder command = of(row, index, verdict.lives() <= 1)
+        CopyContainerCommand.Builder command = of(row, index, neededBytes(row, verdict, all), verdict.lives() <= 1)
                 .setCode(row.getReplication().getCode());
         Stream.of(preferred, verdict.sources(), all)
                 .flatMap(List::stream)
@@ -45,11 +64,11 @@ final class CopyCommands {
         return command.build();
     }
 
-    private static CopyContainerCommand.Builder of(ContainerRow row, int index, boolean urgent) {
+    private static CopyContainerCommand.Builder of(ContainerRow row, int index, long bytes, boolean urgent) {
         return CopyContainerCommand.newBuilder()
                 .setContainerId(row.getId())
                 .setReplicaIndex(index)
-                .setUsedBytes(row.getUsedBytes())
+                .setUsedBytes(bytes)
                 .setUrgent(urgent);
     }
 }

@@ -199,7 +199,9 @@ final class ReleaseCheck {
             Leaver leaver, ContainerRow row, Verdict verdict, List<Replica> replicas) {
         RemainingCopies copies = new RemainingCopies(
                 leaver.uuid, row, verdict, replicas, replica -> removals.mayBeDeleted(row.getId(), replica));
-        return copies.findObstacle(leaver.mode, neededInService(row.getReplication()), held -> isEverywhere(row, held))
+        long bytes = CopyCommands.neededBytes(row, verdict, replicas);
+        return copies.findObstacle(
+                        leaver.mode, neededInService(row.getReplication()), held -> isEverywhere(bytes, held))
                 .flatMap(obstacle -> describe(obstacle, row, verdict, copies));
     }
 
@@ -256,10 +258,10 @@ final class ReleaseCheck {
     }
 
     /** Whether no datanode is left, or is expected soon, that could take another copy. */
-    private boolean isEverywhere(ContainerRow row, List<Replica> replicas) {
+    private boolean isEverywhere(long bytes, List<Replica> replicas) {
         return !nodes.awaitsMore()
                 && nodes.usable().stream()
-                        .filter(datanode -> nodes.disks(datanode.getUuid()).haveRoom(row.getUsedBytes()))
+                        .filter(datanode -> nodes.disks(datanode.getUuid()).haveRoom(bytes))
                         .allMatch(datanode -> replicas.stream()
                                 .anyMatch(replica -> replica.uuid().equals(datanode.getUuid())));
     }
