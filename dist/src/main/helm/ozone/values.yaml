@@ -74,6 +74,9 @@ resources:
     memory: 4Gi
 # "required" keeps pods of one kind on different machines. Use "preferred" only for trials.
 antiAffinity: required
+# Only in the mode "nodes": puts the peers, and the replicas of all data, into three zones. It needs Kubernetes 1.35,
+# and storage classes with volumeBindingMode: WaitForFirstConsumer. See docs/operating/zones.md.
+zones: false
 nodeSelector: {}
 tolerations: []
 # Set the ids to null where the platform assigns them.

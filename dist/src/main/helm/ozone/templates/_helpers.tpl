@@ -116,6 +116,9 @@ recon: {replicas: 1, probe: 9888, consoles: {}}
 - --metadata-dir=/data/metadata/ozone
 - --data-dir={{ include "ozone.disks" $root }}
 - {{ ternary "--recon" "--no-recon" $root.Values.recon }}
+{{- if $root.Values.zones }}
+- --zone=$(ZONE)
+{{- end }}
 {{- if ($root.Values.tls).only }}
 - --tls-only
 {{- end }}
@@ -193,6 +196,11 @@ imagePullPolicy: {{ $values.image.pullPolicy }}
 env:
   - name: POD
     valueFrom: {fieldRef: {fieldPath: metadata.name}}
+  {{- if $values.zones }}
+  {{- /* Kubernetes copies the label from the pod's machine. The node refuses an empty value. */}}
+  - name: ZONE
+    valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}
+  {{- end }}
   - {name: OZONE_LOG_STDOUT, value: {{ $values.logFormat }}}
   - {name: OZONE_CLUSTER_SECRET_FILE, value: /run/secrets/ozone/cluster-secret}
   {{- if eq $role "node" }}

@@ -25,6 +25,13 @@
 {{- end }}
 {{- end }}
 
+{{- if and .Values.zones (not $nodes) }}
+{{- fail "The chart takes 'zones' only in the mode 'nodes'. Leave it out, or install with mode=nodes" }}
+{{- end }}
+{{- if and .Values.zones (lt (int .Values.peers) 3) }}
+{{- fail "With 'zones', each of three zones needs a peer. Set peers to 3 or 5" }}
+{{- end }}
+
 {{- if and .Values.apply (not $nodes) }}
 {{- fail "The chart takes 'apply' only in the mode 'nodes'. Run 'ozone apply' in a pod of OM" }}
 {{- end }}

@@ -74,6 +74,27 @@ spec:
                 labelSelector:
                   matchLabels: {{- $labels | nindent 20 }}
           {{- end }}
+      {{- if $.Values.zones }}
+      topologySpreadConstraints:
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: DoNotSchedule
+          # A failed zone must not count as an empty one, which would keep pods from restarting beside two peers.
+          nodeTaintsPolicy: Honor
+          {{- if eq (int $.Values.peers) 3 }}
+          minDomains: 3
+          {{- end }}
+          labelSelector:
+            matchLabels: {{- $labels | nindent 14 }}
+            matchExpressions:
+              - {key: apps.kubernetes.io/pod-index, operator: In, values: {{ until (int $.Values.peers) | toStrings | toJson }}}
+        # Only a preference, since other pods could otherwise fill the only zone that is left for a peer.
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels: {{- $labels | nindent 14 }}
+      {{- end }}
       {{- if eq $role "om" }}
       initContainers:
         - name: init

@@ -174,6 +174,11 @@ public final class ClientSettings {
             true,
             "If true, the client prefers replicas in its own process, then on its host, and then on its rack."
                     + " If all pipelines have the same members, it writes to one that a datanode on its host leads.");
+    public static final Setting<String> LOCATION = Setting.text(
+            "ozone.client.location",
+            "",
+            "The client is located on this rack or zone, such as /eu-1a. It reads replicas there first, even before the"
+                    + " leader of an open pipeline. If empty, the client has the rack of a datanode on its host.");
     public static final Setting<Duration> BAD_REPLICA_EXPIRY = Setting.duration(
             "ozone.client.exclude.nodes.expiry.time",
             "10m",
@@ -234,6 +239,7 @@ public final class ClientSettings {
             READ_RETRY_INTERVAL,
             READ_AHEAD,
             READ_NEAREST,
+            LOCATION,
             MAX_STRIPE_RETRIES,
             LEASED_BLOCKS,
             BAD_REPLICA_EXPIRY,

@@ -8,6 +8,7 @@ import io.ozone.cluster.node.FirstAdministrator;
 import io.ozone.cluster.node.Node;
 import io.ozone.cluster.node.NodeDirectories;
 import io.ozone.cluster.node.Peers;
+import io.ozone.cluster.node.Zones;
 import io.ozone.common.settings.Environment;
 import io.ozone.common.settings.Settings;
 import io.ozone.common.signin.ClientCredentials;
@@ -74,6 +75,13 @@ final class RunNode extends DaemonCommand {
             description = "The name by which others reach this machine (default: the peer that has an address of this"
                     + " machine, or else this machine's IP address).")
     private Optional<String> host = Optional.empty();
+
+    @Option(
+            names = "--zone",
+            paramLabel = "NAME",
+            description = "The zone of this machine. Give it on all machines, with the peers in three zones. Each zone"
+                    + " then has one replica, and any one zone may fail. See docs/operating/zones.md.")
+    private Optional<String> zone = Optional.empty();
 
     @Option(
             names = "--bind-host",
@@ -162,6 +170,7 @@ final class RunNode extends DaemonCommand {
             node.peersWarning().ifPresent(this::warn);
             node.startRecon(addresses);
             backup.ifPresent(name -> node.startBackup(addresses, name, () -> RunBackup.open(settings, false)));
+            zone.flatMap(any -> node.zonesWarning(addresses)).ifPresent(this::warn);
         });
     }
 
@@ -183,6 +192,9 @@ final class RunNode extends DaemonCommand {
     private Settings withOptions(Settings given) {
         Settings settings = bindHost.map(address -> given.with(ServerSettings.BIND_HOST, address))
                 .orElse(given);
+        if (zone.isPresent()) {
+            settings = Zones.enter(settings, zone.get());
+        }
         if (!sharedNames.isEmpty()) {
             settings = settings.with(S3Settings.SHARED_NAMES, sharedNames);
         }
@@ -222,6 +234,7 @@ final class RunNode extends DaemonCommand {
                 + (options.peers().has(addresses.host())
                         ? "SCM, OM, datanode, S3 gateway"
                         : "datanode, S3 gateway; " + addresses.host() + " is not in --peers"));
+        reportAll("  Zone        ", zone.stream().toList());
         groups.forEach(group -> report("  Members     " + group.summary()));
         reportAll("  S3          ", addresses.s3());
         reportAll("  Console     ", addresses.consoleUrls());

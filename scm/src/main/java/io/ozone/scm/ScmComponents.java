@@ -116,7 +116,8 @@ public final class ScmComponents {
         Locations locations = new Locations(space, nodes, pipelines);
 
         // Health of containers
-        Placement placement = new RackAwarePlacement(nodes, racks, clock, random);
+        Placement placement =
+                new RackAwarePlacement(nodes, racks, settings.get(ScmSettings.PLACEMENT_RACKS), clock, random);
         ClosingProof proof = new ClosingProof(watch);
         HealthCheck health = new HealthCheck(
                 space,
@@ -316,6 +317,7 @@ public final class ScmComponents {
         return new PipelineCreation.Limits(
                 settings.get(ScmSettings.DATANODE_PIPELINE_LIMIT),
                 settings.get(ScmSettings.PIPELINE_LIMIT),
+                settings.get(ScmSettings.PLACEMENT_RACKS),
                 settings.get(ScmSettings.CREATE_FACTOR_ONE));
     }
 

@@ -151,6 +151,13 @@ public final class ScmSettings {
             "SCM resends a command if the datanode's reports show no effect within this time."));
 
     // Racks
+    public static final Setting<Integer> PLACEMENT_RACKS = own(Setting.integer(
+            "ozone.scm.placement.racks",
+            2,
+            2,
+            3,
+            "SCM spreads the replicas of a container, and the members of a pipeline, over this many racks. Use 3 if"
+                    + " each rack is a zone. While fewer racks have healthy datanodes, SCM uses those racks."));
     public static final Setting<String> RACK_MAPPING = own(Setting.text(
             "net.topology.node.switch.mapping.impl",
             "org.apache.hadoop.net.ScriptBasedMapping",

@@ -85,7 +85,11 @@ public final class Datanodes {
     private record Replica(String datanode, long container) {}
 
     public Datanodes(Channels channels, Settings settings, WaitNotices notices) {
-        this(channels, settings, notices, Nearness.ofThisHost(settings.get(ClientSettings.READ_NEAREST)));
+        this(
+                channels,
+                settings,
+                notices,
+                Nearness.ofThisHost(settings.get(ClientSettings.READ_NEAREST), settings.get(ClientSettings.LOCATION)));
     }
 
     Datanodes(Channels channels, Settings settings, WaitNotices notices, Nearness nearness) {
@@ -251,7 +255,8 @@ public final class Datanodes {
 
     /**
      * Replicas in the order to try for a read. An open pipeline's leader comes first, because it has all acknowledged
-     * data, then the nearest ones. The order of equally near ones depends on the block, which spreads the load.
+     * data, then the nearest ones. Replicas in the client's zone rank with the leader. The order of equally near ones
+     * depends on the block, which spreads the load.
      */
     List<Datanode> readOrder(Pipeline pipeline, long containerId, long localId) {
         List<Datanode> order = new ArrayList<>(pipeline.getMembersList());
@@ -277,7 +282,7 @@ public final class Datanodes {
             return DOUBTFUL;
         }
         boolean leads = leader == null ? member.getUuid().equals(pipeline.getLeader()) : address.equals(leader);
-        return leads ? 0 : 1;
+        return leads || nearness.precedesLeader(member) ? 0 : 1;
     }
 
     /**

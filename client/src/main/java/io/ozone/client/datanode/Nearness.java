@@ -14,14 +14,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * How near datanodes are to this client. It is on the rack of a datanode that shares its host. Without one its rack is
- * not known, and all datanodes are equal.
+ * How near datanodes are to this client. It is on the rack that it was given, or otherwise on that of a datanode that
+ * shares its host. Without either, its rack is not known, and all datanodes are equal.
  */
 final class Nearness {
     static final int SAME_HOST = 0;
     static final int SAME_RACK = 1;
     static final int ELSEWHERE = 2;
 
+    private final String givenRack;
     private final Supplier<Set<String>> lookUp;
     private final Executor executor;
     private final AtomicBoolean begun = new AtomicBoolean();
@@ -29,17 +30,19 @@ final class Nearness {
     private volatile Datanode here = Datanode.getDefaultInstance();
 
     /**
+     * @param givenRack empty = none
      * @param lookUp returns the names and addresses of this host in lower case
      * @param executor runs it once, at the first question; a name service can be slow
      */
-    Nearness(Supplier<Set<String>> lookUp, Executor executor) {
+    Nearness(String givenRack, Supplier<Set<String>> lookUp, Executor executor) {
+        this.givenRack = givenRack;
         this.lookUp = lookUp;
         this.executor = executor;
     }
 
     /** @param enabled otherwise all datanodes are equally far */
-    static Nearness ofThisHost(boolean enabled) {
-        return new Nearness(enabled ? Nearness::namesOfThisHost : Set::of, task -> {
+    static Nearness ofThisHost(boolean enabled, String givenRack) {
+        return new Nearness(enabled ? givenRack : "", enabled ? Nearness::namesOfThisHost : Set::of, task -> {
             Thread thread = new Thread(task, "own-host-names");
             thread.setDaemon(true);
             thread.start();
@@ -64,8 +67,16 @@ final class Nearness {
         if (isHere(datanode)) {
             return SAME_HOST;
         }
-        String rack = here.getLocation();
+        String rack = givenRack.isEmpty() ? here.getLocation() : givenRack;
         return !rack.isEmpty() && rack.equals(datanode.getLocation()) ? SAME_RACK : ELSEWHERE;
+    }
+
+    /**
+     * Whether the datanode is worth asking although it may lack the latest blocks. Operators give a rack where the way
+     * to other racks is long or costs money, as between zones. A replica that lags refuses the read at once.
+     */
+    boolean precedesLeader(Datanode datanode) {
+        return !givenRack.isEmpty() && of(datanode) != ELSEWHERE;
     }
 
     private boolean isHere(Datanode datanode) {

@@ -135,12 +135,15 @@ public final class ReplicaReader implements RangeReader {
             untried.clear();
             return;
         }
-        LOG.info(
-                "Block {} can't be read from {} ({}: {})",
-                Datanodes.name(location),
-                address(),
-                cause.code(),
-                cause.getMessage());
+        // A reader that prefers its zone often asks a follower that is a moment behind.
+        if (cause.code() != ErrorCode.BLOCK_NOT_COMMITTED) {
+            LOG.info(
+                    "Block {} can't be read from {} ({}: {})",
+                    Datanodes.name(location),
+                    address(),
+                    cause.code(),
+                    cause.getMessage());
+        }
         Datanode replica = untried.remove();
         long container = location.getBlock().getId().getContainerId();
         switch (cause.code()) {

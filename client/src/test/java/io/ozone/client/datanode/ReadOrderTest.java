@@ -2,6 +2,7 @@ package io.ozone.client.datanode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ozone.client.ClientSettings;
 import io.ozone.common.lane.LocalLanes;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.rpc.WaitNotices;
@@ -19,11 +20,15 @@ import org.junit.jupiter.api.Test;
 
 class ReadOrderTest {
     private final Channels channels = new Channels();
-    private final Datanodes datanodes = new Datanodes(
-            channels,
-            Settings.defaults(),
-            new WaitNotices(reason -> {}),
-            new Nearness(() -> Set.of("host1", "10.0.0.1"), Runnable::run));
+    private Datanodes datanodes = clientIn("");
+
+    private Datanodes clientIn(String rack) {
+        return new Datanodes(
+                channels,
+                Settings.defaults(),
+                new WaitNotices(reason -> {}),
+                new Nearness(rack, () -> Set.of("host1", "10.0.0.1"), Runnable::run));
+    }
 
     @Test
     void theReplicaOnTheClientsHostIsReadFirstThenThoseOnItsRack() {
@@ -48,6 +53,40 @@ class ReadOrderTest {
     void theLeaderOfAnOpenPipelineGoesBeforeANearMember() {
         Pipeline open = pipeline("host3", "host1 /rack1", "host2 /rack1", "host3 /rack2");
         assertThat(order(open, 0)).containsExactly("host3", "host1", "host2");
+    }
+
+    @Test
+    void aClientInAZoneReadsFromItsHostThenFromItsZoneAndThenFromTheLeader() {
+        datanodes = clientIn("/b");
+        for (int block = 0; block < 3; block++) {
+            assertThat(order(pipeline("", "host2 /a", "host3 /b", "host4 /c"), block))
+                    .startsWith("host3");
+            assertThat(order(pipeline("host4", "host2 /a", "host3 /b", "host4 /c"), block))
+                    .containsExactly("host3", "host4", "host2");
+            assertThat(order(pipeline("host3", "host2 /a", "host3 /b", "host1 /b"), block))
+                    .containsExactly("host1", "host3", "host2");
+        }
+    }
+
+    @Test
+    void aClientLeavesItsZoneWhenTheReplicaThereDoesNotAnswer() {
+        datanodes = clientIn("/b");
+        datanodes.markUnreachable("host3:9859");
+        assertThat(order(pipeline("host4", "host2 /a", "host3 /b", "host4 /c"), 0))
+                .containsExactly("host4", "host2", "host3");
+    }
+
+    @Test
+    void theSettingNamesTheZoneUnlessNearnessIsSwitchedOff() {
+        Pipeline open = pipeline("host4", "host2 /a", "host3 /b", "host4 /c");
+        Settings inZone = Settings.defaults().with(ClientSettings.LOCATION, "/b");
+
+        datanodes = new Datanodes(channels, inZone, new WaitNotices(reason -> {}));
+        assertThat(order(open, 0)).startsWith("host3");
+
+        datanodes =
+                new Datanodes(channels, inZone.with(ClientSettings.READ_NEAREST, false), new WaitNotices(reason -> {}));
+        assertThat(order(open, 0)).startsWith("host4");
     }
 
     @Test

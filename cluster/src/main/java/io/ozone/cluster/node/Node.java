@@ -5,6 +5,7 @@ import io.ozone.cluster.node.Founding.Decision;
 import io.ozone.cluster.node.Founding.Report;
 import io.ozone.cluster.node.Founding.Step;
 import io.ozone.common.error.ErrorCode;
+import io.ozone.common.error.OzoneException;
 import io.ozone.common.settings.SecuritySettings;
 import io.ozone.common.settings.ServiceNodes;
 import io.ozone.common.settings.SettingUpdates;
@@ -310,6 +311,16 @@ public final class Node implements AutoCloseable {
                         ("--peers names %s, but the cluster's peers are %s. Correct --peers, unless %1$s will join:"
                                         + " a node that loses its disks knows only that list")
                                 .formatted(String.join(",", others), known));
+    }
+
+    /** Says if the peers would lose their majority with one zone. */
+    public Optional<String> zonesWarning(Addresses addresses) {
+        try {
+            return Zones.findMajority(current.get(), new Opening(addresses.settings(), progress).datanodes());
+        } catch (OzoneException e) {
+            LOG.info("The zones of the peers are not checked: {}", e.getMessage());
+            return Optional.empty();
+        }
     }
 
     /** A group without a leader, or one that this node has not joined yet, may have an outdated list. */

@@ -95,9 +95,21 @@ public final class NodeSettings {
     /** @param administrator the access key of the first administrator */
     static Settings of(
             Settings given, Peers peers, String host, NodeDirectories directories, Optional<String> administrator) {
+        Settings settings = withDerived(given, derive(peers, host, directories));
+        // The gateway's certificate and the links to its console name this host.
+        for (Setting<InetSocketAddress> address : List.of(S3Settings.HTTP_ADDRESS, S3Settings.ADMIN_ADDRESS)) {
+            settings = settings.with(address, Units.format(advertised(settings, address, host)));
+        }
+        settings = orElse(settings, ReconEndpoint.ADDRESS, bracketed(peers.first()));
+        Set<String> administrators = new LinkedHashSet<>(settings.get(SecuritySettings.ADMINISTRATORS));
+        administrator.ifPresent(administrators::add);
+        return administrators.isEmpty() ? settings : settings.with(SecuritySettings.ADMINISTRATORS, administrators);
+    }
+
+    /** Adds values that follow from options. The operator's settings may repeat these values, but not differ. */
+    static Settings withDerived(Settings given, Map<String, String> values) {
         Settings settings = given;
-        for (Map.Entry<String, String> derived :
-                derive(peers, host, directories).entrySet()) {
+        for (Map.Entry<String, String> derived : values.entrySet()) {
             settings.text(derived.getKey())
                     .filter(other -> !other.equals(derived.getValue()))
                     .ifPresent(other -> {
@@ -107,14 +119,7 @@ public final class NodeSettings {
                     });
             settings = settings.with(derived.getKey(), derived.getValue());
         }
-        // The gateway's certificate and the links to its console name this host.
-        for (Setting<InetSocketAddress> address : List.of(S3Settings.HTTP_ADDRESS, S3Settings.ADMIN_ADDRESS)) {
-            settings = settings.with(address, Units.format(advertised(settings, address, host)));
-        }
-        settings = orElse(settings, ReconEndpoint.ADDRESS, bracketed(peers.first()));
-        Set<String> administrators = new LinkedHashSet<>(settings.get(SecuritySettings.ADMINISTRATORS));
-        administrator.ifPresent(administrators::add);
-        return administrators.isEmpty() ? settings : settings.with(SecuritySettings.ADMINISTRATORS, administrators);
+        return settings;
     }
 
     /** The setting's address, with this host unless the setting names one that clients can reach. */

@@ -12,10 +12,13 @@ import io.ozone.common.settings.Settings;
 import io.ozone.common.signin.ClientCredentials;
 import io.ozone.om.OmSettings;
 import io.ozone.wire.PipelineState;
+import io.ozone.wire.scm.DatanodeInfo;
+import io.ozone.wire.scm.ListDatanodesRequest;
 import io.ozone.wire.scm.ListPipelinesRequest;
 import io.ozone.wire.scm.SafeModeRequest;
 import io.ozone.wire.scm.ScmAdminGrpc;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -36,14 +39,25 @@ record Opening(Settings settings, Progress progress) {
                             first -> progress.repeat("the key pair of " + first, () -> first.install(client, isPeer)));
         }
         try (Channels channels = new Channels(ClientCredentials.ofMember(settings))) {
-            LeaderCalls scm = new LeaderCalls(
-                    "SCM",
-                    channels,
-                    KnownPeers.following(settings.follow(ScmEndpoints.CLIENT::of)),
-                    RetryPolicy.steady(CALL, CALL),
-                    (waited, reason) -> {});
+            LeaderCalls scm = scm(channels);
             progress.repeat("datanodes", () -> requireBlocks(scm, isNew));
         }
+    }
+
+    List<DatanodeInfo> datanodes() {
+        try (Channels channels = new Channels(ClientCredentials.ofMember(settings))) {
+            return call(scm(channels), stub -> stub.listDatanodes(ListDatanodesRequest.getDefaultInstance()))
+                    .getDatanodesList();
+        }
+    }
+
+    private LeaderCalls scm(Channels channels) {
+        return new LeaderCalls(
+                "SCM",
+                channels,
+                KnownPeers.following(settings.follow(ScmEndpoints.CLIENT::of)),
+                RetryPolicy.steady(CALL, CALL),
+                (waited, reason) -> {});
     }
 
     private void requireBlocks(LeaderCalls scm, boolean isNew) {

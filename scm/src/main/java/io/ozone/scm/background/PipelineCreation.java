@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,9 +24,10 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
- * Creates missing pipelines. RATIS/THREE while three usable datanodes are below their limit, on two racks where
+ * Creates missing pipelines. RATIS/THREE while three usable datanodes are below their limit, spread over racks where
  * possible, and one for each datanode that has none. RATIS/ONE for each datanode or, when that is switched off, for one
  * datanode once a client needs it or one with such a pipeline leaves.
  */
@@ -33,9 +35,10 @@ public final class PipelineCreation {
     /**
      * @param perDatanode most RATIS/THREE pipelines of one datanode
      * @param total most RATIS/THREE pipelines; 0 = no limit
+     * @param racks over which the members of a RATIS/THREE pipeline are spread
      * @param factorOneInAdvance whether each datanode gets a RATIS/ONE pipeline before a client needs it
      */
-    public record Limits(int perDatanode, int total, boolean factorOneInAdvance) {}
+    public record Limits(int perDatanode, int total, int racks, boolean factorOneInAdvance) {}
 
     private static final int ONE = 1;
     private static final int THREE = 3;
@@ -92,8 +95,8 @@ public final class PipelineCreation {
     }
 
     /**
-     * Pipelines on two racks come first, as if those on one rack were not there: the reconciler closes these when their
-     * members have too many. What capacity is then left on one rack is used as well.
+     * Spread pipelines come first, as if the others were not there: the reconciler closes those that are
+     * {@linkplain #isReplaced replaced}. What capacity is then left is used as well, if that is acceptable.
      */
     private void createThree(List<Datanode> usable, List<PipelineRow> created) {
         Map<String, Integer> all = load(THREE, row -> true);
@@ -103,10 +106,10 @@ public final class PipelineCreation {
             if (members.size() < THREE || !placement.isSpread(members, THREE)) {
                 members = members(free(usable, all), all, THREE);
             }
-            if (members.size() < THREE && limits.total == 0 && hasIdle(usable, all)) {
+            if (!isAcceptable(members, all) && limits.total == 0 && hasIdle(usable, all)) {
                 members = members(usable, all, THREE);
             }
-            if (members.size() < THREE) {
+            if (!isAcceptable(members, all)) {
                 return;
             }
             created.add(create(members));
@@ -115,6 +118,18 @@ public final class PipelineCreation {
                 members.forEach(member -> spread.merge(member.getUuid(), 1, Integer::sum));
             }
         }
+    }
+
+    /**
+     * Two members in one zone can acknowledge a write that the loss of this zone destroys. With zones, such a pipeline
+     * is therefore only better than none, as when the datanodes of a zone send heartbeats but fail to create pipelines.
+     */
+    private boolean isAcceptable(List<Datanode> members, Map<String, Integer> load) {
+        return members.size() == THREE && (!hasZones() || load.isEmpty() || placement.isSpread(members, THREE));
+    }
+
+    private boolean hasZones() {
+        return limits.racks == THREE;
     }
 
     /** A datanode that came when all others had their pipelines would get no writes. */
@@ -133,23 +148,21 @@ public final class PipelineCreation {
     }
 
     /**
-     * The least loaded datanodes; when these are on one rack, the least loaded one of another rack in place of the
-     * last. Fewer than {@code factor} when there are not so many.
+     * The least loaded datanodes that are on enough racks, or on as many as there are. Fewer than {@code factor} when
+     * there are not so many.
      */
-    private static List<Datanode> members(List<Datanode> free, Map<String, Integer> load, int factor) {
+    private List<Datanode> members(List<Datanode> free, Map<String, Integer> load, int factor) {
         List<Datanode> sorted = free.stream()
                 .sorted(Comparator.comparingInt(datanode -> load.getOrDefault(datanode.getUuid(), 0)))
                 .toList();
-        List<Datanode> members = new ArrayList<>(sorted.subList(0, Math.min(factor, sorted.size())));
-        if (members.size() > 1
-                && members.stream().map(Datanode::getLocation).distinct().count() == 1) {
-            String rack = members.get(0).getLocation();
-            sorted.stream()
-                    .filter(datanode -> !datanode.getLocation().equals(rack))
-                    .findFirst()
-                    .ifPresent(other -> members.set(members.size() - 1, other));
+        List<Datanode> members = new ArrayList<>();
+        List<Datanode> skipped = new ArrayList<>();
+        Set<String> racks = new HashSet<>();
+        for (Datanode datanode : sorted) {
+            boolean mayShareRack = members.size() - racks.size() < factor - limits.racks;
+            (racks.add(datanode.getLocation()) || mayShareRack ? members : skipped).add(datanode);
         }
-        return members;
+        return Stream.concat(members.stream(), skipped.stream()).limit(factor).toList();
     }
 
     /** Creates one pipeline more than the limits allow; empty when there are too few usable datanodes. */
@@ -172,14 +185,15 @@ public final class PipelineCreation {
                 row.getReplication().getFactor());
     }
 
-    /** Whether all members are on one rack, and one of them is in more pipelines than it may be. */
+    /** Whether the members are on too few zones, or on too few racks with one member beyond its limit of pipelines. */
     boolean isReplaced(PipelineRow row) {
         if (Schemes.isStriped(row.getReplication()) || isSpread(row)) {
             return false;
         }
         Map<String, Integer> load = load(row.getReplication().getFactor(), other -> true);
-        return row.getMembersList().stream()
-                .anyMatch(member -> load.getOrDefault(member.getUuid(), 0) > limits.perDatanode);
+        return hasZones()
+                || row.getMembersList().stream()
+                        .anyMatch(member -> load.getOrDefault(member.getUuid(), 0) > limits.perDatanode);
     }
 
     private void createOne(List<Datanode> usable, List<PipelineRow> created) {

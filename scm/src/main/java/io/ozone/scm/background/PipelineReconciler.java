@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  *       one. (Two of three datanodes can't form a new RATIS/THREE pipeline.) It no longer counts against the datanodes'
  *       limits, so a replacement is created once enough datanodes are healthy; then it becomes CLOSED.
  *   <li>OPEN without a majority: becomes CLOSED.
- *   <li>OPEN with all members on one rack: becomes CLOSED when there are new ones on several racks.
+ *   <li>OPEN with its members on too few racks: becomes CLOSED when there are new ones on more racks.
  *   <li>OPEN with an erasure code: needs all members; see {@link StripedPipelines}.
  *   <li>DORMANT: as OPEN. An administrator has taken it out of the choice for new blocks.
  *   <li>CLOSED: its containers are closed through its Raft log. When all are closed, the quorum is lost or the time is
@@ -156,7 +156,7 @@ public final class PipelineReconciler {
         } else if (health.isToBeReplaced() && hasReplacement(row)) {
             close(row, "lost a member, or has one that leaves service, and has a replacement");
         } else if (creation.isReplaced(row) && hasReplacement(row)) {
-            close(row, "has all members on one rack, and there are new ones on several");
+            close(row, "has its members on too few racks, and has a replacement");
         }
     }
 

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -53,6 +54,7 @@ public final class Nodes {
     private final long staleNanos;
     private final long deadNanos;
     private volatile long lastArrivalNanos;
+    private final AtomicLong arrivals = new AtomicLong();
     private final Map<String, Node> nodes = new ConcurrentHashMap<>();
     private final ReportedIds reportedIds = new ReportedIds();
     private final Map<String, Processes> processes = new ConcurrentHashMap<>();
@@ -117,6 +119,7 @@ public final class Nodes {
 
         beat(node);
         Node before = nodes.put(uuid, node);
+        arrivals.incrementAndGet();
         retireOthersAt(request.getDatanode());
         lastArrivalNanos = node.heartbeatNanos;
         List<Long> gone = new ArrayList<>();
@@ -151,6 +154,9 @@ public final class Nodes {
         synchronized (node) {
             boolean returned = health(node) != NodeHealth.HEALTHY;
             beat(node);
+            if (returned) {
+                arrivals.incrementAndGet();
+            }
             // The call has timed out, so the datanode has repeated its reports. They must not replace later ones.
             if (heartbeat.getNumber() < node.reportNumber) {
                 return Optional.of(new Changes(returned, List.of(), List.of()));
@@ -181,6 +187,11 @@ public final class Nodes {
             node.term = Math.max(node.term, heartbeat.getTerm());
             return Optional.of(new Changes(moved, changed, gone));
         }
+    }
+
+    /** Grows when a datanode registers, or is heard again after it was stale. */
+    public long arrivals() {
+        return arrivals.get();
     }
 
     public ReportedIds reportedIds() {

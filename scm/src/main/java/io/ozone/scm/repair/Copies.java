@@ -193,13 +193,13 @@ final class Copies {
         Set<String> unavailable = new HashSet<>(unfit);
         load.elementSet().stream().filter(uuid -> !isFree(uuid)).forEach(unavailable::add);
         List<Datanode> targets = placement.choose(wanted, existing, unavailable, bytes);
-        if (!isSpread(row, existing, targets)
+        long crowding = crowding(row, existing, targets);
+        if (crowding > 0
                 && (verdict.health() == ContainerHealth.CONTAINER_MIS_REPLICATED
-                        || existing.size() > 1
-                                && isSpread(
-                                        row,
-                                        existing,
-                                        placement.choose(wanted, existing, unfit, bytes)))) {
+                        ? crowding >= crowding(row, existing, List.of())
+                        : existing.size() > 1
+                                && crowding
+                                        > crowding(row, existing, placement.choose(wanted, existing, unfit, bytes)))) {
             // A copy on the same rack would soon be replaced by one on another.
             return "the copy waits for a datanode on another rack that has room and is not busy with others";
         }
@@ -290,10 +290,10 @@ final class Copies {
                 .toList();
     }
 
-    private boolean isSpread(ContainerRow row, List<Datanode> existing, List<Datanode> targets) {
+    private long crowding(ContainerRow row, List<Datanode> existing, List<Datanode> targets) {
         List<Datanode> all = new ArrayList<>(existing);
         all.addAll(targets);
-        return placement.isSpread(all, row.getReplication().getFactor());
+        return placement.crowding(all, row.getReplication().getFactor());
     }
 
     /** Datanodes that can't receive the copy, however busy they are. */

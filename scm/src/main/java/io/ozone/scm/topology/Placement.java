@@ -14,12 +14,12 @@ public interface Placement {
     List<Datanode> choose(int count, Collection<Datanode> existing, Collection<String> excludedUuids, long bytes);
 
     /** Whether the copies lie on as many racks as they could. */
-    boolean isSpread(Collection<Datanode> copies, int factor);
+    default boolean isSpread(Collection<Datanode> copies, int factor) {
+        return crowding(copies, factor) == 0;
+    }
 
     /** How many of the copies would have to move for them to be spread. */
-    default long crowding(Collection<Datanode> copies, int factor) {
-        return isSpread(copies, factor) ? 0 : 1;
-    }
+    long crowding(Collection<Datanode> copies, int factor);
 
     /** Why copies are not spread, for an administrator. */
     String explain(Collection<Datanode> copies, int factor);

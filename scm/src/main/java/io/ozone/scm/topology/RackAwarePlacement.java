@@ -10,30 +10,37 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
  * Spreads the copies of a container over two racks, so that it survives the loss of one. More racks would cost traffic
- * between them and protect little more. Of two datanodes drawn at random the emptier one is taken: that balances them
- * without sending everything to a new one.
+ * between them and protect little more. Zones need three, so that any two zones have a majority of each pipeline. Of
+ * two datanodes drawn at random the emptier one is taken: that balances them without sending everything to a new one.
+ *
+ * <p>Only racks with a usable datanode are demanded. So writes and repair continue while a rack is down, and its return
+ * makes the containers that lack it mis-replicated.
  *
  * <p>A datanode without a known location counts as being on any rack.
  */
 public final class RackAwarePlacement implements Placement {
     private static final long RACKS_AGE_NANOS = Duration.ofSeconds(1).toNanos();
 
-    private record UsableRacks(Map<String, Long> racks, long takenNanos) {}
+    private record UsableRacks(Map<String, Long> racks, long takenNanos, long arrivals) {}
 
     private final Nodes nodes;
     private final Racks racks;
+    private final int wantedRacks;
     private final Clock clock;
     private final RandomGenerator random;
     private volatile UsableRacks usable;
 
-    public RackAwarePlacement(Nodes nodes, Racks racks, Clock clock, RandomGenerator random) {
+    public RackAwarePlacement(Nodes nodes, Racks racks, int wantedRacks, Clock clock, RandomGenerator random) {
         this.nodes = nodes;
         this.racks = racks;
+        this.wantedRacks = wantedRacks;
         this.clock = clock;
         this.random = random;
     }
@@ -51,8 +58,9 @@ public final class RackAwarePlacement implements Placement {
         List<Datanode> copies = new ArrayList<>(existing);
         List<Datanode> chosen = new ArrayList<>();
         while (chosen.size() < count && !free.isEmpty()) {
+            Set<String> taken = racksOf(copies);
             List<Datanode> elsewhere = free.stream()
-                    .filter(datanode -> isElsewhere(datanode, copies))
+                    .filter(datanode -> isElsewhere(datanode, taken))
                     .toList();
             Datanode next = emptierOfTwo(elsewhere.isEmpty() ? free : elsewhere);
             free.remove(next);
@@ -62,11 +70,25 @@ public final class RackAwarePlacement implements Placement {
         return chosen;
     }
 
-    /** Whether all copies are on one rack, and the datanode is on another one. */
-    private static boolean isElsewhere(Datanode datanode, List<Datanode> copies) {
-        return isOnOneRack(copies)
+    /** Whether the copies are on too few racks, and the datanode is on another one. */
+    private boolean isElsewhere(Datanode datanode, Set<String> taken) {
+        return areTooFew(taken, wantedRacks)
                 && !datanode.getLocation().isEmpty()
-                && !datanode.getLocation().equals(copies.get(0).getLocation());
+                && !taken.contains(datanode.getLocation());
+    }
+
+    private static boolean areTooFew(Set<String> taken, int wanted) {
+        return !taken.isEmpty() && taken.size() < wanted && !taken.contains("");
+    }
+
+    private static Set<String> racksOf(Collection<Datanode> copies) {
+        Set<String> taken = new TreeSet<>();
+        copies.forEach(copy -> taken.add(copy.getLocation()));
+        return taken;
+    }
+
+    int wantedRacks() {
+        return wantedRacks;
     }
 
     Datanode emptierOfTwo(List<Datanode> free) {
@@ -79,35 +101,33 @@ public final class RackAwarePlacement implements Placement {
     }
 
     @Override
-    public boolean isSpread(Collection<Datanode> copies, int factor) {
-        if (factor < 2 || !isOnOneRack(copies)) {
-            return true;
+    public long crowding(Collection<Datanode> copies, int factor) {
+        Set<String> taken = racksOf(copies);
+        int wanted = Math.min(wantedRacks, factor);
+        if (!areTooFew(taken, wanted)) {
+            return 0;
         }
-        String only = copies.iterator().next().getLocation();
-        return usableRacks().keySet().stream().allMatch(only::equals);
+        long others = usableRacks().keySet().stream()
+                .filter(rack -> !taken.contains(rack))
+                .count();
+        return Math.min(wanted - taken.size(), others);
     }
 
-    private static boolean isOnOneRack(Collection<Datanode> copies) {
-        String first = null;
-        for (Datanode copy : copies) {
-            if (copy.getLocation().isEmpty() || (first != null && !first.equals(copy.getLocation()))) {
-                return false;
-            }
-            first = copy.getLocation();
-        }
-        return first != null;
-    }
-
-    /** Usable datanodes by rack; a moment old, because all containers are compared with them. */
+    /**
+     * Usable datanodes by rack; a moment old, because all containers are compared with them. A rack that returns counts
+     * at once, because repair would otherwise delete its replicas as the surplus ones.
+     */
     Map<String, Long> usableRacks() {
         UsableRacks known = usable;
-        if (known == null || clock.nanos() - known.takenNanos >= RACKS_AGE_NANOS) {
+        long arrivals = nodes.arrivals();
+        if (known == null || known.arrivals != arrivals || clock.nanos() - known.takenNanos >= RACKS_AGE_NANOS) {
             known = new UsableRacks(
                     nodes.usable().stream()
                             .map(Datanode::getLocation)
                             .filter(location -> !location.isEmpty())
                             .collect(Collectors.groupingBy(rack -> rack, Collectors.counting())),
-                    clock.nanos());
+                    clock.nanos(),
+                    arrivals);
             usable = known;
         }
         return known.racks;
@@ -115,7 +135,8 @@ public final class RackAwarePlacement implements Placement {
 
     @Override
     public String explain(Collection<Datanode> copies, int factor) {
-        return "all its copies are on rack " + copies.iterator().next().getLocation();
+        Set<String> taken = racksOf(copies);
+        return "all its copies are on " + (taken.size() == 1 ? "rack " : "the racks ") + String.join(" and ", taken);
     }
 
     @Override

@@ -13,7 +13,8 @@ import java.util.stream.IntStream;
 
 /**
  * Scatters the replicas of an erasure-coded container over racks. It survives the loss of a rack when none has more
- * replicas than the code has parity; where there are too few racks for that, they get as few as can be.
+ * replicas than the code has parity; where there are too few racks for that, they get as few as can be. A code with
+ * much parity could do with two of three zones. It is spread evenly over all, so that a lost zone costs less.
  */
 record ScatteredPlacement(RackAwarePlacement racks, Nodes nodes, ErasureCode code) implements Placement {
     @Override
@@ -44,12 +45,13 @@ record ScatteredPlacement(RackAwarePlacement racks, Nodes nodes, ErasureCode cod
     }
 
     @Override
-    public boolean isSpread(Collection<Datanode> copies, int factor) {
-        return crowding(copies, factor) == 0;
+    public long crowding(Collection<Datanode> copies, int factor) {
+        // Each replica that is still to be placed can add a rack.
+        long unplaced = Math.max(0, factor - copies.size());
+        return Math.max(excess(copies, factor), racks.crowding(copies, factor) - unplaced);
     }
 
-    @Override
-    public long crowding(Collection<Datanode> copies, int factor) {
+    private long excess(Collection<Datanode> copies, int factor) {
         int most = mostInRack(factor);
         return byRack(copies).values().stream()
                 .mapToLong(count -> Math.max(0, count - most))
@@ -58,7 +60,7 @@ record ScatteredPlacement(RackAwarePlacement racks, Nodes nodes, ErasureCode cod
 
     private int mostInRack(int factor) {
         Collection<Long> sizes = racks.usableRacks().values();
-        return IntStream.range(code.getParity(), factor)
+        return IntStream.range(Math.min(code.getParity(), Math.ceilDiv(factor, racks.wantedRacks())), factor)
                 .filter(most ->
                         sizes.stream().mapToLong(size -> Math.min(size, most)).sum() >= factor)
                 .findFirst()
@@ -67,8 +69,10 @@ record ScatteredPlacement(RackAwarePlacement racks, Nodes nodes, ErasureCode cod
 
     @Override
     public String explain(Collection<Datanode> copies, int factor) {
-        return "no rack need have more than " + mostInRack(factor) + " of its replicas, but they have "
-                + byRack(copies);
+        return excess(copies, factor) == 0
+                ? racks.explain(copies, factor)
+                : "no rack need have more than " + mostInRack(factor) + " of its replicas, but they have "
+                        + byRack(copies);
     }
 
     @Override

@@ -31,8 +31,8 @@ class ClosedCheckTest {
         }
 
         @Override
-        public boolean isSpread(Collection<Datanode> copies, int factor) {
-            return spread;
+        public long crowding(Collection<Datanode> copies, int factor) {
+            return spread ? 0 : 1;
         }
 
         @Override

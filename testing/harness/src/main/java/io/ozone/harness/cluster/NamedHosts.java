@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,6 +45,15 @@ public final class NamedHosts implements AutoCloseable {
         hosts.put(name, host);
         publish();
         return host;
+    }
+
+    /** Delays each packet between hosts of different groups by this time. */
+    public void delayBetween(Collection<List<NamedHost>> groups, Duration delay) {
+        network.delayBetween(
+                groups.stream()
+                        .map(group -> group.stream().map(host -> host.cable).toList())
+                        .toList(),
+                delay);
     }
 
     private Path names() {
@@ -190,6 +200,15 @@ public final class NamedHosts implements AutoCloseable {
         public void changeAddress() {
             address = network.readdress(cable);
             publish();
+        }
+
+        /** Nothing reaches the host, and nothing comes from it, not even the resets of its connections. */
+        public void isolate() {
+            network.isolate(cable);
+        }
+
+        public void heal() {
+            network.heal(cable);
         }
 
         /** Sends SIGTERM, and waits for the end. */

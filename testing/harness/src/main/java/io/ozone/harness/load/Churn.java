@@ -39,7 +39,7 @@ public final class Churn implements AutoCloseable {
     private final Map<String, Set<Long>> allowed = new ConcurrentHashMap<>();
 
     private final AtomicLong writes = new AtomicLong();
-    private final AtomicLong failures = new AtomicLong();
+    private final AtomicLongArray failures;
     private final AtomicLongArray answers;
     private final ReadWriteLock work = new ReentrantReadWriteLock(true);
     private volatile boolean ended;
@@ -56,6 +56,7 @@ public final class Churn implements AutoCloseable {
         this.clients = clients;
         this.pause = pause;
         this.answers = new AtomicLongArray(clients.size());
+        this.failures = new AtomicLongArray(clients.size());
         this.readSurprises = surprises;
         for (int i = 0; i < clients.size(); i++) {
             int number = i;
@@ -71,7 +72,7 @@ public final class Churn implements AutoCloseable {
                 if (step(clients.get(number), "client" + number + "/" + random.nextInt(KEYS), random)) {
                     answers.incrementAndGet(number);
                 } else {
-                    failures.incrementAndGet();
+                    failures.incrementAndGet(number);
                 }
             } finally {
                 work.readLock().unlock();
@@ -122,7 +123,12 @@ public final class Churn implements AutoCloseable {
 
     /** Calls that failed, or whose outcome is unknown. */
     public long failures() {
-        return failures.get();
+        return IntStream.range(0, clients.size()).mapToLong(failures::get).sum();
+    }
+
+    /** Those of one client. */
+    public long failures(int client) {
+        return failures.get(client);
     }
 
     /** Runs an action while no call is under way. */

@@ -9,7 +9,9 @@ import io.ozone.harness.cluster.NamedHosts;
 import io.ozone.harness.cluster.NamedHosts.NamedHost;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /** One client for each of some gateways. They change the keys of a new bucket, and repeat no request. */
 public final class S3Load implements AutoCloseable {
@@ -20,6 +22,7 @@ public final class S3Load implements AutoCloseable {
     private static final int STEP = 20;
 
     private final NamedHosts hosts;
+    private final List<NamedHost> gateways;
     private final String bucket = "load-" + UUID.randomUUID();
     private final Surprises surprises;
     private final Churn churn;
@@ -27,6 +30,7 @@ public final class S3Load implements AutoCloseable {
 
     public S3Load(NamedHosts hosts, List<NamedHost> gateways) {
         this.hosts = hosts;
+        this.gateways = List.copyOf(gateways);
         this.surprises = surprisesOf(gateways.get(0));
         try (S3BucketClient first = client(gateways.get(0))) {
             first.createBucket();
@@ -55,6 +59,34 @@ public final class S3Load implements AutoCloseable {
     public void awaitProgress() {
         long goal = churn.answers() + STEP;
         hosts.await("answers to clients", () -> churn.answers() >= goal);
+    }
+
+    /** Waits until the client of each of these gateways has had so many more changes acknowledged. */
+    public void awaitProgress(List<NamedHost> some, int changes) {
+        Map<Integer, Long> goals = some.stream()
+                .map(gateways::indexOf)
+                .collect(Collectors.toMap(client -> client, client -> churn.answers(client) + changes));
+        hosts.await(
+                "answers to each client",
+                () -> goals.entrySet().stream().allMatch(goal -> churn.answers(goal.getKey()) >= goal.getValue()));
+    }
+
+    /** Acknowledged changes. */
+    public long answers() {
+        return churn.answers();
+    }
+
+    /** The failed requests of these gateways' clients. */
+    public long failures(List<NamedHost> some) {
+        return some.stream()
+                .mapToLong(gateway -> churn.failures(gateways.indexOf(gateway)))
+                .sum();
+    }
+
+    /** Requests may have failed, but none may have had a wrong result. */
+    public void end() {
+        churn.end();
+        assertThat(surprises.seen()).as(hosts::evidence).isEmpty();
     }
 
     public void endWithoutErrors() {

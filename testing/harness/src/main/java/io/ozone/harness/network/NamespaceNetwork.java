@@ -1,6 +1,8 @@
 package io.ozone.harness.network;
 
 import io.ozone.harness.process.Shell;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,7 @@ import java.util.regex.Pattern;
 public final class NamespaceNetwork implements Network {
     private static final String NOBODY = "02:00:00:00:00:fe";
     private static final String DEVICE = "eth0";
+    private static final String FAR_DEVICE = "far0";
     private static final Pattern OWNED = Pattern.compile("oz(\\d+)[a-z].*");
     private static final int FIRST_HOST = 10;
 
@@ -34,6 +37,9 @@ public final class NamespaceNetwork implements Network {
     private final String bridge = prefix + "br";
     private final String subnet = "10.213." + ((ProcessHandle.current().pid() + 37L * number) % 250) + ".";
     private final Map<String, Cable> hosts = new LinkedHashMap<>();
+
+    /** Null = no packet is delayed. */
+    private DelayLine delayLine;
 
     private int nextHost = FIRST_HOST;
 
@@ -95,6 +101,35 @@ public final class NamespaceNetwork implements Network {
         return cable.address;
     }
 
+    /**
+     * From now on, each packet between hosts of different groups is delayed by this time. Such packets bypass the
+     * bridge, so {@link #cut} and {@link #readdress} don't apply to them. Call it at most once.
+     */
+    public synchronized void delayBetween(Collection<List<String>> groups, Duration delay) {
+        delayLine = new DelayLine(delay);
+        for (List<String> group : groups) {
+            for (String host : group) {
+                Cable cable = hosts.get(host);
+                String device = cable.port + "d";
+                delayLine.attach(device, cable.address);
+                Shell.run("ip", "link", "set", device, "netns", cable.namespace, "name", FAR_DEVICE);
+                inside(cable, "link", "set", FAR_DEVICE, "mtu", Integer.toString(DelayLine.MTU), "up");
+                groups.stream()
+                        .filter(other -> !other.equals(group))
+                        .flatMap(List::stream)
+                        .forEach(far -> inside(
+                                cable,
+                                "route",
+                                "add",
+                                hosts.get(far).address,
+                                "dev",
+                                FAR_DEVICE,
+                                "src",
+                                cable.address));
+            }
+        }
+    }
+
     @Override
     public synchronized List<String> enter(String host) {
         return List.of("ip", "netns", "exec", hosts.get(host).namespace);
@@ -114,12 +149,18 @@ public final class NamespaceNetwork implements Network {
     @Override
     public synchronized void isolate(String host) {
         Shell.run("ip", "link", "set", hosts.get(host).port, "nomaster");
+        if (delayLine != null) {
+            delayLine.setConnected(hosts.get(host).address, false);
+        }
     }
 
     @Override
     public synchronized void heal(String host) {
         Cable healed = hosts.get(host);
         Shell.run("ip", "link", "set", healed.port, "master", bridge);
+        if (delayLine != null) {
+            delayLine.setConnected(healed.address, true);
+        }
         inside(healed, "neigh", "flush", "nud", "permanent", "dev", DEVICE);
         for (Cable other : hosts.values()) {
             if (other != healed) {
@@ -130,6 +171,10 @@ public final class NamespaceNetwork implements Network {
 
     @Override
     public synchronized void close() {
+        if (delayLine != null) {
+            hosts.values().forEach(cable -> Shell.tryRun("ip", "-n", cable.namespace, "link", "delete", FAR_DEVICE));
+            delayLine.close();
+        }
         remove(prefix);
     }
 
