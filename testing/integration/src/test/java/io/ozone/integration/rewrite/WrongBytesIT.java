@@ -10,6 +10,7 @@ import io.ozone.client.KeyOutputStream;
 import io.ozone.client.OzoneBucket;
 import io.ozone.client.OzoneClient;
 import io.ozone.client.PutOptions;
+import io.ozone.client.VolumeOptions;
 import io.ozone.cluster.EmbeddedCluster;
 import io.ozone.common.erasure.Schemes;
 import io.ozone.harness.Content;
@@ -64,13 +65,14 @@ final class WrongBytesIT {
     }
 
     private static OzoneBucket create(OzoneClient client, String name, Replication replication) {
+        client.createVolume(name, VolumeOptions.DEFAULT);
         client.createBucket(
-                "s3v",
                 name,
+                "bucket",
                 BucketOptions.DEFAULT
                         .withLayout(BucketLayout.FILE_SYSTEM_OPTIMIZED)
                         .withReplication(replication));
-        return client.bucket("s3v", name);
+        return client.bucket(name, "bucket");
     }
 
     private static void append(OzoneBucket bucket, byte[] bytes) throws IOException {
