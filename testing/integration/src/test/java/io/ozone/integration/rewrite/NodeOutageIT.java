@@ -75,7 +75,9 @@ final class NodeOutageIT {
     private static final int STEP = 12;
 
     private static final Map<String, String> SETTINGS = Map.of(
-            "ozone.om.rewrite.lease", "30s",
+            // A batch has the bytes of two seconds, and must fit into the lease also on a busy machine.
+            "ozone.s3g.rewrite.bandwidth", "10MB",
+            "ozone.om.rewrite.lease", "60s",
             "ozone.om.block.lease.expire.threshold", "10s",
             "ozone.block.deleting.unused.delay", "5s",
             "ozone.block.deleting.service.interval", "2s",
