@@ -261,7 +261,7 @@ public final class ScmComponents {
         page.describe(console);
         DeletionFigures deletions = new DeletionFigures(gate, deletion, clock);
         deletions.describe(metrics);
-        console.fact("Containers", () -> page.onLeader(space.containers().size()))
+        console.fact("Containers", () -> page.onLeader(space.containers().countExisting()))
                 .fact("Deletions in progress", () -> page.onLeader(deletions.transactions()));
         metrics.gauge(
                 "ozone.scm.leader", "Is 1 while this SCM is the leader, and 0 otherwise.", () -> gate.isOpen() ? 1 : 0);
@@ -287,8 +287,8 @@ public final class ScmComponents {
                 () -> space.pipelines().size());
         metrics.gauge(
                 "ozone.scm.containers",
-                "Shows the number of containers that SCM knows.",
-                () -> space.containers().size());
+                "Shows the number of containers that SCM knows, without the deleted ones.",
+                () -> space.containers().countExisting());
     }
 
     private ScmInfo info() {

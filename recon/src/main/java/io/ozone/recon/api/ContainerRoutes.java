@@ -143,7 +143,8 @@ final class ContainerRoutes {
                         info.getReplicasCount()))
                 .toList();
         long last = entries.isEmpty() ? question.getStartAfter() : entries.get(entries.size() - 1).ContainerID;
-        return new Listing(new Page(scm.overview().getContainers().getContainers(), last, entries));
+        ContainerReportReply report = scm.overview().getContainers();
+        return new Listing(new Page(report.getContainers() + report.getDeleted(), last, entries));
     }
 
     /** @param totalCount of the classes that were asked for */

@@ -25,6 +25,10 @@ public final class ContainerIds {
         }
     }
 
+    public synchronized long size() {
+        return ids.getLongCardinality();
+    }
+
     public synchronized boolean isEmpty() {
         return ids.isEmpty();
     }

@@ -349,12 +349,14 @@ public final class ContainerRepair {
 
     /** @param only this class; unspecified = all */
     public ContainerReportReply report(int sample, ContainerHealth only, long startAfter) {
-        int total = space.containers().size();
+        int total = space.containers().countExisting();
         long checkedMillis = startOver ? 0 : fullCheckMillis;
         // Until all are checked, a container without a finding may only be unchecked.
-        int healthy = checkedMillis == 0 ? 0 : total - findings.count();
-        ContainerReportReply.Builder reply =
-                ContainerReportReply.newBuilder().setContainers(total).setCheckedMillis(checkedMillis);
+        int healthy = checkedMillis == 0 ? 0 : Math.max(0, total - findings.count());
+        ContainerReportReply.Builder reply = ContainerReportReply.newBuilder()
+                .setContainers(total)
+                .setDeleted(space.containers().size() - total)
+                .setCheckedMillis(checkedMillis);
         for (ContainerHealth one : ContainerHealth.values()) {
             boolean wanted = one != ContainerHealth.UNRECOGNIZED
                     && one != ContainerHealth.CONTAINER_HEALTH_UNSPECIFIED

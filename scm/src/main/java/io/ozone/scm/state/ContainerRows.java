@@ -42,6 +42,9 @@ public final class ContainerRows {
     /** Those of them that have one replica. */
     private final ContainerIds single = new ContainerIds();
 
+    /** Their rows stay, so that a replica that turns up later is recognized. */
+    private final ContainerIds deleted = new ContainerIds();
+
     /** The containers that are not deleted. */
     private final Map<Replication, ContainerIds> byScheme = new ConcurrentHashMap<>();
 
@@ -49,8 +52,13 @@ public final class ContainerRows {
         return Optional.ofNullable(rows.get(id)).map(CODEC::decode);
     }
 
+    /** With the deleted containers. */
     public int size() {
         return Math.toIntExact(rows.size());
+    }
+
+    public int countExisting() {
+        return Math.toIntExact(rows.size() - deleted.size());
     }
 
     /** The container with the lowest id above this one. */
@@ -177,6 +185,7 @@ public final class ContainerRows {
         if (row.getReplication().getFactor() == 1) {
             single.update(id, key -> isFilled);
         }
+        deleted.update(id, key -> state == ContainerState.CONTAINER_DELETED);
         boolean exists = state != ContainerState.CONTAINER_DELETING && state != ContainerState.CONTAINER_DELETED;
         byScheme.computeIfAbsent(row.getReplication(), scheme -> new ContainerIds())
                 .update(id, key -> exists);

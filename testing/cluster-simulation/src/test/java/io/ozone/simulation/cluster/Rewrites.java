@@ -21,6 +21,7 @@ import io.ozone.wire.Replication;
 import io.ozone.wire.om.KeyRow;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -140,7 +141,10 @@ final class Rewrites {
             Scheduler.delay(Duration.ofMillis(200));
         }
         Scheduler.delay(Duration.ofMillis(random.nextInt(Plan.oneOf(random, 20, 300, 3_000))));
-        switch (random.nextInt(3)) {
+        // SCM reports a spoiled copy until it is deleted, which backups and jumps of the clock postpone.
+        boolean maySpoil =
+                Collections.disjoint(cluster.plan.faults(), List.of(Fault.DISTURBED_BACKUP, Fault.CLOCK_JUMP));
+        switch (random.nextInt(maySpoil ? 3 : 2)) {
             case 0 -> {
                 journal.note("%s is killed", gateway.machine);
                 gateway.process.kill();

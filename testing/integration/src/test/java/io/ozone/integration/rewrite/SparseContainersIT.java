@@ -94,9 +94,9 @@ final class SparseContainersIT {
             try {
                 await().atMost(LONGEST_WAIT).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
                     assertThat(rewrites.status().getRows()).isZero();
-                    assertThat(states(scm))
-                            .filteredOn(state -> state != ContainerState.CONTAINER_DELETED)
-                            .hasSizeLessThanOrEqualTo((int) mostContainers);
+                    assertThat(scm.getContainerReport(ContainerReportRequest.getDefaultInstance())
+                                    .getContainers())
+                            .isLessThanOrEqualTo(mostContainers);
                     assertThat(DiskUse.ofContainers(disks)).isLessThan(3 * LIVE_BYTES * 5 / 4);
                     assertThat(DiskUse.ofContainersWithHoles(disks)).isLessThan(3 * mostContainers * CONTAINER_BYTES);
                 });
