@@ -56,7 +56,7 @@ final class LogWatch {
         List<Daemon> owners = cluster.all(Daemon.Role.DATANODE).stream()
                 .filter(datanode -> file.startsWith(datanode.home))
                 .toList();
-        Census census = new Census(owners, containers::contains);
+        Census census = new Census(cluster, owners, containers::contains);
         for (Replica replica : census.replicas()) {
             boolean judged = replica.served
                     && replica.isQuasiClosed()
