@@ -6,7 +6,8 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Slows the rewriter down, in steps of about a chunk. It keeps to a bandwidth. While clients are active it also rests
- * several times as long as it works, because a fixed bandwidth is still too much for slow or busy machines. Thread-safe.
+ * several times as long as it works, because a fixed bandwidth is still too much for slow or busy machines.
+ * Thread-safe.
  */
 final class Pace {
     private static final int REST_TO_WORK = 4;

@@ -22,7 +22,7 @@ final class Successors {
     /** Origins whose latest block a restore may have undone. */
     private final Set<BlockId> inDoubt = new HashSet<>();
 
-    /** Returns how many of the blocks are new successors. Old replies and lagging OMs show older ones, with lower ids. */
+    /** Returns how many blocks are new successors. Old replies and lagging OMs show older ones, with lower ids. */
     int see(Stream<Block> blocks) {
         int replaced = 0;
         for (Block block : blocks.toList()) {
