@@ -168,7 +168,8 @@ final class OmTasks {
         }
         if (settings.get(OmSettings.LIFECYCLE_ENABLED)) {
             IntSupplier datanodes = () -> scm.rewriteConditions().join().getExpectedDatanodes();
-            Supplier<Replication> code = InfrequentAccess.code(settings, datanodes);
+            Supplier<Replication> code = InfrequentAccess.code(
+                    settings, () -> scm.rewriteConditions().join().getDatanodes());
             add(
                     new TaskRuns(proposals, time, LIFECYCLE_EXPIRY, settings.get(OmSettings.LIFECYCLE_INTERVAL)),
                     runs -> new LifecycleExpiry(

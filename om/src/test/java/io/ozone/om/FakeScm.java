@@ -70,6 +70,7 @@ public final class FakeScm extends ScmBlocksImplBase implements AutoCloseable {
     public volatile RewriteConditions conditions = RewriteConditions.newBuilder()
             .setWritableDatanodes(4)
             .setExpectedDatanodes(4)
+            .setDatanodes(4)
             .setFreeBytes(1L << 40)
             .build();
     public volatile List<Long> sparse = List.of();

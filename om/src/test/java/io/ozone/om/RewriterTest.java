@@ -18,6 +18,7 @@ import io.ozone.om.state.Rows;
 import io.ozone.wire.Block;
 import io.ozone.wire.Replication;
 import io.ozone.wire.om.BucketLayout;
+import io.ozone.wire.om.Condition;
 import io.ozone.wire.om.FinishRewritesRequest;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.KeyInfo;
@@ -25,6 +26,7 @@ import io.ozone.wire.om.LookupKeyQuery;
 import io.ozone.wire.om.OmCommand;
 import io.ozone.wire.om.OmQuery;
 import io.ozone.wire.om.OmRewritesGrpc;
+import io.ozone.wire.om.OpenedKey;
 import io.ozone.wire.om.PauseRewritesCommand;
 import io.ozone.wire.om.PlanRewriteQuery;
 import io.ozone.wire.om.RewriteBatch;
@@ -173,6 +175,27 @@ class RewriterTest extends OneOmTest {
         endLeases(Duration.ofMinutes(61));
         assertThat(scm.deleted).containsExactly(before.getBlocks(0).getId());
         assertThat(status().getUnfreedBytes()).isZero();
+    }
+
+    @Test
+    void anAppendThatAConversionOvertakesIsConvertedToo() throws Exception {
+        long generation = client.put(V, B, "key", LONG).getUpdateId();
+        OpenedKey opened = client.open(OmCaller.opening(V, B, "key"));
+        convert(Commands.CODE);
+        finish(take(1));
+
+        Block added = opened.getBlocks(0).getBlock().toBuilder()
+                .setLength(LONG)
+                .setBcsid(7)
+                .build();
+        client.submit(OmCommand.newBuilder()
+                .setCommitKey(Commands.commit(V, B, "key", opened.getSession(), added)
+                        .setAppend(true)
+                        .setCondition(Condition.newBuilder().setUpdateId(generation))));
+
+        assertThat(key("key").getReplication()).isEqualTo(Commands.CODE);
+        assertThat(key("key").getBlocks(1).getReplication()).isEqualTo(Commands.THREE);
+        assertThat(status().getBytes()).isEqualTo(LONG);
     }
 
     @Test

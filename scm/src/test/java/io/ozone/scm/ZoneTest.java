@@ -1,6 +1,7 @@
 package io.ozone.scm;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ozone.common.erasure.Schemes;
 import io.ozone.common.settings.Settings;
@@ -9,6 +10,7 @@ import io.ozone.wire.BlockLocation;
 import io.ozone.wire.Datanode;
 import io.ozone.wire.PipelineState;
 import io.ozone.wire.Replication;
+import io.ozone.wire.scm.AllocateBlocksRequest;
 import io.ozone.wire.scm.BalancerOptions;
 import io.ozone.wire.scm.ContainerHealth;
 import io.ozone.wire.scm.ReplicationManagerRequest;
@@ -227,6 +229,39 @@ class ZoneTest {
                 .allSatisfy(some -> assertThat(some)
                         .hasSize(replication.getFactor())
                         .matches("a{1,N}b{1,N}c{1,N}".replace("N", Integer.toString(most))));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rs-2-1, aabbc", "rs-6-3, aaaabbbccc"})
+    void aCodeThatWouldDependOnOneZoneFallsBackAndIsNoTargetOfTheRewriter(String code, String zones) {
+        start(zones);
+        scm.live(SHORT);
+        Replication replication = Schemes.parse(code);
+        SimulatedDatanode away = in("c").getFirst();
+        scm.cluster.die(away);
+        scm.live(LONG);
+        // The pipeline of a writer that has no choice.
+        scm.awaitBlock(replication);
+        AllocateBlocksRequest.Builder request =
+                AllocateBlocksRequest.newBuilder().setCount(1).setReplication(replication);
+
+        assertThat(scm.allocate(request.clone().setMayFallBack(true))
+                        .getFirst()
+                        .getPipeline()
+                        .getReplication())
+                .isEqualTo(Schemes.THREE_COPIES);
+        assertThatThrownBy(() -> scm.allocate(request.clone().setLeavesRoom(true)))
+                .hasMessageContaining("would not survive the loss of a zone");
+
+        scm.cluster.comeBack(away);
+        scm.live(LONG);
+        scm.awaitBlock(replication);
+        scm.live(SHORT);
+        for (int i = 0; i < 10; i++) {
+            BlockLocation block =
+                    scm.allocate(request.clone().setLeavesRoom(true)).getFirst();
+            assertThat(zones(block.getPipeline().getMembersList().stream())).isIn("abc", "aaabbbccc");
+        }
     }
 
     private void assertNothingChanges() {

@@ -25,16 +25,8 @@ import java.util.stream.IntStream;
 record CopyProof(Datanodes datanodes, Pace pace) {
     private static final int STEP_BYTES = 1 << 20;
 
-    /** @throws OzoneException unless the copy is proved */
-    void require(BlockLocation source, BlockCopy.Written copy) {
-        // Without checksums, only the other replicas can show that the one that was read has rotted.
-        if (!copy.sourceHasChecksums()) {
-            require(source, copy.sha256());
-        }
-        require(copy.location(), copy.sha256());
-    }
-
-    private void require(BlockLocation block, HashCode sha256) {
+    /** @throws OzoneException unless all of the block's replicas or shards give these bytes */
+    void require(BlockLocation block, HashCode sha256) {
         Pipeline pipeline = block.getPipeline();
         if (pipeline.getMembersCount() < pipeline.getReplication().getFactor()) {
             throw ErrorCode.NO_PIPELINE.failure("Block %s lacks replicas", Datanodes.name(block));

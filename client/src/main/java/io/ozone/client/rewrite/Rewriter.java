@@ -153,8 +153,14 @@ public final class Rewriter implements AutoCloseable {
     }
 
     private void prove(Task task) {
+        CopyProof proof = new CopyProof(datanodes, pace);
+        BlockCopy.Written copy = Objects.requireNonNull(task.written);
+        // Without checksums, only the other replicas can show that the one that was read has rotted.
+        if (!copy.sourceHasChecksums()) {
+            proof.require(task.job.getSource(), copy.sha256());
+        }
         try {
-            new CopyProof(datanodes, pace).require(task.job.getSource(), Objects.requireNonNull(task.written));
+            proof.require(copy.location(), copy.sha256());
         } catch (OzoneException e) {
             if (e.code() != ErrorCode.CHECKSUM_MISMATCH) {
                 // A member that lags or is away would cost each further proof its timeout.

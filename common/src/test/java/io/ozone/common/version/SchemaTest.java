@@ -37,6 +37,7 @@ class SchemaTest {
                     io.ozone.wire.datanode.LogEntry.getDescriptor(),
                     io.ozone.wire.security.Token.getDescriptor(),
                     io.ozone.wire.security.ConsolePass.getDescriptor(),
+                    io.ozone.wire.om.RewriteBatch.getDescriptor(),
                     Amount.getDescriptor(),
                     Manifest.getDescriptor())
             .map(Descriptor::getFile)

@@ -83,11 +83,21 @@ public final class StripedPipelines {
         excluded.addAll(barred);
         Set<String> avoided = new HashSet<>(suspects.with(request.getExcludeDatanodesList()));
         avoided.addAll(excluded);
-        if (request.getMayFallBack() && countFit(avoided) < code.getFactor() && countExpected() >= code.getFactor()) {
+        if (request.getMayFallBack() && !suffice(code, fit(avoided).toList()) && countExpected() >= code.getFactor()) {
             return List.of();
         }
         Set<String> without = countFit(avoided) >= code.getFactor() ? avoided : excluded;
+        // Only a writer that can neither fall back nor wait gets a pipeline that depends on one zone.
+        boolean needsSafety = request.getMayFallBack() || request.getLeavesRoom();
+        if (needsSafety
+                && countFit(without) >= code.getFactor()
+                && !suffice(code, fit(without).toList())) {
+            throw ErrorCode.NO_PIPELINE.failure(
+                    "%s would not survive the loss of a zone, because some zone has too few datanodes that take writes. Start those that are away, free space, or add datanodes",
+                    Schemes.name(code));
+        }
         List<Pipeline> found = writable.of(code).stream()
+                .filter(pipeline -> !needsSafety || suffice(code, pipeline.getMembersList()))
                 .filter(pipeline -> avoids(pipeline.getId(), pipeline.getMembersList(), without))
                 .toList();
         if (!found.isEmpty()) {
@@ -119,20 +129,32 @@ public final class StripedPipelines {
                 .filter(uuid -> !nodes.disks(uuid).haveRoom(0))
                 .map(nodes::name)
                 .collect(Collectors.toSet());
-        // A machine with new disks has a new UUID at its old address.
-        return (int) space.datanodes().keySet().stream()
+        return (int) inService().filter(name -> !full.contains(name)).count();
+    }
+
+    /** Also those that are full or away. */
+    public int countInService() {
+        return (int) inService().count();
+    }
+
+    /** By name, because a machine with new disks has a new UUID at its old address. */
+    private Stream<String> inService() {
+        return space.datanodes().keySet().stream()
                 .filter(uuid ->
                         nodes.operationalState(uuid) == OperationalState.IN_SERVICE || nodes.isInMaintenance(uuid))
                 .map(nodes::name)
-                .distinct()
-                .filter(name -> !full.contains(name))
-                .count();
+                .distinct();
     }
 
     private OzoneException tooFew(Replication code) {
         return ErrorCode.NOT_ENOUGH_DATANODES.failure(
                 "%s needs %d datanodes, and %d are healthy, in service, have room and know erasure coding. Start more, or choose another replication",
                 Schemes.name(code), code.getFactor(), countFit(Set.of()));
+    }
+
+    /** Whether there is a datanode for each shard, in a layout that survives the loss of any zone. */
+    private boolean suffice(Replication code, List<Datanode> datanodes) {
+        return placement.of(code).countSafe(datanodes) >= code.getFactor();
     }
 
     private long countFit(Set<String> excluded) {
@@ -177,7 +199,11 @@ public final class StripedPipelines {
             excluded.addAll(nodes.unfitForPipelines());
             List<PipelineRow> kept = kept(code);
             int wanted = Math.max(minimum, nodes.usable().size() / code.getFactor() + 1);
-            boolean served = kept.stream().anyMatch(row -> avoids(row.getId(), row.getMembersList(), excluded));
+            boolean canBeSafe = suffice(code, fit(excluded).toList());
+            boolean served = kept.stream()
+                    .anyMatch(row -> avoids(row.getId(), row.getMembersList(), excluded)
+                            && (!canBeSafe
+                                    || suffice(code, writable.describe(row).getMembersList())));
             boolean full = kept.size() >= MOST_TO_WANTED * wanted;
             if (placement.isSettled(nodes.usable())
                     && (!served || kept.size() < wanted || !full && hasIdle(kept, excluded))) {

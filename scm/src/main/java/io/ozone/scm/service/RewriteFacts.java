@@ -47,6 +47,7 @@ public record RewriteFacts(
                 .setRepairing(repairs.getLacking() > 0 && repairs.getCopying() > 0)
                 .setWritableDatanodes(striped.countWritable())
                 .setExpectedDatanodes(striped.countExpected())
+                .setDatanodes(striped.countInService())
                 .setFreeBytes(Space.of(nodes.describe()).remaining())
                 .build();
     }

@@ -51,8 +51,18 @@ record ScatteredPlacement(RackAwarePlacement racks, Nodes nodes, ErasureCode cod
         return Math.max(excess(copies, factor), racks.crowding(copies, factor) - unplaced);
     }
 
+    /** Two racks are no zones, and a code such as rs-10-4 survives no loss of a zone anyway. */
+    @Override
+    public long countSafe(Collection<Datanode> datanodes) {
+        boolean canSurvive = racks.wantedRacks() > 2 && (racks.wantedRacks() - 1) * code.getParity() >= code.getData();
+        return datanodes.size() - (canSurvive ? above(code.getParity(), datanodes) : 0);
+    }
+
     private long excess(Collection<Datanode> copies, int factor) {
-        int most = mostInRack(factor);
+        return above(mostInRack(factor), copies);
+    }
+
+    private static long above(int most, Collection<Datanode> copies) {
         return byRack(copies).values().stream()
                 .mapToLong(count -> Math.max(0, count - most))
                 .sum();

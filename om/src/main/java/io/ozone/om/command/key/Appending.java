@@ -2,8 +2,10 @@ package io.ozone.om.command.key;
 
 import com.google.protobuf.ByteString;
 import io.ozone.common.acl.GatewayMetadata;
+import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.kv.Tx;
+import io.ozone.om.rewrite.Conversion;
 import io.ozone.om.state.Refusal;
 import io.ozone.om.state.SessionKind;
 import io.ozone.om.state.Versions;
@@ -47,8 +49,10 @@ final class Appending {
         check(bucket, name, old, added);
         Key reopened = ClosedFiles.reopen(bucket, old, stamp).build();
         Key.Builder joined = reopened.toBuilder()
-                .setReplication(added.getReplication())
-                .addAllBlocks(added.getBlocksList())
+                // A conversion may have reached the key since the session began.
+                .addAllBlocks(new Conversion(old.getReplication(), 0)
+                        .of(tx, bucket, added)
+                        .getBlocksList())
                 .setLength(old.getLength() + added.getLength());
         // An append is a PutObject, so not even the bucket owner's tags cover its bytes.
         joined.clearMetadata()
@@ -92,7 +96,8 @@ final class Appending {
                     ErrorCode.ATOMIC_WRITE_CONFLICT, "'" + name + "' is a directory, or a file that is being written");
         }
         if (added.getLength() == 0
-                || !old.getReplication().equals(added.getReplication())
+                || (old.getReplication().equals(Schemes.ONE_COPY)
+                        && !added.getReplication().equals(Schemes.ONE_COPY))
                 || !withoutNonce(old).equals(withoutNonce(added))
                 || !Collections.disjoint(ids(old), ids(added))) {
             throw new Refusal(
