@@ -25,6 +25,7 @@ import io.ozone.om.block.ScmCalls;
 import io.ozone.om.notification.NotificationCleanup;
 import io.ozone.om.openfile.FileRecovery;
 import io.ozone.om.rewrite.Conversion;
+import io.ozone.om.rewrite.Targets;
 import io.ozone.raft.GroupClock;
 import io.ozone.raft.Peer;
 import io.ozone.raft.RaftNode;
@@ -32,6 +33,7 @@ import io.ozone.raft.admin.GroupCalls;
 import io.ozone.server.Metrics;
 import io.ozone.server.PeriodicTasks;
 import io.ozone.wire.Replication;
+import io.ozone.wire.scm.RewriteConditions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +42,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** OM's periodic background tasks and their intervals. Every OM schedules them; most do nothing unless it leads. */
@@ -122,7 +124,12 @@ final class OmTasks {
         tasks.add(
                 REWRITE_PASSES,
                 DIRECTORY_DELETION_INTERVAL,
-                new RewritePasses(proposals, clock::millis, OmSettings.defaultReplication(settings), leastStriped));
+                new RewritePasses(
+                        proposals,
+                        clock::millis,
+                        OmSettings.defaultReplication(settings),
+                        leastStriped,
+                        target -> holds(scm, cluster -> Targets.isWritable(target, cluster))));
         add(
                 new TaskRuns(proposals, time, SPARSE_SWEEP, settings.get(OmSettings.SWEEP_INTERVAL)),
                 runs -> new SparseSweep(proposals, scm));
@@ -167,7 +174,6 @@ final class OmTasks {
                     runs -> new TrashEmptier(proposals, time, minutes(trashMinutes), runs));
         }
         if (settings.get(OmSettings.LIFECYCLE_ENABLED)) {
-            IntSupplier datanodes = () -> scm.rewriteConditions().join().getExpectedDatanodes();
             Supplier<Replication> code = InfrequentAccess.code(
                     settings, () -> scm.rewriteConditions().join().getDatanodes());
             add(
@@ -177,7 +183,7 @@ final class OmTasks {
                             time,
                             settings.get(OmSettings.LIFECYCLE_BATCH),
                             runs,
-                            () -> toInfrequentAccess(code, datanodes, leastStriped)));
+                            () -> toInfrequentAccess(code, scm, leastStriped)));
         }
         tasks.add(DUE_TASKS, TaskRuns.CHECK_INTERVAL, this::triggerDue);
     }
@@ -194,13 +200,24 @@ final class OmTasks {
 
     /** Empty while the cluster is too small for the code, or SCM can't tell. Quotas would count a false saving. */
     private static Optional<Conversion> toInfrequentAccess(
-            Supplier<Replication> code, IntSupplier datanodes, long leastStriped) {
+            Supplier<Replication> code, ScmCalls scm, long leastStriped) {
         try {
             return Optional.of(new Conversion(code.get(), leastStriped))
-                    .filter(conversion -> conversion.target().getFactor() <= datanodes.getAsInt());
+                    .filter(conversion -> holds(
+                            scm,
+                            cluster -> Targets.findRefusal(conversion.target(), cluster)
+                                    .isEmpty()));
         } catch (CompletionException e) {
             return Optional.empty();
         }
+    }
+
+    /** False while SCM does not answer. */
+    private static boolean holds(ScmCalls scm, Predicate<RewriteConditions> test) {
+        return scm.rewriteConditions()
+                .thenApply(test::test)
+                .exceptionally(failure -> false)
+                .join();
     }
 
     private void triggerDue() {

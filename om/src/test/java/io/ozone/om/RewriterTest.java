@@ -199,6 +199,20 @@ class RewriterTest extends OneOmTest {
     }
 
     @Test
+    void noConversionGivesUpTheSurvivalOfAZone() {
+        scm.conditions = scm.conditions.toBuilder()
+                .setExpectedDatanodes(15)
+                .addAllExpectedInZones(List.of(7L, 7L, 1L))
+                .build();
+
+        assertThatThrownBy(() -> convert(Schemes.parse("rs-10-4")))
+                .hasMessageContaining("can't survive the loss of a zone");
+        assertThatThrownBy(() -> convert(Schemes.parse("rs-4-2")))
+                .hasMessageContaining("at most 2 of them in one zone");
+        client.submit(rewriting(Schemes.parse("rs-3-2")));
+    }
+
+    @Test
     void aCopyWhoseLeaseHasEndedReplacesNothing() throws Exception {
         client.put(V, B, "key", LONG);
         convert(Commands.CODE);
@@ -297,8 +311,13 @@ class RewriterTest extends OneOmTest {
         long open = client.open(OmCaller.opening(V, B, "open")).getSession();
 
         settings = settings.with(OmSettings.DEFAULT_REPLICATION, "THREE");
+        RewriteConditions grown = scm.conditions;
+        scm.conditions = grown.toBuilder().setWritableDatanodes(1).build();
         restartAfter(om::close);
         client.put(V, "scratch", "new", 100);
+        om.runTask(OmTasks.REWRITE_PASSES);
+        assertThat(status().getPassesList()).as("on one datanode").isEmpty();
+        scm.conditions = grown;
         om.runTask(OmTasks.REWRITE_PASSES);
         om.runTask(OmTasks.REWRITE_PASSES);
 

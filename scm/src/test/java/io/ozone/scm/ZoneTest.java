@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ozone.common.erasure.Schemes;
+import io.ozone.common.erasure.Zones;
 import io.ozone.common.settings.Settings;
 import io.ozone.wire.BlockId;
 import io.ozone.wire.BlockLocation;
@@ -13,7 +14,10 @@ import io.ozone.wire.Replication;
 import io.ozone.wire.scm.AllocateBlocksRequest;
 import io.ozone.wire.scm.BalancerOptions;
 import io.ozone.wire.scm.ContainerHealth;
+import io.ozone.wire.scm.OperationalState;
 import io.ozone.wire.scm.ReplicationManagerRequest;
+import io.ozone.wire.scm.RewriteConditions;
+import io.ozone.wire.scm.RewriteConditionsRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -211,6 +215,25 @@ class ZoneTest {
         assertThat(scm.repairs().getCopied()).isEqualTo(scm.datanode(0).replicas.size());
     }
 
+    @Test
+    void theBalancerKeepsACodeSafeWhileAZoneHasADatanodeInMaintenance() {
+        start("aaabbbcc");
+        scm.cluster.die(scm.datanode(0));
+        scm.live(LONG);
+        fill(Schemes.parse("rs-4-2"), 20);
+        scm.cluster.comeBack(scm.datanode(0));
+        scm.setState(scm.datanode(7), OperationalState.ENTERING_MAINTENANCE);
+        scm.live(LONG);
+
+        scm.balancer(
+                ReplicationManagerRequest.Action.START,
+                BalancerOptions.newBuilder().setThreshold(1));
+        scm.live(LONG);
+
+        assertThat(scm.datanode(0).replicas).isNotEmpty();
+        assertThat(replicas()).containsOnly("aabbcc");
+    }
+
     @ParameterizedTest
     @CsvSource({"xor-2-1, 1", "rs-3-2, 2", "rs-6-3, 3"})
     void aCodeThatWasWrittenWithoutAZoneIsSpreadEvenlyAfterItsReturn(String code, int most) {
@@ -252,6 +275,14 @@ class ZoneTest {
                 .isEqualTo(Schemes.THREE_COPIES);
         assertThatThrownBy(() -> scm.allocate(request.clone().setLeavesRoom(true)))
                 .hasMessageContaining("would not survive the loss of a zone");
+
+        RewriteConditions conditions = SimulatedScm.call(observer -> scm.components()
+                .blockService
+                .getRewriteConditions(RewriteConditionsRequest.getDefaultInstance(), observer));
+        assertThat(Zones.suffice(replication, conditions.getWritableDatanodes(), conditions.getWritableInZonesList()))
+                .isFalse();
+        assertThat(Zones.suffice(replication, conditions.getExpectedDatanodes(), conditions.getExpectedInZonesList()))
+                .isTrue();
 
         scm.cluster.comeBack(away);
         scm.live(LONG);

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /** Continues the passes that mark blocks, and begins the one that protects keys with one replica. */
@@ -36,10 +37,20 @@ public final class RewritePasses implements PeriodicTasks.Task {
     private final Proposals proposals;
 
     private final LongSupplier millis;
+    private final Predicate<Replication> fits;
     private final NoteDefaultReplicationCommand defaults;
 
-    /** @param millis the time with which rows are stamped */
-    public RewritePasses(Proposals proposals, LongSupplier millis, Replication serverDefault, long leastStriped) {
+    /**
+     * @param millis the time with which rows are stamped
+     * @param fits whether the cluster can have blocks of this replication
+     */
+    public RewritePasses(
+            Proposals proposals,
+            LongSupplier millis,
+            Replication serverDefault,
+            long leastStriped,
+            Predicate<Replication> fits) {
+        this.fits = fits;
 
         this.proposals = proposals;
 
@@ -77,7 +88,9 @@ public final class RewritePasses implements PeriodicTasks.Task {
             wasOne = rows.contains(OmTables.META, OmTables.DEFAULT_IS_ONE);
             passes = Passes.running(rows);
         }
-        if (wasOne != defaults.getReplication().equals(Schemes.ONE_COPY)) {
+        boolean isOne = defaults.getReplication().equals(Schemes.ONE_COPY);
+        // No key returns to one replica, so a mistaken default must not begin the pass.
+        if (wasOne != isOne && (isOne || fits.test(defaults.getReplication()))) {
             proposals.propose(
                     OmCommand.newBuilder().setNoteDefaultReplication(defaults).build());
         }

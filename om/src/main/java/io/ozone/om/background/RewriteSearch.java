@@ -6,6 +6,7 @@ import io.ozone.kv.Reader;
 import io.ozone.om.rewrite.KeyRows;
 import io.ozone.om.rewrite.Rewrite;
 import io.ozone.om.rewrite.RewriteQueue;
+import io.ozone.om.rewrite.Targets;
 import io.ozone.om.state.BlockMarks;
 import io.ozone.om.state.OmTables;
 import io.ozone.wire.Block;
@@ -15,6 +16,7 @@ import io.ozone.wire.om.BlockReplacement;
 import io.ozone.wire.om.Key;
 import io.ozone.wire.om.KeyRow;
 import io.ozone.wire.om.RewriteBacklog;
+import io.ozone.wire.scm.RewriteConditions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -93,7 +95,7 @@ public final class RewriteSearch {
     private @Nullable String lastBacklog;
     private boolean turnHasFound;
     private long restsUntilNanos;
-    private int writableDatanodes;
+    private RewriteConditions conditions = RewriteConditions.getDefaultInstance();
 
     /** @param lease how long the blocks for copies are kept */
     public RewriteSearch(Clock clock, Duration lease) {
@@ -103,8 +105,8 @@ public final class RewriteSearch {
     }
 
     /** Gives the worker the copies that it returns. */
-    public synchronized Found next(Reader stored, long worker, long bytes, int writable) {
-        writableDatanodes = writable;
+    public synchronized Found next(Reader stored, long worker, long bytes, RewriteConditions now) {
+        conditions = now;
         release(worker, List.of());
         leases.expire();
         Found found = new Found();
@@ -172,7 +174,7 @@ public final class RewriteSearch {
     }
 
     private boolean fits(Replication replication) {
-        return replication.getFactor() <= writableDatanodes;
+        return Targets.isWritable(replication, conditions);
     }
 
     /** Returns whether the call can go on with another backlog. */

@@ -1,10 +1,10 @@
 package io.ozone.om.block;
 
 import io.ozone.common.block.ContainerOwners;
-import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.time.Clock;
 import io.ozone.common.version.ClusterVersion;
+import io.ozone.om.rewrite.Targets;
 import io.ozone.wire.BlockLocation;
 import io.ozone.wire.Replication;
 import io.ozone.wire.scm.AllocateBlocksReply;
@@ -98,13 +98,11 @@ public final class BlockSource {
     /** Fails when the cluster is too small for the replication, even with the datanodes that are away. */
     public CompletableFuture<Void> requireDatanodesFor(Replication replication) {
         ClusterVersion.requireActive("Rewriting a bucket", ClusterVersion.REWRITING, version.getAsInt());
-        return scm.rewriteConditions().thenAccept(conditions -> {
-            if (conditions.getExpectedDatanodes() < replication.getFactor()) {
-                throw ErrorCode.NOT_ENOUGH_DATANODES.failure(
-                        "%s needs %d datanodes with free space, and the cluster has %d. Add datanodes, or choose another replication",
-                        Schemes.name(replication), replication.getFactor(), conditions.getExpectedDatanodes());
-            }
-        });
+        return scm.rewriteConditions()
+                .thenAccept(conditions -> Targets.findRefusal(replication, conditions)
+                        .ifPresent(reason -> {
+                            throw ErrorCode.NOT_ENOUGH_DATANODES.failure("%s", reason);
+                        }));
     }
 
     /** Number of blocks in all pools. */

@@ -1,12 +1,12 @@
 package io.ozone.om.service;
 
-import io.ozone.common.erasure.Schemes;
 import io.ozone.common.error.OzoneException;
 import io.ozone.common.settings.Units;
 import io.ozone.kv.Reader;
 import io.ozone.om.background.RewriteSearch;
 import io.ozone.om.rewrite.Passes;
 import io.ozone.om.rewrite.RewriteQueue;
+import io.ozone.om.rewrite.Targets;
 import io.ozone.om.state.Counters;
 import io.ozone.om.state.DeletionHolds;
 import io.ozone.om.state.OmTables;
@@ -31,7 +31,7 @@ record RewriteReport(Reader rows, RewriteSearch search, RewriteProgress progress
             return Optional.of("An administrator has paused the rewriter; 'ozone admin rewrite resume' continues");
         }
         if (rows.contains(OmTables.META, OmTables.READ_ONLY) || DeletionHolds.restoredMillis(rows) > 0) {
-            return Optional.of("OM takes no writes; 'ozone admin status' says why");
+            return Optional.of("OM takes no writes; 'ozone status' says why");
         }
         if (conditions.getRepairing()) {
             return Optional.of("SCM is repairing containers; the rewriter continues afterwards");
@@ -71,10 +71,10 @@ record RewriteReport(Reader rows, RewriteSearch search, RewriteProgress progress
         if (backlogs.isEmpty()) {
             return status.build();
         }
-        int writable = Integer.MAX_VALUE;
+        Optional<RewriteConditions> known = Optional.empty();
         try {
             RewriteConditions conditions = scm.get();
-            writable = conditions.getWritableDatanodes();
+            known = Optional.of(conditions);
             status.setObstacle(findObstacle(rows, conditions)
                     .orElse(
                             status.getWorkers() == 0
@@ -85,17 +85,15 @@ record RewriteReport(Reader rows, RewriteSearch search, RewriteProgress progress
         }
         backlogs.sort(Comparator.comparingLong(RewriteBacklog::getProgressMillis));
         for (RewriteBacklog backlog : backlogs.subList(0, Math.min(MOST_LISTED, backlogs.size()))) {
-            status.addBacklogsBuilder().setBacklog(backlog).setObstacle(obstacleOf(backlog, writable));
+            status.addBacklogsBuilder()
+                    .setBacklog(backlog)
+                    .setObstacle(known.flatMap(conditions -> Targets.findObstacle(backlog.getReplication(), conditions))
+                            .orElseGet(() -> findWaiting(backlog)));
         }
         return status.build();
     }
 
-    private String obstacleOf(RewriteBacklog backlog, int writable) {
-        int needed = backlog.getReplication().getFactor();
-        if (needed > writable) {
-            return "%s needs %d datanodes that take writes and are not nearly full, and has %d. Start those that are away, free space, or add datanodes"
-                    .formatted(Schemes.name(backlog.getReplication()), needed, writable);
-        }
+    private String findWaiting(RewriteBacklog backlog) {
         long waiting = search.waitingIn(backlog);
         return waiting == 0
                 ? ""

@@ -103,11 +103,7 @@ public final class RewriteWork {
                 if (RewriteReport.findObstacle(rows, conditions).isPresent()) {
                     return batch.setWaitMillis(WAITING_MILLIS).build();
                 }
-                found = search.next(
-                        new RememberedRows(rows),
-                        request.getWorker(),
-                        request.getBytes(),
-                        conditions.getWritableDatanodes());
+                found = search.next(new RememberedRows(rows), request.getWorker(), request.getBytes(), conditions);
             }
             if (!found.settled.isEmpty()) {
                 submit(OmCommand.newBuilder()

@@ -1,6 +1,7 @@
 package io.ozone.scm.block;
 
 import io.ozone.common.erasure.Schemes;
+import io.ozone.common.erasure.Zones;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.error.OzoneException;
 import io.ozone.scm.node.Nodes;
@@ -14,7 +15,9 @@ import io.ozone.wire.Replication;
 import io.ozone.wire.scm.AllocateBlocksRequest;
 import io.ozone.wire.scm.OperationalState;
 import io.ozone.wire.scm.PipelineRow;
+import io.ozone.wire.scm.RewriteConditions;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -83,7 +86,9 @@ public final class StripedPipelines {
         excluded.addAll(barred);
         Set<String> avoided = new HashSet<>(suspects.with(request.getExcludeDatanodesList()));
         avoided.addAll(excluded);
-        if (request.getMayFallBack() && !suffice(code, fit(avoided).toList()) && countExpected() >= code.getFactor()) {
+        if (request.getMayFallBack()
+                && !suffice(code, fit(avoided).toList())
+                && expected().size() >= code.getFactor()) {
             return List.of();
         }
         Set<String> without = countFit(avoided) >= code.getFactor() ? avoided : excluded;
@@ -115,35 +120,42 @@ public final class StripedPipelines {
                 Schemes.name(code), code.getFactor(), countFit(without));
     }
 
-    /** The datanodes that take the rewriter's writes now. */
-    public int countWritable() {
-        return (int) fit(suspects.with(List.of()))
+    /** The numbers of datanodes by which OM decides what the rewriter can do. */
+    public RewriteConditions.Builder count() {
+        List<Datanode> takers = fit(suspects.with(List.of()))
                 .filter(datanode -> !nodes.disks(datanode.getUuid()).areNearlyFull())
-                .count();
+                .toList();
+        List<String> expected = expected();
+        // One that has not registered with this leader counts as being in any zone.
+        List<Datanode> located =
+                expected.stream().flatMap(uuid -> nodes.datanode(uuid).stream()).toList();
+        return RewriteConditions.newBuilder()
+                .setDatanodes(inService().size())
+                .setWritableDatanodes(takers.size())
+                .addAllWritableInZones(placement.countByZone(takers))
+                .setExpectedDatanodes(expected.size())
+                .addAllExpectedInZones(placement.countByZone(located));
     }
 
     /** Those that take writes or are only away. A full cluster must not fall back, which takes even more space. */
-    public int countExpected() {
+    private List<String> expected() {
         Set<String> full = nodes.usable().stream()
                 .map(Datanode::getUuid)
                 .filter(uuid -> !nodes.disks(uuid).haveRoom(0))
                 .map(nodes::name)
                 .collect(Collectors.toSet());
-        return (int) inService().filter(name -> !full.contains(name)).count();
+        return inService().stream()
+                .filter(uuid -> !full.contains(nodes.name(uuid)))
+                .toList();
     }
 
-    /** Also those that are full or away. */
-    public int countInService() {
-        return (int) inService().count();
-    }
-
-    /** By name, because a machine with new disks has a new UUID at its old address. */
-    private Stream<String> inService() {
+    /** One UUID for each name, because a machine with new disks has a new UUID at its old address. */
+    private Collection<String> inService() {
         return space.datanodes().keySet().stream()
                 .filter(uuid ->
                         nodes.operationalState(uuid) == OperationalState.IN_SERVICE || nodes.isInMaintenance(uuid))
-                .map(nodes::name)
-                .distinct();
+                .collect(Collectors.toMap(nodes::name, uuid -> uuid, (one, other) -> nodes.healthy(one) ? one : other))
+                .values();
     }
 
     private OzoneException tooFew(Replication code) {
@@ -154,7 +166,7 @@ public final class StripedPipelines {
 
     /** Whether there is a datanode for each shard, in a layout that survives the loss of any zone. */
     private boolean suffice(Replication code, List<Datanode> datanodes) {
-        return placement.of(code).countSafe(datanodes) >= code.getFactor();
+        return Zones.suffice(code, datanodes.size(), placement.countByZone(datanodes));
     }
 
     private long countFit(Set<String> excluded) {

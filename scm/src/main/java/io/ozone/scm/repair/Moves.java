@@ -1,5 +1,6 @@
 package io.ozone.scm.repair;
 
+import io.ozone.common.erasure.Zones;
 import io.ozone.scm.health.HealthCheck;
 import io.ozone.scm.health.Replica;
 import io.ozone.scm.node.Nodes;
@@ -83,6 +84,10 @@ public final class Moves {
     /** Whether the target can have the replica in place of the source, with the replicas still spread over racks. */
     public boolean suits(long containerId, String source, Datanode target) {
         Replication replication = space.container(containerId).orElseThrow().getReplication();
+        List<Datanode> before = health.replicas(containerId).stream()
+                .filter(Replica::stays)
+                .map(Replica::datanode)
+                .toList();
         List<Datanode> after = Stream.concat(
                         Stream.of(target),
                         health.replicas(containerId).stream()
@@ -90,7 +95,13 @@ public final class Moves {
                                 .map(Replica::datanode))
                 .toList();
         return !nodes.replicas(containerId).containsKey(target.getUuid())
-                && placement.of(replication).isSpread(after, replication.getFactor());
+                && placement.of(replication).isSpread(after, replication.getFactor())
+                // The demanded spread relaxes while a datanode is away, and a move must not exploit that.
+                && (survivesZone(replication, after) || !survivesZone(replication, before));
+    }
+
+    private boolean survivesZone(Replication replication, List<Datanode> holders) {
+        return Zones.suffice(replication, holders.size(), placement.countByZone(holders));
     }
 
     public void begin(BalancerMove move, boolean urgent) {

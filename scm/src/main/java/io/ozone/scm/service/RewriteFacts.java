@@ -43,11 +43,8 @@ public record RewriteFacts(
 
     RewriteConditions conditions() {
         ReplicationManagerReply repairs = repair.get();
-        return RewriteConditions.newBuilder()
+        return striped.count()
                 .setRepairing(repairs.getLacking() > 0 && repairs.getCopying() > 0)
-                .setWritableDatanodes(striped.countWritable())
-                .setExpectedDatanodes(striped.countExpected())
-                .setDatanodes(striped.countInService())
                 .setFreeBytes(Space.of(nodes.describe()).remaining())
                 .build();
     }

@@ -21,9 +21,9 @@ public interface Placement {
     /** How many of the copies would have to move for them to be spread. */
     long crowding(Collection<Datanode> copies, int factor);
 
-    /** How many of these datanodes can have a replica of one container, if it must survive the loss of any zone. */
-    default long countSafe(Collection<Datanode> datanodes) {
-        return datanodes.size();
+    /** How many of these datanodes each zone has; empty = the racks are no zones. */
+    default Collection<Long> countByZone(Collection<Datanode> datanodes) {
+        return List.of();
     }
 
     /** Why copies are not spread, for an administrator. */

@@ -1,6 +1,7 @@
 package io.ozone.scm.topology;
 
 import io.ozone.common.erasure.Schemes;
+import io.ozone.common.erasure.Zones;
 import io.ozone.common.time.Clock;
 import io.ozone.scm.node.Nodes;
 import io.ozone.wire.Datanode;
@@ -85,6 +86,11 @@ public final class RackAwarePlacement implements Placement {
         Set<String> taken = new TreeSet<>();
         copies.forEach(copy -> taken.add(copy.getLocation()));
         return taken;
+    }
+
+    @Override
+    public Collection<Long> countByZone(Collection<Datanode> datanodes) {
+        return wantedRacks == Zones.COUNT ? ScatteredPlacement.byRack(datanodes).values() : List.of();
     }
 
     int wantedRacks() {

@@ -37,7 +37,7 @@ record ScatteredPlacement(RackAwarePlacement racks, Nodes nodes, ErasureCode cod
         return all.subList(existing.size(), all.size());
     }
 
-    private static Map<String, Long> byRack(Collection<Datanode> datanodes) {
+    static Map<String, Long> byRack(Collection<Datanode> datanodes) {
         return datanodes.stream()
                 .map(Datanode::getLocation)
                 .filter(rack -> !rack.isEmpty())
@@ -51,18 +51,8 @@ record ScatteredPlacement(RackAwarePlacement racks, Nodes nodes, ErasureCode cod
         return Math.max(excess(copies, factor), racks.crowding(copies, factor) - unplaced);
     }
 
-    /** Two racks are no zones, and a code such as rs-10-4 survives no loss of a zone anyway. */
-    @Override
-    public long countSafe(Collection<Datanode> datanodes) {
-        boolean canSurvive = racks.wantedRacks() > 2 && (racks.wantedRacks() - 1) * code.getParity() >= code.getData();
-        return datanodes.size() - (canSurvive ? above(code.getParity(), datanodes) : 0);
-    }
-
     private long excess(Collection<Datanode> copies, int factor) {
-        return above(mostInRack(factor), copies);
-    }
-
-    private static long above(int most, Collection<Datanode> copies) {
+        int most = mostInRack(factor);
         return byRack(copies).values().stream()
                 .mapToLong(count -> Math.max(0, count - most))
                 .sum();

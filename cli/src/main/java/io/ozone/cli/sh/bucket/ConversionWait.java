@@ -21,6 +21,7 @@ final class ConversionWait {
     private final Consumer<String> notes;
     private List<String> reasons = List.of();
     private long waiting;
+    private long steps;
     private long done;
     private int unchangedPolls;
 
@@ -46,7 +47,8 @@ final class ConversionWait {
                 .sum();
         // OM knows only what waits, so the total grows while the pass queues keys.
         long copied = Math.max(0, waiting - now);
-        unchangedPolls = now > 0 && now == waiting ? unchangedPolls + 1 : 0;
+        unchangedPolls = now == waiting && status.getPass().getSteps() == steps ? unchangedPolls + 1 : 0;
+        steps = status.getPass().getSteps();
         waiting = now;
         done += copied;
         if (done + waiting > 0) {
