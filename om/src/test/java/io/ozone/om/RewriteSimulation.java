@@ -40,6 +40,7 @@ import io.ozone.wire.om.OpenedKey;
 import io.ozone.wire.om.ReplaceBlocksCommand;
 import io.ozone.wire.om.RewritePass;
 import io.ozone.wire.om.Versioning;
+import io.ozone.wire.scm.RewriteConditions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -281,7 +282,11 @@ class RewriteSimulation {
 
         /** As a gateway and the leader do. The swap comes later. */
         private void take() {
-            RewriteSearch.Found found = search.next(rows, random.nextInt(2), random.nextInt(300_000), 4);
+            RewriteSearch.Found found = search.next(
+                    rows,
+                    random.nextInt(2),
+                    random.nextInt(300_000),
+                    RewriteConditions.newBuilder().setWritableDatanodes(4).build());
             ReplaceBlocksCommand.Builder swap =
                     ReplaceBlocksCommand.newBuilder().addAllReplacements(found.settled);
             LeaseCopiesCommand.Builder lease = LeaseCopiesCommand.newBuilder().setReplication(found.target);
