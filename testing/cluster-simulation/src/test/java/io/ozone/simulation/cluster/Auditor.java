@@ -190,6 +190,8 @@ final class Auditor {
                 census.copies(block).stream().allMatch(copy -> copy.replica().looksUnfinished()));
         ledger.keys().forEach(key -> blocks.removeAll(key.value.blocks));
         blocks.removeIf(cluster::isContested);
+        blocks.removeIf(block -> cluster.hadFlippedChunks
+                && census.copies(block).stream().anyMatch(copy -> copy.row().getContested()));
 
         List<String> leaks = new ArrayList<>();
         blocks.forEach(block -> leaks.add(block + " on " + census.copies(block)));

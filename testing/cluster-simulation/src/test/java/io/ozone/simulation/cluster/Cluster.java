@@ -62,6 +62,8 @@ final class Cluster {
 
     /** Blocks whose id two writers have used. Datanodes never delete them. */
     final Set<Ledger.BlockName> contested = new HashSet<>();
+    /** A chunk that changes before it is sent again looks like that of a second writer. */
+    boolean hadFlippedChunks;
 
     private final Map<String, String> site;
     private final Channels channels = new Channels();

@@ -159,6 +159,7 @@ final class Rewrites {
             }
             default -> {
                 journal.note("bits flip in the memory of %s for %s", gateway.machine, span);
+                cluster.hadFlippedChunks = true;
                 gateway.machine.setFlippedChunkShare(0.1);
                 Scheduler.delay(span);
                 gateway.machine.setFlippedChunkShare(0);

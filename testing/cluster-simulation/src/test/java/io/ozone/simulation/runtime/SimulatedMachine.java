@@ -85,7 +85,6 @@ public final class SimulatedMachine {
         stallShare = share;
     }
 
-    /** The listener runs in the thread that is about to move or delete a file or a directory. */
     /** The share of chunks in which a bit flips just before their checksum is computed. No later check can see that. */
     public void setFlippedChunkShare(double share) {
         flippedChunkShare = share;
@@ -108,6 +107,7 @@ public final class SimulatedMachine {
         }
     }
 
+    /** The listener runs in the thread that is about to move or delete a file or a directory. */
     public void beforeRemoval(Consumer<Path> listener) {
         beforeRemoval = listener;
     }
