@@ -546,9 +546,17 @@ final class VersionModel {
     /** A key whose newest version is a delete marker has no row in the key table. */
     private static void checkValue(Reader rows, Bucket bucket, String key, Version newest) {
         Optional<Key> value = rows.get(OmTables.KEYS, Rows.key(bucket.getVolume(), bucket.getName(), key));
-        assertThat(value.map(Key::getBlocksList))
+        assertThat(value.map(VersionModel::unmarkedBlocks))
                 .as("value of %s", key)
                 .isEqualTo(newest.marker ? Optional.empty() : Optional.of(newest.content.blocks));
+    }
+
+    /** Blocks that were appended with another replication than the key's wait for the rewriter. */
+    private static List<Block> unmarkedBlocks(Key key) {
+        return key.getBlocksList().stream()
+                .map(block ->
+                        block.toBuilder().clearReplication().clearConverting().build())
+                .toList();
     }
 
     private void checkVersion(Reader rows, Bucket bucket, String key, Version version) {
@@ -561,7 +569,7 @@ final class VersionModel {
                         rows, OmQuery.newBuilder().setLookupKey(lookup).build())
                 .getKey()
                 .getKey();
-        assertThat(found.getBlocksList())
+        assertThat(unmarkedBlocks(found))
                 .as("version %s of %s", version.id, key)
                 .isEqualTo(version.content.blocks);
         assertThat(found.getTagsList())

@@ -128,10 +128,10 @@ class RedundancyTest {
     }
 
     @Test
-    void anErasureCodeNeedsAllItsDatanodesForWritesAndOnlyItsDataShardsForReads() {
+    void anErasureCodeFallsBackForWritesAndNeedsOnlyItsDataShardsForReads() {
         start(5, "rs-3-2");
 
-        assertThat(harms(List.of(), holders.subList(0, 1))).containsExactly("stripes, lasting");
+        assertThat(harms(List.of(), holders.subList(0, 1))).isEmpty();
         assertThat(harms(holders.subList(0, 1), holders.subList(1, 2))).doesNotContain("reads");
         assertThat(harms(holders.subList(0, 2), holders.subList(2, 3))).contains("reads");
         assertThat(harms(holders.subList(0, 3), holders.subList(3, 4))).contains("reads");
