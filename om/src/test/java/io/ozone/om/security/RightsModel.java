@@ -14,6 +14,7 @@ import io.ozone.wire.om.AclEntry;
 import io.ozone.wire.om.Bucket;
 import io.ozone.wire.om.FileAttributes;
 import io.ozone.wire.om.Key;
+import io.ozone.wire.om.RewritePass;
 import io.ozone.wire.om.S3Secret;
 import io.ozone.wire.om.Upload;
 import io.ozone.wire.om.Volume;
@@ -190,7 +191,7 @@ final class RightsModel {
                             && has(Right.CREATE, containers(row).get(0))
                     : has(now == null ? Right.DELETE : changesAccess(old, now) ? Right.WRITE_ACL : Right.WRITE, row);
         }
-        if (OmTables.SNAPSHOT_RESTORES.equals(table)) {
+        if (OmTables.SNAPSHOT_RESTORES.equals(table) || OmTables.REWRITE_PASSES.equals(table)) {
             return owns(row);
         }
         if (OmTables.SNAPSHOT_SCHEDULES.equals(table)) {
@@ -324,13 +325,16 @@ final class RightsModel {
                 .anyMatch(field -> !Demand.field((Message) old, field).equals(Demand.field((Message) now, field)));
     }
 
-    /** Without what changes with the content of a volume, bucket or directory. */
+    /** Without what changes with the content of a volume, bucket or directory, also in its conversion. */
     private static Object withoutCounts(Object row) {
         if (row instanceof Key key) {
             return key.toBuilder()
                     .clearChildren()
                     .setAttributes(key.getAttributes().toBuilder().clearEntriesMillis())
                     .build();
+        }
+        if (row instanceof RewritePass pass) {
+            return pass.toBuilder().clearRoundConverted().build();
         }
         if (row instanceof Bucket || row instanceof Volume) {
             Message.Builder rest = ((Message) row).toBuilder();

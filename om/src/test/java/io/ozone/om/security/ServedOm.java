@@ -95,7 +95,7 @@ final class ServedOm implements AutoCloseable {
                 new HeldLog(replica, applier),
                 new Admission(authorizer, names, limits, keys, new NotificationTargets(Set.of(), 1)),
                 authorizer,
-                new OmQueries(100, Services::getDefaultInstance),
+                new OmQueries(100, Services.newBuilder().setDefaultReplication(Commands.THREE)::build),
                 new BlockLocator(locations, NoDatanodes.ENDS),
                 NoDatanodes.recovery(new HeldLog(replica, Runnable::run)),
                 new BlockTokens(secretKeys, Duration.ofHours(1), Clock.SYSTEM),
