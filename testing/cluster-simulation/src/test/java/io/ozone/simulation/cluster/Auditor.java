@@ -60,6 +60,8 @@ final class Auditor {
         Census census = new Census(cluster);
 
         List<BlockName> blocks = ledger.liveBlocks();
+        blocks.forEach(block -> census.findWrongParity(block)
+                .ifPresent(shard -> journal.violation("block %s has wrong parity on %s", block, shard)));
         for (ContainerInfo info : reply.getContainersList()) {
             info.getReplicasList().forEach(listed -> checkAddress(listed, start));
             long id = info.getRow().getId();

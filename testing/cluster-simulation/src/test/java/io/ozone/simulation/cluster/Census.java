@@ -1,8 +1,10 @@
 package io.ozone.simulation.cluster;
 
 import io.ozone.common.checksum.Checksums;
+import io.ozone.common.erasure.Coder;
 import io.ozone.simulation.cluster.Ledger.BlockName;
 import io.ozone.simulation.runtime.SimulatedDisk;
+import io.ozone.wire.ErasureCode;
 import io.ozone.wire.datanode.BlockRow;
 import io.ozone.wire.datanode.ChunkRow;
 import java.nio.ByteBuffer;
@@ -18,6 +20,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Where the blocks really are at one instant, read from the rows and files on all disks, also those of stopped
@@ -31,7 +34,7 @@ final class Census {
 
     private static final Pattern ORIGIN = Pattern.compile("origin: (\\S+)");
 
-    private final int dataShards;
+    private final ErasureCode code;
     private final List<Replica> replicas = new ArrayList<>();
     private final Map<BlockName, List<Copy>> copies = new LinkedHashMap<>();
 
@@ -102,6 +105,16 @@ final class Census {
 
     /** A copy of a block, or one of its shards. */
     record Copy(Replica replica, BlockRow row, boolean intact) {
+        /** Filled up with zeros, as in a stripe. */
+        private ByteBuffer bytes(int length) {
+            byte[] file = Directories.read(replica.dataFile());
+            ByteBuffer bytes = ByteBuffer.allocate((int) Math.max(length, row.getLength()));
+            row.getChunksList()
+                    .forEach(chunk -> bytes.put(file, (int) chunk.getExtent().getPosition(), (int)
+                            chunk.getExtent().getLength()));
+            return bytes.slice(0, length);
+        }
+
         @Override
         public String toString() {
             return replica + (intact ? "" : " (damaged)");
@@ -117,7 +130,7 @@ final class Census {
     }
 
     Census(Cluster cluster, List<Daemon> datanodes, Predicate<Long> containers) {
-        dataShards = cluster.plan.code().getCode().getData();
+        code = cluster.plan.code().getCode();
         for (Daemon datanode : datanodes) {
             for (SimulatedDisk disk : datanode.dataDisks) {
                 for (Path root : List.of(disk.root(), Daemon.unmounted(disk.root()))) {
@@ -190,6 +203,33 @@ final class Census {
                 .map(copy -> striped ? copy.replica.index : copy.replica.datanode)
                 .distinct()
                 .count();
-        return (int) distinct - (striped ? dataShards : 1);
+        return (int) distinct - (striped ? code.getData() : 1);
+    }
+
+    /** A shard that matches its checksums, but is not the parity of the data shards. Empty while one of these lacks. */
+    Optional<Copy> findWrongParity(BlockName block) {
+        List<Copy> shards = copies(block).stream()
+                .filter(copy -> copy.intact && copy.replica.index > 0 && copy.row.getBcsid() > 0)
+                .toList();
+        List<Integer> indexes = IntStream.rangeClosed(1, code.getData()).boxed().toList();
+        List<Copy> data = indexes.stream()
+                .flatMap(index -> shards.stream()
+                        .filter(copy -> copy.replica.index == index)
+                        .limit(1))
+                .toList();
+        return shards.stream()
+                .filter(parity -> parity.replica.index > code.getData() && data.size() == code.getData())
+                .filter(parity -> {
+                    int length = (int) parity.row.getLength();
+                    ByteBuffer expected = ByteBuffer.allocate(length);
+                    Coder.ofJava(code, indexes, List.of(parity.replica.index))
+                            .compute(
+                                    data.stream()
+                                            .map(copy -> copy.bytes(length))
+                                            .toList(),
+                                    List.of(expected));
+                    return !expected.equals(parity.bytes(length));
+                })
+                .findFirst();
     }
 }

@@ -81,7 +81,10 @@ final class Recovery {
             await("all logs are recovered", logs::finish);
             await("the synced files of snapshots can be read", snapshots::findUnreadableSyncedFile);
             await("all containers are healthy", this::findUnhealthyContainer);
-            await("all keys have the replication that they want", rewrites::findUnfinished);
+            // A backup holds the replaced blocks, so that on these small disks the rewriter mostly waits for space.
+            if (!cluster.plan.faults().contains(Fault.DISTURBED_BACKUP)) {
+                await("all keys have the replication that they want", rewrites::findUnfinished);
+            }
             await("all blocks have their full reserve", () -> auditor.findWeakBlock(any -> true));
             decommissionOne();
             if (!cluster.hasPostponedDeletions && !cluster.plan.faults().contains(Fault.DISTURBED_BACKUP)) {
