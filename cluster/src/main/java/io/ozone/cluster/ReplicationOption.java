@@ -2,6 +2,7 @@ package io.ozone.cluster;
 
 import io.ozone.common.erasure.Offer;
 import io.ozone.common.erasure.Schemes;
+import io.ozone.common.erasure.Zones;
 import io.ozone.common.error.ErrorCode;
 import io.ozone.common.rpc.Channels;
 import io.ozone.common.settings.Settings;
@@ -9,6 +10,7 @@ import io.ozone.common.signin.ClientCredentials;
 import io.ozone.common.time.Clock;
 import io.ozone.om.OmSettings;
 import io.ozone.s3.store.DatanodeCount;
+import io.ozone.scm.ScmSettings;
 import io.ozone.wire.Replication;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,11 +53,12 @@ final class ReplicationOption {
             // Only OM's settings decide the default.
             return describe(
                     isPeer ? Optional.of(OmSettings.defaultReplication(settings)) : Optional.empty(),
-                    Math.max(known, peers));
+                    Math.max(known, peers),
+                    settings.get(ScmSettings.PLACEMENT_RACKS) == Zones.COUNT);
         }
     }
 
-    static List<String> describe(Optional<Replication> current, int datanodes) {
+    static List<String> describe(Optional<Replication> current, int datanodes, boolean hasZones) {
         List<Offer> offers = new ArrayList<>(Offer.forDatanodes(datanodes));
         current.map(Offer::new).filter(own -> !offers.contains(own)).ifPresent(offers::add);
         List<String> lines = new ArrayList<>();
@@ -63,10 +66,11 @@ final class ReplicationOption {
                 .formatted(datanodes, datanodes == 1 ? "" : "s"));
         for (Offer offer : offers) {
             int needed = offer.replication().getFactor();
-            lines.add("              %-8s %s%s%s"
+            lines.add("              %-8s %s%s%s%s"
                     .formatted(
                             offer.name(),
                             offer.summary(),
+                            hasZones && !offer.survivesZone() ? ", and no lost zone" : "",
                             current.equals(Optional.of(offer.replication())) ? " (the default)" : "",
                             needed > datanodes ? "; writes fail until there are " + needed + " datanodes" : ""));
         }

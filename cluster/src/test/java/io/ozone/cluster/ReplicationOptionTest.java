@@ -36,7 +36,7 @@ class ReplicationOptionTest {
 
     @Test
     void theBannerListsWhatFitsAndADefaultThatDoesNot() {
-        assertThat(ReplicationOption.describe(Optional.of(Schemes.parse("rs-4-2")), 3))
+        assertThat(ReplicationOption.describe(Optional.of(Schemes.parse("rs-4-2")), 3, false))
                 .map(String::strip)
                 .containsExactly(
                         "Replication for --replication or for a bucket, with 3 datanodes:",
@@ -45,5 +45,13 @@ class ReplicationOptionTest {
                         "rs-2-1   1.5 TB for each TB, survives 1 lost datanode",
                         "rs-4-2   1.5 TB for each TB, survives 2 lost datanodes (the default); writes fail until there"
                                 + " are 6 datanodes");
+    }
+
+    @Test
+    void theBannerOfAZoneMarksWhatDependsOnOneZone() {
+        assertThat(ReplicationOption.describe(Optional.empty(), 14, true))
+                .filteredOn(line -> line.contains("no lost zone"))
+                .map(line -> line.strip().replaceFirst(" .*", ""))
+                .containsExactly("1", "rs-3-1", "rs-10-4");
     }
 }

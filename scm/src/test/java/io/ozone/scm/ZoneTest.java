@@ -295,6 +295,42 @@ class ZoneTest {
         }
     }
 
+    @Test
+    void aCodeThatRepairHasCrowdedIntoOneZoneIsReportedUntilTheOtherZoneHasRoom() {
+        start("aaabbbcc");
+        scm.live(SHORT);
+        fill(Schemes.parse("rs-4-2"), 1);
+
+        scm.cluster.die(scm.datanode(7));
+        scm.live(LONG);
+        assertThat(scm.inspect(containers.getFirst())).satisfies(finding -> {
+            assertThat(finding.getHealth()).isEqualTo(ContainerHealth.CONTAINER_MIS_REPLICATED);
+            assertThat(finding.getReason()).contains("lost with that zone");
+        });
+        assertNothingChanges();
+
+        scm.datanode(7).wipe();
+        scm.cluster.comeBack(scm.datanode(7));
+        scm.live(LONG);
+        assertThat(replicas()).containsOnly("aabbcc");
+    }
+
+    @Test
+    void aWriterThatHasFailedTwiceInOneZoneFallsBack() {
+        start("aaaabbbbcccc");
+        scm.live(SHORT);
+        Replication code = Schemes.parse("rs-2-1");
+        scm.awaitBlock(code);
+        AllocateBlocksRequest.Builder request = AllocateBlocksRequest.newBuilder()
+                .setCount(1)
+                .setReplication(code)
+                .setMayFallBack(true);
+        in("c").subList(0, 2).forEach(silent -> request.addExcludeDatanodes(silent.identity.getUuid()));
+
+        assertThat(scm.allocate(request).getFirst().getPipeline().getReplication())
+                .isEqualTo(Schemes.THREE_COPIES);
+    }
+
     private void assertNothingChanges() {
         long copied = scm.repairs().getCopied();
         var pipelines = scm.pipelines();

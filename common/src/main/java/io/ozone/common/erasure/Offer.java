@@ -32,6 +32,11 @@ public record Offer(Replication replication) {
         return replication.getFactor() - dataShards();
     }
 
+    /** Whether it can be spread so that one of three zones can be lost. */
+    public boolean survivesZone() {
+        return Schemes.isStriped(replication) ? Zones.canSurvive(replication.getCode()) : replication.getFactor() > 1;
+    }
+
     private int dataShards() {
         return Schemes.isStriped(replication) ? replication.getCode().getData() : 1;
     }

@@ -87,7 +87,7 @@ public final class StripedPipelines {
         Set<String> avoided = new HashSet<>(suspects.with(request.getExcludeDatanodesList()));
         avoided.addAll(excluded);
         if (request.getMayFallBack()
-                && !suffice(code, fit(avoided).toList())
+                && (!suffice(code, fit(avoided).toList()) || suspectsZone(request))
                 && expected().size() >= code.getFactor()) {
             return List.of();
         }
@@ -118,6 +118,16 @@ public final class StripedPipelines {
         throw ErrorCode.NO_PIPELINE.failure(
                 "There is no pipeline for %s yet: it needs %d datanodes, and %d take writes",
                 Schemes.name(code), code.getFactor(), countFit(without));
+    }
+
+    /** A writer must not wait for each datanode of a silent zone in turn. */
+    private boolean suspectsZone(AllocateBlocksRequest request) {
+        List<Datanode> failed = request.getExcludeDatanodesList().stream()
+                .distinct()
+                .filter(nodes::healthy)
+                .flatMap(uuid -> nodes.datanode(uuid).stream())
+                .toList();
+        return placement.countByZone(failed).stream().anyMatch(count -> count > 1);
     }
 
     /** The numbers of datanodes by which OM decides what the rewriter can do. */

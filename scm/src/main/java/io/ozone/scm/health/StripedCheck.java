@@ -3,6 +3,7 @@ package io.ozone.scm.health;
 import static io.ozone.scm.health.Replica.indexes;
 
 import io.ozone.common.block.Segments;
+import io.ozone.common.erasure.Zones;
 import io.ozone.scm.topology.Placement;
 import io.ozone.wire.ContainerState;
 import io.ozone.wire.Datanode;
@@ -30,6 +31,7 @@ final class StripedCheck {
     private final ContainerRow row;
     private final ErasureCode code;
     private final int factor;
+    private final Placement zones;
     private final Placement placement;
     private final List<Replica> replicas;
     private final List<Replica> reachable;
@@ -42,6 +44,7 @@ final class StripedCheck {
         this.row = row;
         this.code = row.getReplication().getCode();
         this.factor = row.getReplication().getFactor();
+        this.zones = placement;
         this.placement = placement.of(row.getReplication());
         this.replicas = replicas;
         this.reachable = only(replicas, Replica::isReachable);
@@ -129,6 +132,14 @@ final class StripedCheck {
                     placement.explain(places, factor),
                     "SCM moves one to another rack",
                     List.of(crowded.index()));
+        }
+        if (!Zones.suffice(row.getReplication(), places.size(), zones.countByZone(places))) {
+            return verdict(
+                    ContainerHealth.CONTAINER_MIS_REPLICATED,
+                    "one zone has more than " + code.getParity()
+                            + " of its replicas, so it would be lost with that zone",
+                    "Start or add datanodes in the zone that has the fewest. SCM then moves replicas there",
+                    List.of());
         }
         return Digests.differ(sources)
                 ? verdict(
